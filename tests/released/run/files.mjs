@@ -77,7 +77,7 @@ export async function files({ browser, origin, set, site, checkout, tally, write
 }
 
 /** A Python that has Sphinx: the project's, this machine's, or one of our own. */
-function pythonWithSphinx() {
+export function pythonWithSphinx() {
   const cache = process.env.XDG_CACHE_HOME ?? path.join(homedir(), ".cache");
   const tools = path.join(cache, "monscope/tools");
   const theirs = existsSync(tools) ? readdirSync(tools).filter((name) => name.startsWith("sphinx-")) : [];

@@ -1,8 +1,10 @@
 // Runs what was written against a released version against the build in the current folder (a checkout of the project).
 //
-//   node main.mjs FOLDER…            each FOLDER holds scenarios/, links/, api/ and files/ of one version
+//   node main.mjs FOLDER…            each FOLDER is one release: scenarios/, links/, api/, files/, pages/, program/
 //   node main.mjs --write FOLDER     writes down what this build does as what has to stay
 //   node main.mjs --share FOLDER     prints the links that people get after what links/by-hand.mjs does
+//
+// MONSCOPE names the CLI to test. RELEASED_ONLY filters the items of pages/ and program/ by name.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -12,6 +14,7 @@ import { commands, files } from "./files.mjs";
 import { links, share } from "./links.mjs";
 import { byCommand, inPage } from "./scenarios.mjs";
 import { embedFolder, launch, lay, scratch, serve } from "./stage.mjs";
+import { monscope, pages, program } from "./uses.mjs";
 
 const words = process.argv.slice(2);
 const write = words.includes("--write");
@@ -28,12 +31,9 @@ const found = {};
 /** Does those checks for which a set has something; one that can't go on is a difference, too. */
 async function each(checks, all) {
   for (const [folder, check] of checks) {
-    if (!existsSync(path.join(all.set, folder))) {
-      console.log(`${folder}/ isn't in ${path.basename(all.set)}: not tried`);
-      continue;
-    }
+    if (!existsSync(path.join(all.set, folder))) continue;
     try {
-      await check({ ...all, tally, write, found, run });
+      await check({ ...all, tally, write, found });
     } catch (error) {
       tally.check(folder, [`${error.message.split("\n")[0]}: the rest of it was not tried`]);
     }
@@ -59,6 +59,7 @@ for (const set of sets) {
         ["api", api],
         ["links", links],
         ["files", files],
+        ["pages", pages],
       ],
       all,
     );
@@ -68,12 +69,14 @@ await browser.close();
 if (words.includes("--share")) process.exit();
 
 for (const set of sets) {
-  await each(Object.entries({ scenarios: byCommand, files: commands }), { set });
+  // The first release had the examples `headless` and `still` instead of the CLI.
+  const run = existsSync(path.join(set, "program")) ? (_, words) => monscope(["run", ...words]) : runExample;
+  await each(Object.entries({ scenarios: byCommand, files: commands, program }), { set, checkout, run });
 }
 console.log(`${tally.good} of ${tally.all} keep working`);
 process.exitCode = tally.good === tally.all ? 0 : 1;
 
-function run(example, words) {
+function runExample(example, words) {
   return spawnSync("cargo", ["run", "-q", "--profile", "test-fast", "--example", example, "--", ...words], {
     encoding: "utf8",
     maxBuffer: 2 ** 28,
