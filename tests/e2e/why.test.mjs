@@ -219,7 +219,23 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
     await row.getByRole("button", { name: /Open the run without mon\.a: mon\.b leads after/ }).click();
     await page.expectMonitor("a", "down");
     await page.expectVerdict("mon.b leads in epoch");
-    await whatIf.getByRole("row", { name: /^mon\.a/ }).and(page.region.locator(".here")).waitFor();
+    await whatIf.getByText("There is no monitor to spare").waitFor();
+    await row.waitFor({ state: "detached" });
+    page.assertNoComplaints();
+  }));
+
+test("What if uses the moment on screen", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=leader-dies&t=30000&autoplay=0");
+    await tab(page, "What if").click();
+    const whatIf = panel(page, "What if");
+    await whatIf.getByText("You can lose one more monitor").waitFor();
+    await whatIf.getByRole("row", { name: /^mon\.b\s*leader/ }).waitFor();
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(10_000));
+    await whatIf.getByText("You can lose 2 more monitors").waitFor();
+    await page.monitor("e").click();
+    await page.region.getByRole("menuitem", { name: "Kill", exact: true }).click();
+    await whatIf.getByText("You can lose one more monitor").waitFor();
     page.assertNoComplaints();
   }));
 

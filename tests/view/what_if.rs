@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use monscope_core::mon::{MonId, Span};
+use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::player::what_if::{Case, RUNS, WhatIf, as_printed};
 use monscope_core::scenario::{self, Led, Origin, Scenario};
@@ -115,4 +115,53 @@ fn work_is_done_in_slices() {
     assert!(slices > 20);
     assert_eq!(whatif.answered(), whatif.cases().len());
     assert!(!whatif.work(100));
+}
+
+fn answered_at(document: &str, seconds: u64) -> WhatIf {
+    let mut player = Player::new(scenario::read(document).expect("a scenario"));
+    if seconds > 0 {
+        player.advance_to(Time::from_ms(seconds * 1_000));
+    }
+    let mut whatif = WhatIf::at(&player);
+    while whatif.work(1_000) {}
+    whatif
+}
+
+#[test]
+fn answers_are_about_the_current_moment() {
+    const LEADER_DIES: &str = "monitors 5\nat 12s kill 0\nat 40s restart 0";
+    for (document, seconds, leader, spare) in [
+        (LEADER_DIES, 0, 0, 2),
+        (LEADER_DIES, 11, 0, 2),
+        (LEADER_DIES, 13, 1, 1),
+        (LEADER_DIES, 30, 1, 1),
+        (LEADER_DIES, 50, 0, 2),
+        ("monitors 5\nat 12s pause 0", 12, 1, 1),
+        ("monitors 5\nat 12s quorum exit 4", 12, 0, 1),
+        ("monitors 5\nat 12s partition 0 1 | 2 3 4", 12, 2, 0),
+        ("monitors 4\nat 12s remove 3", 30, 0, 1),
+        ("monitors 4\nat 12s boot e", 30, 0, 2),
+        // Without mon.a, the other two cannot reach each other.
+        ("monitors 3\nat 12s cut 1 - 2", 13, 0, 0),
+        ("monitors 1", 30, 0, 0),
+    ] {
+        let whatif = answered_at(document, seconds);
+        assert_eq!((whatif.leader(), whatif.spare()), (Some(MonId(leader)), spare), "{document} at {seconds} s");
+    }
+    for document in ["monitors 3\nat 12s kill 0 1", "monitors 5\nat 12s cut 0 - 1"] {
+        assert!(answered_at(document, 13).is_hopeless(), "{document}");
+    }
+}
+
+#[test]
+fn an_opened_answer_replays_past_actions_only() {
+    let whatif = answered_at("monitors 5\nlatency 20ms..60ms\nat 12s kill 0\nat 40s restart 0", 15);
+    let case = case(&whatif, &[1]);
+    assert_eq!(case.runs.len(), RUNS);
+    for run in &case.runs {
+        let mut player = Player::new(whatif.document(case, run));
+        player.advance_to(run.at + Span::from_secs(60));
+        assert_eq!(player.world().leader(), Some(MonId(2)));
+        assert_eq!(player.last_deed().expect("the loss").1, run.outage);
+    }
 }

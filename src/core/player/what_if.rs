@@ -1,6 +1,6 @@
-//! What if a monitor is lost, or two: does a quorum survive, who leads, and for how long can nothing be written?
+//! What if a monitor is lost, or two: does a quorum survive, who leads, and for how long are map updates blocked?
 //!
-//! Answered by runs of the same cluster: it settles, loses them, and is watched until it has settled again. A few seeds
+//! Answered by runs of the same cluster: it settles, loses them, and is watched until it has settled again. A few runs
 //! each, as it matters when in the life of a lease they are lost. The work is done in slices, so that nobody waits.
 
 use super::{Player, Timeline};
@@ -100,6 +100,9 @@ pub(super) enum Doing {
 #[derive(Clone, Debug, Default)]
 pub struct WhatIf {
     scenario: Scenario,
+    /// The state that every run continues from. `None`: each run starts at 0 s with its own seed.
+    start: Option<Base>,
+    /// The members of the settled quorum.
     alive: Vec<MonId>,
     bases: Vec<Base>,
     cases: Vec<Case>,
@@ -116,10 +119,28 @@ impl WhatIf {
                 every: Vec::new(),
                 notes: Vec::new(),
                 expects: Vec::new(),
+                asks: Vec::new(),
                 ..scenario.clone()
             },
             ..Self::default()
         }
+    }
+
+    /// The questions about a run at its current moment. Past actions count; later scripted ones do not.
+    pub fn at(player: &Player) -> Self {
+        let mut timeline = player.timeline.clone();
+        // Actions at 0 s set the cluster up, even if the run has not been played yet.
+        let setup = timeline.entries.partition_point(|entry| entry.at == Time::ZERO);
+        timeline.entries.truncate(timeline.done.max(setup));
+        let mut what_if = Self::new(&player.scenario);
+        what_if.scenario.script.clone_from(&timeline.entries);
+        what_if.start = Some(Base { seed: player.scenario.seed, world: player.world.clone(), timeline });
+        what_if
+    }
+
+    /// Changes when the answers of [`Self::at`] go out of date as a run plays: with each action and each victory.
+    pub const fn revision(player: &Player) -> (usize, u32) {
+        (player.timeline.done, player.world.victories())
     }
 
     /// Is it about this cluster, whatever is done in it and with whichever seed?
@@ -152,7 +173,18 @@ impl WhatIf {
     }
 
     pub fn needed(&self) -> usize {
-        self.scenario.seats() / 2 + 1
+        self.monmap_size() / 2 + 1
+    }
+
+    pub fn monmap_size(&self) -> usize {
+        let monmap = self.bases.first().and_then(|base| base.world.newest_map());
+        monmap.map_or(self.scenario.seats(), |monmap| monmap.len())
+    }
+
+    /// How many more monitors can be lost. With broken links, the runs may show fewer than a count of the quorum does.
+    pub fn spare(&self) -> usize {
+        let fatal = self.cases.iter().filter(|case| case.survives() == Some(false));
+        fatal.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)
     }
 
     pub fn answered(&self) -> usize {
@@ -167,11 +199,9 @@ impl WhatIf {
 
     /// The run of a case as a document of its own, which begins as the cluster does.
     pub fn document(&self, case: &Case, run: &Run) -> Scenario {
-        Scenario {
-            seed: run.seed,
-            script: vec![Scripted { at: run.at, action: Action::Kill(case.lost.clone()), by: By::Author }],
-            ..self.scenario.clone()
-        }
+        let mut document = Scenario { seed: run.seed, ..self.scenario.clone() };
+        document.script.push(Scripted { at: run.at, action: Action::Kill(case.lost.clone()), by: By::Author });
+        document
     }
 
     /// Works on, for about so many events. False: everything is answered.
@@ -197,8 +227,13 @@ impl WhatIf {
         }
         if self.bases.len() < RUNS {
             let number = self.bases.len();
-            let scenario = Scenario { seed: self.scenario.seed + number as u64, ..self.scenario.clone() };
-            let (world, timeline) = (World::new(&scenario.cluster()), Timeline::new(&scenario));
+            let mut scenario = self.scenario.clone();
+            let (world, timeline) = if let Some(start) = &self.start {
+                (start.world.clone(), start.timeline.clone())
+            } else {
+                scenario.seed = scenario.seed.wrapping_add(number as u64);
+                (World::new(&scenario.cluster()), Timeline::new(&scenario))
+            };
             self.going = Some(Box::new(Going::new(Player::bare(scenario, world, timeline), Doing::Settles(number))));
             return true;
         }
@@ -245,8 +280,9 @@ impl WhatIf {
         }
         let mut player = going.player;
         player.advance_to(player.now() + Span(LATER.0 * number as u64));
-        if number == 0 {
-            self.alive = living(&player);
+        if let (0, Some((_, quorum, _))) = (number, going.state) {
+            self.alive = living(&player.world);
+            self.alive.retain(|mon| player.world.seat_of(*mon).is_some_and(|rank| quorum.contains(rank)));
         }
         self.bases.push(Base { seed: player.scenario.seed, world: player.world, timeline: player.timeline });
         if self.bases.len() == RUNS {
@@ -257,10 +293,12 @@ impl WhatIf {
     fn ask(&mut self) {
         let (alive, needed) = (&self.alive, self.needed());
         let pairs = alive.iter().enumerate().flat_map(|(i, a)| alive[i + 1..].iter().map(|b| vec![*a, *b]));
+        // A running monitor outside the quorum may join the next one.
+        let running = living(&self.bases[0].world).len();
         let case = |lost: Vec<MonId>| {
             let left = alive.len() - lost.len();
             // Too few for a majority: nobody needs to run that.
-            Case { lost, left, runs: Vec::new(), done: left < needed }
+            Case { done: running - lost.len() < needed, lost, left, runs: Vec::new() }
         };
         self.cases = alive.iter().map(|mon| vec![*mon]).chain(pairs).map(case).collect();
     }
@@ -294,14 +332,21 @@ pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
     Some((going.player.now(), leader))
 }
 
-fn living(player: &Player) -> Vec<MonId> {
-    player.world().monitors().iter().filter(|m| m.state != State::Down).map(|m| m.id).collect()
+fn living(world: &World) -> Vec<MonId> {
+    world.monitors().iter().filter(|m| m.state != State::Down).map(|m| m.id).collect()
+}
+
+/// The leader, quorum and epoch, unless a fault has broken that quorum, even one that no monitor has noticed yet.
+fn serving_quorum(world: &World) -> Option<(MonId, RankSet, u32)> {
+    let leader = world.monitor(world.serving()?);
+    Some((leader.id, leader.quorum, leader.elector.epoch()))
 }
 
 impl Going {
     pub(super) fn new(player: Player, what: Doing) -> Self {
         let from = player.now();
-        Self { player, what, since: from, state: None, before: Span::ZERO, from }
+        let state = serving_quorum(&player.world);
+        Self { player, what, since: from, state, before: Span::ZERO, from }
     }
 
     pub(super) fn leads(&self) -> Option<MonId> {
@@ -314,17 +359,23 @@ impl Going {
         let end = self.from + most;
         if self.player.next_at().is_none_or(|at| at > end) {
             self.player.advance_to(end);
-            // Only a leader that has all behind it has settled by then; one that has not is none.
-            return Some(self.state.is_some());
+            return Some(self.is_stable());
         }
         self.player.go_on();
         let world = self.player.world();
-        let state = world.leader().map(|leader| world.monitor(leader)).map(|m| (m.id, m.quorum, m.elector.epoch()));
+        let state = serving_quorum(world);
         if state != self.state {
             (self.state, self.since) = (state, world.now());
         }
-        let (_, quorum, _) = self.state?;
-        let calm = if living(&self.player).len() == quorum.len() { CALM } else { PARTIAL };
-        (world.now().since(self.since) >= calm).then_some(true)
+        self.is_stable().then_some(true)
+    }
+
+    /// An election storm has quorums too, but none that lasts.
+    fn is_stable(&self) -> bool {
+        let world = self.player.world();
+        self.state.is_some_and(|(_, quorum, _)| {
+            let calm = if living(world).len() == quorum.len() { CALM } else { PARTIAL };
+            world.now().since(self.since) >= calm
+        })
     }
 }

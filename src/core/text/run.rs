@@ -342,13 +342,12 @@ phrases! {
     InspectChanged = "changed",
     WhatIfHead = "What if I lose …?",
     WhatIfSettles = "Waiting for the cluster to settle …",
-    WhatIfHopeless = "As it is, this cluster can't elect a leader: there is no quorum to lose.",
-    WhatIfNoSpare = "Every monitor counts: losing {=strong}one more{/} stops the cluster until it \
-             returns.",
-    WhatIfSpareOne = "You can lose {=strong}one more{/} monitor and keep a quorum. Losing \
-             {=strong}two{/} stops the cluster until one of them returns.",
-    WhatIfSpare = "You can lose {=strong}{spare} more{/} monitors and keep a quorum. Losing \
-             {=strong}{fatal}{/} stops the cluster until one of them returns.",
+    WhatIfHopeless = "In its current state, this cluster does not reach a stable quorum.",
+    WhatIfNoSpare = "There is no monitor to spare: losing {=strong}one more{/} can end the quorum.",
+    WhatIfSpareOne = "You can lose {=strong}one more{/} monitor and keep a quorum. Losing {=strong}two{/} can end \
+        it.",
+    WhatIfSpare = "You can lose {=strong}{spare} more{/} monitors and keep a quorum. Losing {=strong}{fatal}{/} can \
+        end it.",
     WhatIfProgress = " {n} of {all} answered",
     WhatIfLose = "If I lose",
     WhatIfLeads = "new leader",
@@ -364,9 +363,9 @@ phrases! {
     WhatIfRun = "The loss of {mons}",
     WhatIfPairs = "Pairs",
     WhatIfLeft = "{n} left",
-    WhatIfNote = "Tick: the middle one of three runs; bar: least to most, from 0 to 20 s. The result depends on how \
-        old the lease is at that moment, so each run loses the monitor a little later. All runs begin with this \
-        cluster as it was opened, without what was done to it since.",
+    WhatIfNote = "Each run starts from the moment on screen, lets the cluster settle and then loses the monitor; later \
+        scripted actions are left out. Tick: the median of three runs, at different points in the lease cycle. Bar: \
+        their range, on a scale from 0 to 20 s.",
     FieldAbsent = "absent",
     FieldOdd = "odd: in an election",
     FieldEven = "even: settled",

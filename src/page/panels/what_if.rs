@@ -24,7 +24,7 @@ pub const PANEL: PanelEntry = PanelEntry {
     id: "what-if",
     title: Phrase::WhatIfTitle,
     key: "4",
-    view: |page| part::<WhatIfView>(WhatIfProps { page: page.clone(), loads: page.run.revision().loads }),
+    view: |page| part::<WhatIfView>(WhatIfProps { page: page.clone(), moment: Moment::of(page) }),
 };
 
 /// Asks what the loss of these would come to.
@@ -52,46 +52,45 @@ const WORDY: usize = 6;
 #[derive(PartialEq, Properties)]
 struct WhatIfProps {
     page: PageHandle,
+    moment: Moment,
+}
+
+/// Identifies the state that the answers are about, so that they are not recomputed for every frame.
+#[derive(Clone, Copy, PartialEq)]
+struct Moment {
     loads: u32,
+    past: u32,
+    revision: (usize, u32),
 }
 
-type Kept = Rc<RefCell<Option<WhatIf>>>;
-
-thread_local! {
-    /// The latest cluster that was asked about: who looks elsewhere for a while finds the answers again.
-    static LATEST: Kept = Kept::default();
+impl Moment {
+    fn of(page: &PageHandle) -> Self {
+        let run = page.run.revision();
+        Self { loads: run.loads, past: run.past, revision: page.run.look(WhatIf::revision) }
+    }
 }
+
+type Kept = RefCell<WhatIf>;
 
 #[component]
 fn WhatIfView(props: &WhatIfProps) -> Html {
     let page = &props.page;
-    let kept = use_memo((), |()| LATEST.with(Clone::clone));
-    page.run.look(|player| {
-        // The same cluster with something done to it, or another one?
-        let mut kept = kept.borrow_mut();
-        let scenario = player.scenario();
-        if !kept.as_ref().is_some_and(|kept| kept.is_about(scenario)) {
-            *kept = Some(WhatIf::new(scenario));
-        }
-    });
-    use_work(&kept, props.loads);
+    let kept = use_memo(props.moment, |_| RefCell::new(page.run.look(WhatIf::at)));
+    use_work(&kept, props.moment);
     let open = {
         let kept = kept.clone();
         page.on(move |page, lost: Vec<MonId>| open_run(page, &kept, lost))
     };
     let panel = use_node_ref();
-    let kept = kept.borrow();
+    let whatif = &*kept.borrow();
     // Before there are cases nothing is there to be seen.
-    let is_empty = kept.as_ref().is_none_or(|kept| kept.cases().is_empty());
+    let is_empty = whatif.cases().is_empty();
     let deps = (page.lost.clone(), is_empty);
     use_element(&panel, deps, |panel: Element| {
         if let Ok(Some(asked)) = panel.query_selector("[aria-current]") {
             into_sight(&asked);
         }
     });
-    let Some(whatif) = kept.as_ref() else {
-        return Html::default();
-    };
     let view = Answers { page, whatif, lang: page.lang, open: &open };
     html! {
         <div class="panel what-if" ref={panel}>
@@ -108,10 +107,10 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
 
 /// Works between pictures until everything is answered; makes a new picture with every answer.
 #[hook]
-fn use_work(kept: &Rc<Kept>, loads: u32) {
+fn use_work(kept: &Rc<Kept>, moment: Moment) {
     let answered = use_state(|| 0_usize);
     let (kept, setter) = (kept.clone(), answered.setter());
-    use_effect_with(loads, move |_| {
+    use_effect_with(moment, move |_| {
         let frame = Rc::new(RefCell::new(None));
         let said = Rc::new(Cell::new(usize::MAX));
         work_on(&frame, &kept, said, setter);
@@ -132,8 +131,7 @@ fn work_on(
         let begun = now_ms();
         let mut more = true;
         let answered = {
-            let mut kept = kept.borrow_mut();
-            let Some(whatif) = kept.as_mut() else { return };
+            let mut whatif = kept.borrow_mut();
             while more && now_ms() - begun < SLICE_MS {
                 more = whatif.work(CHUNK);
             }
@@ -151,8 +149,8 @@ fn work_on(
 
 /// Puts the run that stands for a case on the stage, shortly before the loss.
 fn open_run(page: &PageHandle, kept: &Kept, lost: Vec<MonId>) {
-    let found = kept.borrow().as_ref().and_then(|whatif| {
-        let case = whatif.cases().iter().find(|case| case.lost == lost)?;
+    let whatif = kept.borrow();
+    let found = whatif.cases().iter().find(|case| case.lost == lost).and_then(|case| {
         let answer = case.answer().map(|answer| answer.run);
         let run = answer.or_else(|| whatif.bare_run())?;
         Some((whatif.document(case, &run), run.at))
@@ -199,8 +197,7 @@ impl Answers<'_> {
         if self.whatif.cases().is_empty() {
             return html! { <p class="say">{ say(lang, Phrase::WhatIfSettles) }</p> };
         }
-        let (alive, needed) = (self.whatif.alive(), self.whatif.needed());
-        let spare = alive.saturating_sub(needed);
+        let spare = self.whatif.spare();
         let values = [("spare", Val::Num(spare as u64)), ("fatal", Val::Num(spare as u64 + 1))];
         let line = match spare {
             0 => lang.line(Phrase::WhatIfNoSpare, &values),
@@ -282,7 +279,7 @@ impl Answers<'_> {
 
     /// `nobody leads: 2 of 5 are left, 3 are needed`.
     fn nobody(&self, case: &Case) -> Html {
-        let all = self.page.run.look(|player| player.scenario().seats());
+        let all = self.whatif.monmap_size();
         let values = [
             ("left", Val::Num(case.left as u64)),
             ("all", Val::Num(all as u64)),
