@@ -15,10 +15,11 @@ type Arrows = &'static [(&'static str, &'static [&'static str])];
 const IN_CORE: Arrows = &[
     ("mon", &[]),
     ("text", &[]),
+    ("shell", &[]),
     ("scenario", &["mon", "sim", "text"]),
     ("sim", &["mon"]),
     ("paste", &["mon", "scenario", "text"]),
-    ("logs", &["mon", "scenario", "text"]),
+    ("logs", &["mon", "scenario", "shell", "text"]),
     ("player", &["mon", "scenario", "sim", "text"]),
 ];
 

@@ -21,6 +21,7 @@ pub mod mon;
 pub mod paste;
 pub mod player;
 pub mod scenario;
+mod shell;
 pub mod sim;
 pub mod text;
 pub mod view;

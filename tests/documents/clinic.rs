@@ -1,5 +1,6 @@
 //! The pages for the night, which the diagnosis opens by their titles.
 
+use std::collections::BTreeSet;
 use std::fs;
 
 use monscope_core::text::{Lang, Phrase};
@@ -18,4 +19,10 @@ fn the_diagnosis_finds_its_page_of_the_clinic() {
         Phrase::ClinicRestart,
     ];
     assert_eq!(titles, named.map(|title| Lang::En.say(title)));
+}
+
+#[test]
+fn both_languages_give_the_same_code() {
+    let code = |text: &'static str| text.split('`').skip(1).step_by(2).collect::<BTreeSet<_>>();
+    assert_eq!(code(include_str!("../../docs/clinic.md")), code(include_str!("../../docs/clinic.zh.md")));
 }

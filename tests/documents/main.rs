@@ -1,6 +1,7 @@
 //! What people write, paste and share: scenarios, output of Ceph, links, and the manual's own examples.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod advice;
 mod clinic;
 mod damaged;
 #[allow(dead_code, reason = "not every test needs all of its kinds of chance")]

@@ -191,7 +191,8 @@ fn command(place: &str, line: &str) {
         ["monscope", ref own @ ..] => program(place, own),
         ["trunk", "serve"] => assert!(is_there("Trunk.toml"), "{place}"),
         ["ceph", ..] => {
-            let known = line.split(" -f ").next().unwrap_or_default();
+            // `ceph daemon` and `ceph tell` print the same output.
+            let known = line.split(" -f ").next().unwrap_or_default().replace("ceph daemon", "ceph tell");
             let imported = format!("monitors 1\nimported \"{known}\"");
             assert!(read(&imported).is_ok(), "{place}: {line}");
         }

@@ -139,7 +139,7 @@ fn what_is_guessed_or_left_out_is_said() {
         (
             ["epoch 3\nfsid f\n0: 10.1.0.1:6789/0 mon.a\n", "epoch 2\nfsid g\n0: 10.1.0.2:6789/0 mon.a\n"].concat(),
             vec![
-                "Who is in the quorum is not said here: all monitors run.",
+                "Any quorum in the simulation is assumed, not observed.",
                 "This is about 2 clusters: only the first counts.",
             ],
         ),

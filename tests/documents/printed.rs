@@ -140,8 +140,8 @@ fn a_damaged_status_is_refused_where_the_damage_is() {
         (
             "\"quorum_names\"",
             "...\n\"quorum_names\"",
-            "line 4, column 1: parts of this output are missing: paste the whole output of `ceph quorum_status -f \
-             json`, or of `ceph daemon mon.X mon_status`",
+            "line 4, column 1: parts of this output are missing, so the input does not show the quorum: paste the \
+             whole output of `ceph daemon mon.X mon_status`, or of `ceph quorum_status -f json`",
         ),
         ("{ \"election_epoch\": 18,\n", "", "line 2, column 1: what stood around this output is missing or damaged"),
         (
@@ -154,10 +154,11 @@ fn a_damaged_status_is_refused_where_the_damage_is() {
         let damaged = [prompt, &sound.replacen(from, to, 1)].concat();
         let found = paste::read(&damaged).map(|scenario| scenario.to_text());
         let error = found.expect_err(to);
-        let (why, what_to_run) = error.to_string().split_once("; run `ceph quorum_status`").map_or_else(
-            || (error.to_string(), true),
-            |(why, or)| (why.to_owned(), or.contains("`ceph daemon mon.X mon_status`")),
-        );
+        let (why, what_to_run) =
+            error.to_string().split_once("; paste the output of `ceph daemon mon.X mon_status`").map_or_else(
+                || (error.to_string(), true),
+                |(why, or)| (why.to_owned(), or.contains("`ceph quorum_status`")),
+            );
         assert!(why == says && what_to_run, "{to}\n{error}\n{damaged}");
     }
     // What people, mails and word processors do to it is undone.

@@ -27,20 +27,20 @@ test("a cluster without a quorum is told whom to start, and shows that it helps"
   withPage({}, async (page) => {
     // A mail is around it.
     const diagnosis = await paste(page, `> Hi all,\n> ceph mon stat says:\n> ${five("0,1 a,b")}\n> Any idea?`);
-    await diagnosis.getByRole("heading", { name: "2 of 5 monitors can hear each other; 3 are needed." }).waitFor();
-    await diagnosis.getByText("Start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
+    await diagnosis.getByRole("heading", { name: "Only 2 of 5 monitors were heard from; a quorum needs 3." }).waitFor();
+    await diagnosis.getByText("If they are down, start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
     await diagnosis.getByText("systemctl status ceph-mon@c").waitFor();
     await diagnosis.getByRole("radio", { name: "cephadm" }).check();
     await diagnosis.getByText("systemctl status ceph-FSID@mon.c").waitFor();
     await diagnosis.getByText("Too few monitors are left").click();
-    await diagnosis.getByText("A quorum needs more than half of the monitors in the map").waitFor();
+    await diagnosis.getByText("A quorum needs more than half of those in").waitFor();
 
     await diagnosis.getByRole("button", { name: "Start mon.c", exact: true }).click();
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.runUntil(18_000));
     await page.expectMonitor("a", "leader");
     await page.expectMonitor("c", "peon");
     // It can still be read on.
-    await diagnosis.getByText("Start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
+    await diagnosis.getByText("If they are down, start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
     page.assertNoComplaints();
   }));
 
@@ -102,7 +102,7 @@ test("a link can go into a public ticket: one press takes all names out", () =>
     const again = await page.page.context().newPage();
     await again.goto(await link.inputValue());
     const there = again.getByRole("region", { name: "Monitor cluster" });
-    await there.getByRole("heading", { name: "2 of 5 monitors can hear each other; 3 are needed." }).waitFor();
+    await there.getByRole("heading", { name: "Only 2 of 5 monitors were heard from; a quorum needs 3." }).waitFor();
     assert.equal(await there.getByText("secret").count(), 0);
     page.assertNoComplaints();
   }));
@@ -116,5 +116,36 @@ test("a log says who called elections and why, and a run like it stands on the s
     await logs.getByRole("heading", { name: /elections? in/ }).waitFor();
     await logs.getByRole("button", { name: "Simulate a run like this" }).click();
     await page.monitor("oak0").waitFor();
+    page.assertNoComplaints();
+  }));
+
+const fixture = (name) => readFile(new URL(`../pasted/${name}`, import.meta.url), "utf8");
+
+test("the view of a firewalled monitor does not lead to monmap surgery", () =>
+  withPage({}, async (page) => {
+    const diagnosis = await paste(page, await fixture("advice/firewalled.json"));
+    assert.doesNotMatch(await diagnosis.textContent(), /lost for good|inject-monmap|isn't running/);
+    await diagnosis.getByText("down, hung or unreachable from mon.c").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("a bare monmap is not called healthy, also after a reload", () =>
+  withPage({}, async (page) => {
+    const diagnosis = await paste(page, await fixture("mon_dump.txt"));
+    const verdict = diagnosis.getByRole("heading", { level: 2 });
+    assert.equal(await verdict.textContent(), "The input does not show the quorum.");
+    await page.page.reload();
+    assert.equal(await verdict.textContent(), "The input does not show the quorum.");
+    page.assertNoComplaints();
+  }));
+
+test("a crafted fsid in a link does not reach a command", () =>
+  withPage({}, async (page) => {
+    const scenario = 'monitors 3\nfsid "x; echo HELLO #"\nimported "ceph status" outside a\nmon a starts down';
+    await page.open(`?autoplay=0&s=${encodeURIComponent(scenario)}`);
+    const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
+    await diagnosis.getByRole("radio", { name: "cephadm" }).check();
+    assert.doesNotMatch(await diagnosis.textContent(), /HELLO/);
+    await diagnosis.getByText("systemctl start ceph-FSID@mon.a", { exact: true }).waitFor();
     page.assertNoComplaints();
   }));

@@ -18,7 +18,7 @@ test("several logs are one run: findings with their lines, the stage, and time",
     const stop = view.getByRole("listitem").filter({ hasText: "mon.b stopped without a word" }).first();
     await stop.getByText("2 lines").click();
     await stop.getByText(/^mon\.[abc]\.log\.gz:\d+$/).first().waitFor();
-    await stop.getByText("journalctl -u ceph-mon@b").waitFor();
+    await stop.getByText("systemctl status ceph-mon@b", { exact: true }).waitFor();
 
     await view.getByRole("heading", { name: /^Nothing can be written for/ }).waitFor();
     const mon = (name) => view.getByRole("button", { name: new RegExp(`^mon\\.${name}`) });

@@ -4,6 +4,7 @@
 #[path = "../common/dice.rs"]
 mod dice;
 
+mod advice;
 mod damage;
 mod field;
 mod forms;

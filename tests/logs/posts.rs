@@ -238,7 +238,7 @@ fn what_keeps_a_monitor_outside_is_told() {
         let run = read([("-", post.as_bytes())]);
         assert_eq!(findings(&run), [finding]);
         let first = run.findings[0].text.text(monscope_core::text::Lang::En);
-        assert_eq!(first, "No election in these logs.", "nobody says that it is normal");
+        assert!(first.starts_with("No election in these logs.") && !first.contains("normal"), "{first}");
     }
 }
 

@@ -335,7 +335,14 @@ export interface Scenario {
   ask?: { at_ms: number; question: string; answers: { text: string; right?: boolean; because?: string }[] }[];
   loop?: { from_ms: number; to_ms: number }[];
   /** Where it came from, if Ceph printed it: who led (`null`: nobody), and who was outside the quorum. */
-  imported?: { command: string; leader?: MonitorRef | null; outside?: MonitorRef[]; modern?: boolean };
+  imported?: {
+    command: string;
+    /** Whether the output showed a quorum, where it named no `leader`. */
+    quorum?: boolean;
+    leader?: MonitorRef | null;
+    outside?: MonitorRef[];
+    modern?: boolean;
+  };
   /** Do those start down that were outside the quorum when Ceph printed it? */
   as_now?: boolean;
 }

@@ -40,7 +40,7 @@ function proof(lines, { line, lines: many }) {
 
 /** A command to check it with. @param {string} next @param {Words} words */
 function command(next, { check, copy, copied }) {
-  const [where, line] = next.split(/[:：]\s*(.*)/s);
+  const [where, line] = next.split("`");
   const copies = button(copy, "quiet", async () => {
     await navigator.clipboard?.writeText(line);
     copies.textContent = copied;

@@ -54,6 +54,10 @@ pub(super) fn gather(text: &str, depth: usize, into: &mut Merged) {
         }
     }
     rest.push_str(&text[from..]);
+    if hint::is_cut_off(&rest) {
+        // These are the first entries of a monmap whose end is missing, not a smaller cluster.
+        named.retain(|value| Node::root(value).get("rank").is_none());
+    }
     if let Some(value) = if named.len() > 1 { Some(named.into()) } else { named.pop() } {
         look_into(&Node::root(&value), depth, into);
     }

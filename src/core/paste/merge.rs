@@ -112,7 +112,8 @@ impl Merged {
             cluster.map = scenario.clone();
             cluster.worth = worth;
         }
-        let key = |now: &Now| (now.of_several, now.has_quorum, now.epoch, now.leader.is_some());
+        // What a monitor reports outranks a quorum that is only assumed.
+        let key = |now: &Now| (now.of_several, now.led != Led::Unsaid, now.has_quorum, now.epoch, now.leader.is_some());
         if let Some(now) = now.filter(|now| cluster.now.as_ref().is_none_or(|known| key(now) >= key(known))) {
             cluster.now = Some(now);
         }
@@ -140,7 +141,7 @@ impl Merged {
             scenario.import_remarks.push(newest);
         }
         let now = cluster.now.filter(|now| now.of_several || scenario.monitors.len() == 1);
-        say_what_is_open(&mut scenario.import_remarks, now.is_some());
+        say_what_is_open(&mut scenario.import_remarks, now.as_ref().is_some_and(|now| now.led != Led::Unsaid));
         if let Some(now) = now {
             now.start(&mut scenario, &views);
         }
@@ -207,7 +208,7 @@ impl Now {
         if let Origin::Ceph { command, down: outside, led } = &mut scenario.origin {
             *command = self.command;
             *outside = down;
-            *led = if matches!(told, Led::Mon(_)) && place.is_none() { Led::Unsaid } else { told };
+            *led = if matches!(told, Led::Mon(_)) && place.is_none() { Led::Unnamed } else { told };
         }
     }
 }

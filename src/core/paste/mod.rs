@@ -25,6 +25,7 @@ mod yaml;
 pub use encoding::FILE_MAX;
 pub use opened::{Installed, Opened, View};
 
+use crate::scenario::import::hint;
 use crate::scenario::{DocError, Origin, Place, Scenario, limits};
 use crate::text::Phrase;
 
@@ -94,7 +95,9 @@ fn find(document: &str) -> Result<Opened, DocError> {
         // What people write is shorter than what Ceph prints.
         return Err(plain);
     }
-    Err(refusal::explain(&bare, known, plain))
+    // In truncated JSON, the start of each line can be mistaken for a log prefix and stripped.
+    let evidence = if known.is_none() && hint::is_cut_off(&text) { &text } else { &bare };
+    Err(refusal::explain(evidence, known, plain))
 }
 
 fn is_scenario_json(text: &str) -> bool {

@@ -19,6 +19,8 @@ pub(super) struct Named {
     pub(super) election_epoch: Option<u64>,
     /// Does the form tell that this is nautilus or later?
     pub(super) is_modern: bool,
+    /// `is_up` comes from a process list or a log, neither of which shows the current quorum.
+    pub(super) is_quorum_assumed: bool,
 }
 
 #[derive(Clone, Default)]
@@ -81,6 +83,7 @@ impl Named {
         if self.is_modern {
             import.edition = Edition::Modern;
         }
+        import.is_quorum_assumed = self.is_quorum_assumed || self.mons.iter().any(|mon| mon.is_up.is_none());
         import.leader = self.leader;
         import.fsid = self.fsid;
         import.monmap_epoch = self.monmap_epoch;

@@ -245,11 +245,14 @@ pub enum Origin {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Led {
+    /// The input does not show whether there is a quorum.
     #[default]
     Unsaid,
-    /// Nobody: there was no quorum.
+    /// The monitors that answered are in no quorum. The others may have one.
     Nobody,
     Mon(MonId),
+    /// The input shows a quorum, but does not name its leader.
+    Unnamed,
 }
 
 impl Scenario {

@@ -34,11 +34,11 @@ phrases! {
     PrintedNoRelease = "`min_mon_release` was left out: no known release has the number {number}.",
     PrintedGuessed = "`{command}` doesn't name the election strategy: `classic` was assumed.",
     PrintedNoAddresses = "`{command}` doesn't print addresses: these were made up.",
-    PrintedRanksGuessed = "Ranks and quorum are not said here: ranks go by address, and all monitors run.",
+    PrintedRanksGuessed = "The simulation assumes that ranks follow addresses and that all monitors are running.",
     PrintedNewest = "Of {count} maps, only the newest counts: epoch {epoch}.",
     PrintedAnswers = "Of {count} answers, only one counts: that of {name}.",
-    PrintedCutOff = "parts of this output are missing: paste the whole output of `ceph quorum_status -f json`, or of \
-        `ceph daemon mon.X mon_status`",
+    PrintedCutOff = "parts of this output are missing, so the input does not show the quorum: paste the whole output \
+        of `ceph daemon mon.X mon_status`, or of `ceph quorum_status -f json`",
     PrintedNoTiebreaker = "Stretch mode without a tiebreaker is not simulated: the cluster runs without stretch mode.",
     CephRefusesOption = "Ceph refuses {value} for {name}: it accepts {range}. Here it runs all the same.",
     CephRefusesStretch = "Ceph refuses stretch mode with the strategy `{strategy}`: it needs `connectivity`. Here it \

@@ -16,8 +16,8 @@ phrases! {
     PickNone = "No story mentions this.",
     PickPaste = "Paste or open …",
     PasteTitle = "Your own cluster or scenario",
-    PasteHint = "Paste the output of {=strong}ceph mon dump -f json{/}, {=strong}ceph quorum_status{/} or \
-        {=strong}ceph daemon mon.X mon_status{/}, or a scenario. You can also drop a file anywhere on the page.",
+    PasteHint = "Paste the output of {=strong}ceph daemon mon.X mon_status{/}, which works without a quorum, or of \
+        {=strong}ceph quorum_status{/}, or a scenario. You can also drop a file anywhere on the page.",
     PasteLabel = "Document",
     PasteFile = "Open a file …",
     PasteRun = "Run it",

@@ -4,7 +4,8 @@ use super::Phrase;
 
 phrases! {
     // The whole.
-    LogsNone = "No election in these logs: that is normal.",
+    LogsNone = "No election in these logs. This does not show whether there is a quorum. Package installs log \
+        elections to /var/log/ceph/ceph-mon.NAME.log, not to the journal.",
     LogsNoElection = "No election in these logs.",
     LogsElections = "{count} in {span}. {outage} {verdict}",
     LogsRhythm = "{count} in {span}, every {pause}. {outage} {verdict}",
@@ -62,15 +63,15 @@ phrases! {
     LogsWrites = "{count} commands of one kind wrote to the monitors' store, beginning {when}.",
 
     // What to check next.
-    LogsCheckProcess = "On the host of {mon}: journalctl -u ceph-mon@{name} | grep -iE 'killed|oom|status='",
-    LogsCheckHost = "On the host of {mon}: systemctl status ceph-mon@{name}",
-    LogsCheckLink = "On the host of {mon}: nc -zv {address} 3300, and the same with port 6789",
-    LogsCheckNetwork = "On the host of {mon}: ceph daemon mon.{name} mon_status",
-    LogsCheckStore = "On the host of {mon}: iostat -x 1, and look for slow disks",
-    LogsCheckClock = "ceph time-sync-status, and on each host: chronyc tracking",
-    LogsCheckFsid = "On the host of {mon}: grep fsid /etc/ceph/ceph.conf, and the same on the others",
-    LogsCheckMemory = "On the host of {mon}: free -h, and du -sh /var/lib/ceph/mon",
-    LogsCheckDisk = "On the host of {mon}: df -h /var/lib/ceph/mon",
+    LogsCheckProcess = "On the host of {mon}, read the end of its log: `{command}`",
+    LogsCheckHost = "On the host of {mon}, check the service: `{command}`",
+    LogsCheckLink = "On the host of {mon}, test the connection, then repeat with port 6789: `{command}`",
+    LogsCheckNetwork = "On the host of {mon}, query its state: `{command}`",
+    LogsCheckStore = "On the host of {mon}, look for a slow disk: `{command}`",
+    LogsCheckClock = "Show the clock skew that the leader measured: `{command}`",
+    LogsCheckFsid = "On the host of {mon}, read its fsid and compare it with that of the other monitors: `{command}`",
+    LogsCheckMemory = "On the host of {mon}, check free memory: `{command}`",
+    LogsCheckDisk = "On the host of {mon}, check free disk space: `{command}`",
 
     // What was assumed, or couldn't be read.
     LogsNoLog = "{file}: no line of it begins with a time, so that it is no log.",

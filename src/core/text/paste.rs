@@ -4,8 +4,8 @@ use super::Phrase;
 
 phrases! {
     // What to do instead; it ends every refusal.
-    GivenInstead = "run `ceph quorum_status` and paste what it prints, or `ceph daemon mon.X mon_status` on a \
-        monitor's host if there is no quorum",
+    GivenInstead = "paste the output of `ceph daemon mon.X mon_status` from a monitor's host, or of `ceph \
+        quorum_status` if there is a quorum",
     GivenEach = "run `ceph daemon mon.X mon_status` on each monitor's host, and paste all answers together",
     GivenThen = "{what}; {instead}",
 
@@ -47,7 +47,8 @@ phrases! {
     GivenUnplaced = "Monitors that never joined have no address yet: theirs were made up.",
     GivenHidden = "Addresses that can't be read here were made up.",
     GivenUnnamed = "Monitors whose names are not said here are called after their ranks.",
-    GivenQuorum = "Who is in the quorum is not said here: all monitors run.",
+    GivenQuorum = "Any quorum in the simulation is assumed, not observed.",
+    GivenPastQuorum = "A log shows only past quorums. To see its elections, use `monscope run --log`.",
     GivenClusters = "This is about {count} clusters: only the first counts.",
     GivenHalves = "{some} hear only each other, and so do {others}: test the network between them.",
     GivenRanks = "Ranks are not said here: they go by address.",

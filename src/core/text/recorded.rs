@@ -8,8 +8,8 @@ phrases! {
     RecordedReading = "Reading {name}: {done} of {all} MB",
     RecordedStop = "Stop",
     RecordedStopped = "Reading was stopped: what comes later is missing.",
-    RecordedNothing = "This is a log, but no line of it tells of monitors. On the host of a monitor, its own log is \
-        /var/log/ceph/ceph-mon.NAME.log, or: journalctl -u ceph-mon@NAME",
+    RecordedNothing = "This log has no lines about monitors. With a package install, use \
+        /var/log/ceph/ceph-mon.NAME.log from the monitor's host.",
     RecordedAdd = "Add logs",
     RecordedSimulate = "Simulate a run like this",
     RecordedSimulated = "This run is simulated. It has the rhythm of your logs: try cures on it.",

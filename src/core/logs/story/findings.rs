@@ -4,6 +4,7 @@ use crate::logs::run::{Finding, Kind, Reason, Run, Sure, When};
 use crate::logs::story::incidents::Incident;
 use crate::logs::text::commands::OF_THE_MAP;
 use crate::logs::text::stamp::Instant;
+use crate::shell::{Command, Target};
 use crate::text::{Phrase, Said};
 
 const SECOND: i64 = 1_000_000;
@@ -14,7 +15,7 @@ const MANY: usize = 6;
 const LINES_MAX: usize = 50;
 
 pub(in crate::logs) fn find(run: &Run, incidents: Vec<Incident>) -> Vec<Finding> {
-    let mut found: Vec<Finding> = vec![all(run, !incidents.is_empty())];
+    let mut found: Vec<Finding> = vec![all(run)];
     found.extend(incidents.into_iter().map(|incident| finding(run, incident)));
     found.extend(run.clocks.iter().filter_map(|clock| {
         let ahead = clock.ahead.filter(|ahead| ahead.abs() > SKEW)?;
@@ -28,7 +29,7 @@ pub(in crate::logs) fn find(run: &Run, incidents: Vec<Incident>) -> Vec<Finding>
             is: Sure::Concluded,
             count: 1,
             text: text.with("other", names(run, &[first])),
-            next: Some(Phrase::LogsCheckClock.into()),
+            next: next(run, Kind::ClockSkew, &[clock.monitor]),
             lines: Vec::new(),
         })
     }));
@@ -70,7 +71,7 @@ fn when(when: When) -> Said {
     if from == to { Phrase::LogsAt.with("at", from) } else { Phrase::LogsBetween.with("from", from).with("to", to) }
 }
 
-fn all(run: &Run, has_incidents: bool) -> Finding {
+fn all(run: &Run) -> Finding {
     let (from, to) = (run.from.unwrap_or_default(), run.to.unwrap_or_default());
     let count = run.elections.len() as u64;
     let lines = run.elections.iter().flat_map(|election| election.lines.iter().copied()).take(LINES_MAX).collect();
@@ -85,7 +86,7 @@ fn all(run: &Run, has_incidents: bool) -> Finding {
         lines,
     };
     if count == 0 {
-        return finding(if has_incidents { Phrase::LogsNoElection } else { Phrase::LogsNone }.into());
+        return finding(Phrase::LogsNone.into());
     }
     let elections = match count {
         1 => Phrase::LogsOneElection.into(),
@@ -132,7 +133,7 @@ fn pause(run: &Run) -> Option<Said> {
 pub(in crate::logs) fn finding(run: &Run, incident: Incident) -> Finding {
     let Incident { kind, monitors, is, mut lines, number, .. } = incident;
     let phrase = match kind {
-        Kind::Elections => Phrase::LogsNone,
+        Kind::Elections => Phrase::LogsNoElection,
         Kind::NoMajority => Phrase::LogsNoMajority,
         Kind::CrashLoop => Phrase::LogsCrashLoop,
         Kind::BrokenLink => Phrase::LogsBrokenLink,
@@ -169,22 +170,23 @@ pub(in crate::logs) fn finding(run: &Run, incident: Incident) -> Finding {
     Finding { kind, next: next(run, kind, &monitors), monitors, when: incident.when, is, count: number, text, lines }
 }
 
+/// The next step: a sentence that ends with one command in backticks.
 fn next(run: &Run, kind: Kind, monitors: &[usize]) -> Option<Said> {
-    let phrase = match kind {
-        Kind::CrashLoop | Kind::Stop | Kind::Crash => Phrase::LogsCheckProcess,
-        Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => Phrase::LogsCheckHost,
-        Kind::BrokenLink => Phrase::LogsCheckLink,
-        Kind::CutOff | Kind::LeftOut | Kind::NoMajority | Kind::Outside => Phrase::LogsCheckNetwork,
-        Kind::SlowStore => Phrase::LogsCheckStore,
-        Kind::ClockSkew => Phrase::LogsCheckClock,
-        Kind::DiskFull => Phrase::LogsCheckDisk,
-        Kind::LateLease => Phrase::LogsCheckStore,
-        Kind::OtherCluster => Phrase::LogsCheckFsid,
-        Kind::OutOfMemory => Phrase::LogsCheckMemory,
+    let (phrase, command) = match kind {
+        Kind::CrashLoop | Kind::Crash => (Phrase::LogsCheckProcess, Command::ReadLog),
+        Kind::Stop | Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => (Phrase::LogsCheckHost, Command::ServiceStatus),
+        Kind::BrokenLink => (Phrase::LogsCheckLink, Command::TestPort),
+        Kind::CutOff | Kind::LeftOut | Kind::NoMajority | Kind::Outside => {
+            (Phrase::LogsCheckNetwork, Command::MonStatus)
+        }
+        Kind::SlowStore | Kind::LateLease => (Phrase::LogsCheckStore, Command::DiskLatency),
+        Kind::ClockSkew => (Phrase::LogsCheckClock, Command::TimeSyncStatus),
+        Kind::DiskFull => (Phrase::LogsCheckDisk, Command::DiskSpace),
+        Kind::OtherCluster => (Phrase::LogsCheckFsid, Command::MonStatus),
+        Kind::OutOfMemory => (Phrase::LogsCheckMemory, Command::Memory),
         _ => return None,
     };
-    let first = monitors.first().copied()?;
-    let other = monitors.get(1).and_then(|other| run.monitors.get(*other)?.address.as_deref());
-    let host = other.and_then(|address| address.rsplit_once(':')).map_or("ADDRESS", |(host, _)| host);
-    Some(phrase.with("mon", names(run, &[first])).with("name", run.name(first)).with("address", host))
+    let peer_address = monitors.get(1).and_then(|peer| run.monitors.get(*peer)?.address.as_deref());
+    let target = Target::new(run.name(*monitors.first()?), None, peer_address);
+    Some(phrase.with("mon", format!("mon.{}", target.name())).with("command", command.for_packages(&target)))
 }

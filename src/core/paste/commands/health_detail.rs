@@ -27,6 +27,8 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     }
     named.mons.extend(lines.on(LENGTH).iter().map_while(|line| down(line)));
     named.is_modern = lines.this().contains("v2:") || lines.this().contains("v1:");
+    // Monitors also write these lines to their logs.
+    named.is_quorum_assumed = ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.this().contains(prefix));
     named.answer()
 }
 

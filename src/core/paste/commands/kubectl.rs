@@ -12,7 +12,7 @@ const COMMAND: &str = "kubectl get";
 /// `rook-ceph-mon-a  ClusterIP  10.96.11.231  <none>  6789/TCP,3300/TCP  5d`
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let mons = lines.rows(row)?;
-    Named { command: COMMAND, mons, ..Named::default() }.answer()
+    Named { command: COMMAND, mons, is_quorum_assumed: true, ..Named::default() }.answer()
 }
 
 fn row(line: &str) -> Option<Mon> {
@@ -43,7 +43,7 @@ fn of_pod(name: &str) -> Option<&str> {
 
 /// The same as JSON or YAML: one object, or a list of them.
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
-    let mut named = Named { command: COMMAND, ..Named::default() };
+    let mut named = Named { command: COMMAND, is_quorum_assumed: true, ..Named::default() };
     let items = node.get("items");
     for item in items.as_ref().unwrap_or(node).items_or_one() {
         let meta = item.get("metadata")?;

@@ -8,10 +8,9 @@ use crate::text::Phrase;
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     const LENGTH: usize = 400;
     const SOON: usize = 20;
-    let (before, _) = lines.this().split_once(" is new leader, mons ")?;
     let members = quorum(lines.this())?;
     let mon = |(rank, name): &(usize, &str), is_up| Mon { rank: Some(*rank), ..Mon::new(name, Some(is_up)) };
-    let mut named = Named { command: "ceph log last", ..Named::default() };
+    let mut named = Named { command: "ceph log last", is_quorum_assumed: true, ..Named::default() };
     named.mons = members.iter().map(|member| mon(member, true)).collect();
     // The others exist, too, and an earlier quorum may have had them.
     let all = lines.on(SOON).iter().find_map(|line| count(line)).unwrap_or_default();
@@ -28,9 +27,9 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
         is_unnamed |= known.is_none();
         named.mons.push(mon(known.unwrap_or(&(rank, &unnamed)), false));
     }
-    named.leader = before.rsplit_once("mon.").map_or("", |(_, name)| name).to_owned();
     let mut found = named.answer()?;
     if let Ok(Answer { scenario: Some(scenario), .. }) = &mut found {
+        scenario.import_remarks.push(Phrase::GivenPastQuorum.into());
         scenario.import_remarks.extend(is_unnamed.then(|| Phrase::GivenUnnamed.into()));
     }
     Some(found)

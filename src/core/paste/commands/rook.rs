@@ -44,5 +44,5 @@ pub(super) fn endpoints(lines: &Lines<'_>) -> Option<Found> {
     if !missed.is_empty() {
         mons.iter_mut().for_each(|mon| mon.is_up = Some(!missed.contains(&mon.name.as_str())));
     }
-    Named { command: "rook-ceph-mon-endpoints", mons, ..Named::default() }.answer()
+    Named { command: "rook-ceph-mon-endpoints", mons, is_quorum_assumed: true, ..Named::default() }.answer()
 }

@@ -67,6 +67,15 @@ pub const MAPS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon-endpoints"];
 /// Whatever else names monitors.
 pub const OTHER_TOOLS: &str = "Ceph's tools";
 
+/// The default of `imported.quorum`. Documents saved without that field count as showing a quorum only if their command
+/// always prints one. `ceph mon dump` does so only in JSON, which is certain only if monitors are listed as outside.
+pub(super) fn implies_quorum(command: &str, lists_outside: bool) -> bool {
+    match command {
+        "ceph mon dump" => lists_outside,
+        _ => command != OTHER_TOOLS && !MAPS.contains(&command),
+    }
+}
+
 /// Every word that begins something in the text form.
 pub fn words() -> Vec<&'static str> {
     const LINKING: &[&str] = &["after", "all", "at", "by", "every", "from", "how", "never", "none", "then", "to"];

@@ -303,7 +303,7 @@ fn options(count: usize) -> impl Strategy<Value = Options> {
 }
 
 fn origin(count: usize) -> impl Strategy<Value = Origin> {
-    let led = prop_oneof![Just(Led::Unsaid), Just(Led::Nobody), mon(count).prop_map(Led::Mon)];
+    let led = prop_oneof![Just(Led::Unsaid), Just(Led::Unnamed), Just(Led::Nobody), mon(count).prop_map(Led::Mon)];
     let ceph = (select(keywords::COMMANDS), mons(count), any::<bool>(), led);
     prop_oneof![
         4 => Just(Origin::Written),

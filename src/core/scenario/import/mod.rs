@@ -42,6 +42,8 @@ pub(crate) struct Import {
     /// The name of the leader; empty: not said.
     pub(crate) leader: String,
     pub(crate) no_quorum: bool,
+    /// `quorum` says which monitors to start in the simulation, but is no evidence of a current quorum.
+    pub(crate) is_quorum_assumed: bool,
     /// `None`: as it is now if it names a quorum.
     pub(crate) as_now: Option<bool>,
     pub(crate) mons: Vec<Member>,
@@ -155,8 +157,10 @@ pub(crate) fn build(mut import: Import) -> Result<Scenario, DocError> {
     scenario.marked_down = named(&import.marked_down);
     scenario.marked_down.sort_by_cached_key(|mon| u64::from(mon.0));
     let led = match named(&import.leader).first() {
+        _ if import.is_quorum_assumed => Led::Unsaid,
         Some(leader) => Led::Mon(*leader),
         None if import.no_quorum => Led::Nobody,
+        None if quorum.is_some() => Led::Unnamed,
         None => Led::Unsaid,
     };
     scenario.origin = Origin::Ceph { command: import.command, down, led };

@@ -162,7 +162,9 @@ fn in_rank_order(import: &mut Import, mut listed: Vec<Member>, after: &str) -> R
     listed.sort_by_cached_key(|member| keys.iter().filter(|other| **other < key(member)).count() as u64);
     let mut others = listed.into_iter();
     import.mons = places.into_iter().filter_map(|place| place.or_else(|| others.next())).collect();
-    import.quorum = (!set.is_empty()).then_some(set);
+    // A line that was cut off or folded has fewer names than ranks.
+    import.quorum = (set.len() == ranks.split(',').count()).then_some(set);
+    import.is_quorum_assumed = import.quorum.is_none();
     let disallowed = after.split_once("disallowed_leaders: {").is_some_and(|(_, rest)| !rest.starts_with('}'));
     let leader: Option<usize> = number_after(after, "leader ").map(|rank| rank as usize);
     if let Some(member) = leader.and_then(|leader| import.mons.get(leader)) {

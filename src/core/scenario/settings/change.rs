@@ -46,7 +46,7 @@ impl Settings {
         if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
             *down = members.those(down);
             if let Led::Mon(mon) = *led {
-                *led = members.one(mon).map_or(Led::Unsaid, Led::Mon);
+                *led = members.one(mon).map_or(Led::Unnamed, Led::Mon);
             }
         }
         self.elects_by(&mut scenario, &mut left);

@@ -1,11 +1,12 @@
-//! The commands with which one sees for oneself, for each way to install Ceph.
+//! Selects the commands that a diagnosis suggests.
 
 use serde::Serialize;
 
 use super::Case;
 use crate::mon::MonId;
+use crate::scenario::{default_addr, limits};
+use crate::shell::{Command, Target};
 use crate::text::Phrase;
-use crate::view::wording::Val;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Check {
@@ -15,76 +16,46 @@ pub struct Check {
     pub rook: String,
 }
 
-/// A question and its commands: packages, cephadm, Rook.
-type Row = (Phrase, [&'static str; 3]);
+/// Keeps the list short in a large cluster: the commands differ only in the name.
+const MAX_MONITORS: usize = 4;
 
-const RUNS: Row = (
-    Phrase::CheckRuns,
-    [
-        "systemctl status ceph-mon@{id}",
-        "systemctl status ceph-{fsid}@mon.{id}",
-        "kubectl -n rook-ceph get pods -l mon={id}",
-    ],
-);
-const START: Row = (
-    Phrase::CheckStart,
-    [
-        "systemctl start ceph-mon@{id}",
-        "systemctl start ceph-{fsid}@mon.{id}",
-        "kubectl -n rook-ceph rollout restart deploy/rook-ceph-mon-{id}",
-    ],
-);
-/// This needs no quorum.
-const SEES: Row = (
-    Phrase::CheckSees,
-    [
-        "ceph daemon mon.{id} mon_status",
-        "cephadm enter --name mon.{id} -- ceph daemon mon.{id} mon_status",
-        "kubectl -n rook-ceph exec deploy/rook-ceph-mon-{id} -c mon -- ceph daemon mon.{id} mon_status",
-    ],
-);
-const BEFORE: Row = (
-    Phrase::CheckBefore,
-    [
-        "journalctl -u ceph-mon@{id} --since -1h",
-        "cephadm logs --name mon.{id} -- --since -1h",
-        "kubectl -n rook-ceph logs deploy/rook-ceph-mon-{id} -c mon --since 1h",
-    ],
-);
-const QUORUM: Row = (
-    Phrase::CheckQuorum,
-    [
-        "ceph quorum_status -f json-pretty",
-        "cephadm shell -- ceph quorum_status -f json-pretty",
-        "kubectl -n rook-ceph exec deploy/rook-ceph-tools -- ceph quorum_status -f json-pretty",
-    ],
-);
-const STOP: Row = (
-    Phrase::CheckStop,
-    [
-        "ceph mon ok-to-stop {id}",
-        "cephadm shell -- ceph mon ok-to-stop {id}",
-        "kubectl -n rook-ceph exec deploy/rook-ceph-tools -- ceph mon ok-to-stop {id}",
-    ],
-);
-
-/// Does it run, how is it started, and why did it stop?
-pub(super) fn starts(case: &Case<'_>, mon: MonId) -> Vec<Check> {
-    [RUNS, START, BEFORE].map(|row| check(case, row, mon)).into()
+/// Tells down from hung from unreachable for each monitor, then shows the follow-up steps for the first one.
+pub(super) fn investigate(case: &Case<'_>, unheard: &[MonId]) -> Vec<Check> {
+    let triage = [(Phrase::CheckRuns, Command::ServiceStatus), (Phrase::CheckAnswers, Command::MonStatus)];
+    let follow_up = [
+        (Phrase::CheckPort, Command::TestPort),
+        (Phrase::CheckBefore, Command::ReadLog),
+        (Phrase::CheckAllowStart, Command::AllowStart),
+        (Phrase::CheckStart, Command::Start),
+    ];
+    [build(case, unheard, &triage), build(case, &unheard[..unheard.len().min(1)], &follow_up)].concat()
 }
 
-/// What does each say itself?
-pub(super) fn sees(case: &Case<'_>, mons: &[MonId]) -> Vec<Check> {
-    mons.iter().map(|mon| check(case, SEES, *mon)).collect()
+/// Asks each monitor for its own view, which needs no quorum.
+pub(super) fn query(case: &Case<'_>, mons: &[MonId]) -> Vec<Check> {
+    build(case, mons, &[(Phrase::CheckSees, Command::MonStatus)])
 }
 
-pub(super) fn healthy(case: &Case<'_>, leader: MonId) -> Vec<Check> {
-    [QUORUM, STOP].map(|row| check(case, row, leader)).into()
+pub(super) fn guard_stop(case: &Case<'_>, mon: MonId) -> Vec<Check> {
+    build(case, &[mon], &[(Phrase::CheckQuorum, Command::QuorumStatus), (Phrase::CheckStop, Command::OkToStop)])
 }
 
-fn check(case: &Case<'_>, (phrase, commands): Row, mon: MonId) -> Check {
-    let name = &case.scenario.monitors[mon.index()].name;
-    let fsid = case.scenario.fsid.as_deref().unwrap_or("FSID");
-    let [packages, cephadm, rook] = commands.map(|command| command.replace("{id}", name).replace("{fsid}", fsid));
-    Check { text: case.lang.text(phrase, &[("mon", Val::Text(&case.name(mon)))]), packages, cephadm, rook }
+pub(super) fn target<'a>(case: &'a Case<'_>, mon: MonId) -> Target<'a> {
+    let spec = case.spec(mon);
+    // The readers fill missing addresses with the defaults, and a command must not name an invented host.
+    let may_be_invented = (0..2 * limits::MONS_MAX as usize).any(|index| default_addr(index) == spec.addr);
+    Target::new(&spec.name, case.scenario.fsid.as_deref(), (!may_be_invented).then_some(&spec.addr))
+}
+
+fn build(case: &Case<'_>, mons: &[MonId], steps: &[(Phrase, Command)]) -> Vec<Check> {
+    let checks = mons.iter().take(MAX_MONITORS).flat_map(|&mon| {
+        let target = target(case, mon);
+        steps.iter().map(move |(phrase, command)| Check {
+            text: phrase.with("mon", case.name(mon)).text(case.lang),
+            packages: command.for_packages(&target),
+            cephadm: command.for_cephadm(&target),
+            rook: command.for_rook(&target),
+        })
+    });
+    checks.collect()
 }

@@ -11,7 +11,6 @@ use serde::Serialize;
 use super::wording::{Lang, Phrase, Val};
 use crate::mon::{MonId, Span, State};
 use crate::player::trial::Calm;
-use crate::scenario::format::keywords::MAPS;
 use crate::scenario::{Action, Led, MonSpec, Origin, Scenario, Strategy};
 pub use checks::Check;
 pub use losses::Loss;
@@ -25,13 +24,14 @@ const BEFORE: Span = Span::from_secs(1);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Diagnosis {
+    /// Whether the input shows a quorum. `false` does not prove that there is none.
     pub quorum: bool,
     pub leader: Option<String>,
     pub monitors: usize,
     /// How many of them hear each other, and how many must.
     pub alive: usize,
     pub needed: usize,
-    /// What matters most, in two sentences.
+    /// The verdict, then the next step.
     pub says: Vec<String>,
     pub cures: Vec<Cure>,
     pub outside: Vec<Outside>,
@@ -88,7 +88,8 @@ pub fn diagnose(scenario: &Scenario, lang: Lang) -> Option<Diagnosis> {
         ..Diagnosis::default()
     };
     Some(match case.calm.leader() {
-        Some(leader) if *led == Led::Nobody || case.is_unsaid() => case.not_yet(leader, counts),
+        _ if *led == Led::Unsaid => case.unknown_quorum(counts),
+        Some(leader) if *led == Led::Nobody => case.not_yet(leader, counts),
         Some(leader) => case.healthy(leader, counts),
         None => case.without_quorum(counts),
     })
@@ -98,12 +99,6 @@ impl Case<'_> {
     /// Did somebody lead when it was printed?
     const fn had_quorum(&self) -> bool {
         matches!(self.scenario.origin, Origin::Ceph { led: Led::Mon(_), .. })
-    }
-
-    /// Does nothing that was printed tell who runs?
-    fn is_unsaid(&self) -> bool {
-        matches!(&self.scenario.origin, Origin::Ceph { command, down, led: Led::Unsaid }
-            if MAPS.contains(command) && down.is_empty())
     }
 
     fn spec(&self, mon: MonId) -> &MonSpec {
@@ -143,6 +138,28 @@ impl Case<'_> {
         Show { at_ms: 0, ..self.show(Phrase::DiagnosisWatch, &[mon], &[]) }
     }
 
+    /// The monitors whose view the input gives.
+    fn observers(&self) -> String {
+        let mut mons = self.living();
+        mons.retain(|mon| outside::answered(self, *mon));
+        if mons.is_empty() { self.lang.owned(Phrase::DiagnosisObserver) } else { self.lang.list(&self.names(&mons)) }
+    }
+
+    /// A monitor that is cut off reports the same as the last survivor, so neither may be assumed.
+    fn describe_unheard(&self, unheard: &[MonId], needed: usize) -> String {
+        let phrase = if unheard.len() >= needed { Phrase::DiagnosisUnheardMajority } else { Phrase::DiagnosisUnheard };
+        phrase.with("mons", self.lang.list(&self.names(unheard))).with("observers", self.observers()).text(self.lang)
+    }
+
+    fn unknown_quorum(&self, counts: Diagnosis) -> Diagnosis {
+        Diagnosis {
+            says: vec![self.lang.owned(Phrase::DiagnosisUnsaid), self.lang.owned(Phrase::DiagnosisAskEach)],
+            checks: [checks::query(self, &self.living()), checks::investigate(self, self.silent)].concat(),
+            clinic: vec![self.lang.say(Phrase::ClinicTooFew), self.lang.say(Phrase::ClinicOutside)],
+            ..counts
+        }
+    }
+
     fn without_quorum(&self, counts: Diagnosis) -> Diagnosis {
         let lang = self.lang;
         let (alive, all, needed) = (counts.alive, counts.monitors, counts.needed);
@@ -154,7 +171,7 @@ impl Case<'_> {
         let silent: Vec<MonId> = self.silent.iter().copied().filter(can_start).collect();
         if missing == 0 || missing > silent.len() {
             let says = [Phrase::DiagnosisStuck, Phrase::DiagnosisAskEach].map(|phrase| lang.owned(phrase));
-            let checks = checks::sees(self, &self.living());
+            let checks = checks::query(self, &[&self.living(), self.silent].concat());
             return Diagnosis {
                 says: says.into(),
                 checks,
@@ -172,13 +189,12 @@ impl Case<'_> {
             _ => (Phrase::DiagnosisStartSome, lang.list(&self.names(&silent))),
         };
         let start = lang.text(start, &[("mons", Val::Text(&mons)), ("count", count(missing))]);
-        let mut checks = checks::starts(self, silent[0]);
-        checks.extend(checks::sees(self, &self.living()[..1.min(alive)]));
+        let checks = checks::investigate(self, &silent);
         Diagnosis {
-            says: vec![few, start],
+            says: vec![few, self.describe_unheard(&silent, needed), start],
             cures: silent.windows(missing).take(CURES).map(|mons| self.cure(mons)).collect(),
             checks,
-            clinic: vec![lang.say(Phrase::ClinicTooFew), lang.say(Phrase::ClinicLost)],
+            clinic: vec![lang.say(Phrase::ClinicTooFew), lang.say(Phrase::ClinicOutside)],
             ..counts
         }
     }
@@ -191,13 +207,14 @@ impl Case<'_> {
     fn cure(&self, mons: &[MonId]) -> Cure {
         let deeds = [(Span::ZERO, Action::Restart(mons.to_vec()))];
         let outcome = self.calm.try_out(&deeds);
+        let started = self.lang.list(&self.names(mons));
         let text = match outcome.leads {
             Some(leader) => {
                 let span = self.lang.span_whole(outcome.outage);
-                let values = [("mon", self.name(leader)), ("span", span)];
+                let values = [("mon", self.name(leader)), ("span", span), ("mons", started)];
                 self.lang.text(Phrase::DiagnosisCure, &values.each_ref().map(|(name, text)| (*name, Val::Text(text))))
             }
-            None => self.lang.owned(Phrase::DiagnosisNoCure),
+            None => Phrase::DiagnosisNoCure.with("mons", started).text(self.lang),
         };
         Cure {
             start: mons.iter().map(|mon| self.scenario.monitors[mon.index()].name.clone()).collect(),
@@ -214,10 +231,7 @@ impl Case<'_> {
         let would = if counts.needed == 1 { Phrase::DiagnosisWouldLeadAlone } else { Phrase::DiagnosisWouldLead };
         let would = lang.text(would, &[("mon", Val::Text(&mon)), ("need", need)]);
         let unheard = self.living().into_iter().filter(|mon| !outside::answered(self, *mon));
-        let unheard: Vec<MonId> = unheard.take(CURES).collect();
-        let mut checks: Vec<Check> = unheard.iter().flat_map(|mon| checks::starts(self, *mon)).collect();
-        checks.truncate(2);
-        checks.extend(checks::sees(self, &unheard));
+        let checks = checks::query(self, &unheard.collect::<Vec<_>>());
         let answered = self.living().into_iter().filter(|mon| outside::answered(self, *mon)).count();
         let says = if answered >= counts.needed {
             // Each of them was asked, so it isn't that they don't run.
@@ -226,9 +240,14 @@ impl Case<'_> {
             let then = if is_electing { Phrase::DiagnosisElecting } else { Phrase::DiagnosisPorts };
             vec![lang.owned(Phrase::DiagnosisStuck), lang.owned(then)]
         } else {
-            vec![self.not_known(), would]
+            vec![self.not_known(), lang.owned(Phrase::DiagnosisAskEach), would]
         };
-        Diagnosis { says, checks, clinic: vec![lang.say(Phrase::ClinicTooFew), lang.say(Phrase::ClinicLost)], ..counts }
+        Diagnosis {
+            says,
+            checks,
+            clinic: vec![lang.say(Phrase::ClinicTooFew), lang.say(Phrase::ClinicOutside)],
+            ..counts
+        }
     }
 
     /// What was printed of a quorum that may or may not be there.
@@ -236,8 +255,7 @@ impl Case<'_> {
         let copies = |mon: &MonId| self.spec(*mon).state == Some(State::Synchronizing);
         match self.living().into_iter().find(copies) {
             Some(mon) => self.lang.text(Phrase::DiagnosisCopies, &[("mon", Val::Text(&self.name(mon)))]),
-            None if self.is_unsaid() => self.lang.owned(Phrase::DiagnosisUnsaid),
-            None => self.lang.owned(Phrase::DiagnosisNobody),
+            None => Phrase::DiagnosisNobody.with("mons", self.observers()).text(self.lang),
         }
     }
 
@@ -259,11 +277,9 @@ impl Case<'_> {
             _ => Phrase::DiagnosisSpare,
         };
         let bears = lang.text(bears, &[("spare", count(spare)), ("fatal", count(spare + 1))]);
-        let mut checks = match self.silent.iter().find(|mon| !outside::answered(self, **mon)) {
-            Some(silent) => checks::starts(self, *silent),
-            None => Vec::new(),
-        };
-        checks.extend(checks::healthy(self, leader));
+        let unheard: Vec<MonId> = self.silent.iter().copied().filter(|mon| !outside::answered(self, *mon)).collect();
+        let mut checks = checks::investigate(self, &unheard);
+        checks.extend(checks::guard_stop(self, leader));
         let mut notes = losses::notes(self, leader, spare);
         if !self.silent.is_empty() {
             let mons = lang.list(&self.names(self.silent));
@@ -336,14 +352,16 @@ mod tests {
         assert_eq!(
             found.says,
             [
-                "2 of 5 monitors can hear each other; 3 are needed.",
-                "Start mon.c, mon.d or mon.e: any one of them is enough.",
+                "Only 2 of 5 monitors were heard from; a quorum needs 3.",
+                "mon.c, mon.d and mon.e may be down, hung or unreachable from the monitor that answered. They may have \
+                 a quorum of their own: check on their hosts before you change anything.",
+                "If they are down, start mon.c, mon.d or mon.e: any one of them is enough.",
             ]
         );
         let cure = &found.cures[0];
         assert_eq!(cure.start, ["c"]);
         assert!(cure.takes_ms.is_some_and(|ms| (5_000..15_000).contains(&ms)), "{cure:?}");
-        assert!(cure.text.starts_with("mon.a leads about "), "{cure:?}");
+        assert!(cure.text.starts_with("Simulated with mon.c down: mon.a leads about "), "{cure:?}");
         assert!(read(&cure.show.scenario).is_ok_and(|run| run.script.len() == 1), "{cure:?}");
         assert_eq!(found.outside.len(), 3);
         assert_eq!(diagnose(&read("monitors 3").expect("a scenario"), Lang::En), None);
@@ -365,7 +383,7 @@ mod tests {
         assert!(found.losses.iter().all(|loss| !loss.fatal && loss.restart_ms < loss.stop_ms), "{:?}", found.losses);
 
         let found = said(&five("0,1,2 a,b,c"));
-        assert_eq!(found.says[1], "The loss of any one of them would stop the cluster.");
+        assert_eq!(found.says[1], "The loss of any one of them would end the quorum.");
         assert!(found.losses.iter().all(|loss| loss.fatal && loss.stop_ms.is_none()), "{:?}", found.losses);
     }
 
@@ -376,7 +394,7 @@ mod tests {
             format!("monitors 3\nimported {says}\n{state}")
         };
         for (document, says) in [
-            (String::from("monitors 3\nimported \"monmaptool --print\"\n"), "This map doesn't say who runs."),
+            (String::from("monitors 3\nimported \"monmaptool --print\"\n"), "The input does not show the quorum."),
             (document("\"ceph tell mon.X mon_status\" leader none", "electing"), "They are electing."),
             (document("\"ceph tell mon.X mon_status\" leader none", "probing"), "They don't hear each other."),
         ] {
@@ -414,7 +432,7 @@ mod tests {
                 ("z", Reason::NotInMap),
             ]
         );
-        assert_eq!(found.says[1], "Start mon.e.", "the others need more than that");
+        assert_eq!(found.cures, [], "a monitor that answered is already running");
         let runs = found.outside.iter().map(|outside| outside.show.as_ref().expect("a run"));
         assert!(runs.map(|show| read(&show.scenario)).all(|run| run.is_ok_and(|run| run.monitors.len() == 6)));
     }

@@ -2,9 +2,10 @@
 
 use serde::Serialize;
 
-use super::{Case, Show};
+use super::{Case, Show, checks};
 use crate::mon::{MonId, Span, State};
 use crate::scenario::{Action, Starts};
+use crate::shell::Command;
 use crate::text::Phrase;
 use crate::view::wording::Val;
 
@@ -21,6 +22,7 @@ pub struct Outside {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {
+    /// Not heard from: the monitor may be down, hung or unreachable.
     NotRunning,
     NotInMap,
     AnotherCluster,
@@ -34,9 +36,9 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Does it help to start it?
+    /// Can starting it help? A monitor that answered is already running.
     pub const fn is_startable(self) -> bool {
-        matches!(self, Self::NotRunning | Self::OlderMap | Self::Probing)
+        matches!(self, Self::NotRunning)
     }
 }
 
@@ -90,7 +92,7 @@ fn stranger(case: &Case<'_>, mon: MonId) -> Outside {
     let (mut reason, mut text) = why(case, mon);
     if !matches!(reason, Reason::AnotherCluster | Reason::Alone) {
         reason = Reason::NotInMap;
-        text = case.lang.text(Phrase::DiagnosisNotInMap, &[("name", Val::Text(&spec.name))]);
+        text = case.lang.owned(Phrase::DiagnosisNotInMap);
     }
     Outside { mon: spec.name.clone(), addr: spec.addr.clone(), reason, text, show: Some(case.watch(mon)) }
 }
@@ -125,12 +127,14 @@ fn why(case: &Case<'_>, mon: MonId) -> (Reason, String) {
         return (Reason::OlderMap, say(Phrase::DiagnosisOlderMap, &values));
     }
     if spec.state == Some(State::Electing) && case.calm.leader().is_some() {
-        return (Reason::LeftQuorum, say(Phrase::DiagnosisLeft, &[("name", Val::Text(&spec.name))]));
+        let command = Command::QuorumEnter.for_packages(&checks::target(case, mon));
+        return (Reason::LeftQuorum, say(Phrase::DiagnosisLeft, &[("command", Val::Text(&command))]));
     }
     (Reason::Probing, say(Phrase::DiagnosisProbing, &[]))
 }
 
 /// The first part of an fsid is enough to tell two apart.
 fn short(fsid: &str) -> &str {
-    fsid.split('-').next().unwrap_or(fsid)
+    // Backticks in a crafted fsid would otherwise be displayed as a command.
+    fsid.split(|c: char| !c.is_ascii_alphanumeric()).find(|part| !part.is_empty()).unwrap_or("…")
 }

@@ -3,7 +3,7 @@
 use super::Names;
 use crate::mon::{Features, MonId, Release, State};
 use crate::scenario::format::grammar::actions;
-use crate::scenario::format::keywords::{NO_FEATURES, VERSION, whole};
+use crate::scenario::format::keywords::{NO_FEATURES, VERSION, implies_quorum, whole};
 use crate::scenario::syntax::{Data, Field, Number, Value};
 use crate::scenario::{Action, Answer, Ask, By, Led, MonSpec, Network, Origin, Share, Starts, When};
 
@@ -122,8 +122,11 @@ fn imported(names: &Names<'_>) -> Option<Fields> {
     };
     let mut imported = Fields::default();
     imported.put("command", *command);
+    let is_implied = implies_quorum(command, !down.is_empty());
     match led {
-        Led::Unsaid => {}
+        Led::Unsaid if is_implied => imported.put("quorum", false),
+        Led::Unnamed if !is_implied => imported.put("quorum", true),
+        Led::Unsaid | Led::Unnamed => {}
         Led::Nobody => imported.put("leader", Data::Null),
         Led::Mon(mon) => imported.put("leader", names.mon_value(*mon)),
     }

@@ -6,7 +6,7 @@ pub use mons::{Mons, check_location, check_name};
 
 use super::grammar::{actions, conditions as grammar};
 use super::keywords;
-use super::keywords::{COMMANDS, MODERN_ACTIONS};
+use super::keywords::{COMMANDS, MODERN_ACTIONS, implies_quorum};
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Options, Span, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
@@ -339,14 +339,19 @@ fn ask(node: &Node<'_>) -> Result<Ask, DocError> {
 }
 
 fn origin(node: &Node<'_>, mons: &Mons<'_>) -> Result<Origin, DocError> {
-    node.only_of("imported", &["command", "modern", "leader", "outside"])?;
+    node.only_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
     let command = node.need("command")?.word(Phrase::DocCommand, COMMANDS)?;
     // Said before the editions could be told apart; today `edition` says it.
     if let Some(modern) = node.get("modern") {
         modern.bool()?;
     }
     let down = list(node, "outside", |mon| mons.mon(mon))?;
+    let shows_quorum = match node.get("quorum") {
+        Some(quorum) => quorum.bool()?,
+        None => implies_quorum(COMMANDS[command], !down.is_empty()),
+    };
     let led = match node.get_or_null("leader") {
+        None if shows_quorum => Led::Unnamed,
         None => Led::Unsaid,
         Some(leader) if is_nobody(&leader) => Led::Nobody,
         Some(leader) => Led::Mon(mons.mon(&leader)?),

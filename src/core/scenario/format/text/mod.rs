@@ -60,8 +60,9 @@ const STATEMENTS: &[Statement] = &[
     line("marked_down", To::Document, "{marked_down}", &[("marked_down", Form::Places)]),
     line("min_mon_release", To::Document, "{min_mon_release}", &[("min_mon_release", WORD)]),
     line("fsid", To::Document, "{fsid}", &[("fsid", Form::Text(Phrase::DocAnyWord))]),
-    line("imported", To::Object("imported"), "{command} [modern {modern}] [leader {leader}] [outside {outside}]", &[
-        ("command", Form::Quoted(Phrase::DocQuotedCommand)), ("modern", parts::YES),
+    line("imported", To::Object("imported"),
+        "{command} [modern {modern}] [quorum {quorum}] [leader {leader}] [outside {outside}]", &[
+        ("command", Form::Quoted(Phrase::DocQuotedCommand)), ("modern", parts::YES), ("quorum", VALUE),
         ("leader", Form::MonOrNone), ("outside", Form::Mons(&[])),
     ]),
     line("engine", To::Document, "{engine}", &[("engine", VALUE)]),

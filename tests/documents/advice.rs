@@ -1,0 +1,173 @@
+//! The diagnosis claims only what its input shows, and its commands are safe to run.
+
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::diagnosis::{Diagnosis, Reason, diagnose};
+use monscope_core::{paste, scenario};
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+use serde_json::json;
+
+use super::text::{load, read};
+
+const UNKNOWN: &str = "input does not show the quorum";
+const UUID: &str = "40864e9f-4722-4c6a-9b2f-6b5ab26346aa";
+
+fn fixture(name: &str) -> String {
+    load(&format!("pasted/{name}"))
+}
+
+/// Also checks that a shared link or an export gives the same diagnosis.
+fn diagnosis(input: &str) -> Diagnosis {
+    let scenario = paste::read(input).unwrap_or_else(|error| panic!("{error}\n{input}"));
+    let found = diagnose(&scenario, Lang::En);
+    for saved in [scenario.to_text(), scenario.to_json()] {
+        assert_eq!(diagnose(&read(&saved), Lang::En), found, "{saved}");
+    }
+    found.expect("Ceph output")
+}
+
+fn commands(found: &Diagnosis) -> Vec<&str> {
+    found.checks.iter().flat_map(|check| [&*check.packages, &check.cephadm, &check.rook]).collect()
+}
+
+/// The status of mon.a, which cannot reach its only peer.
+fn mon_status(peer: &str, address: &str, fsid: &str) -> String {
+    let mons = json!([{ "name": "a", "addr": "192.0.2.1:6789/0" }, { "name": peer, "addr": address }]);
+    let monmap = json!({ "epoch": 1, "fsid": fsid, "mons": mons });
+    json!({ "name": "a", "rank": 0, "state": "probing", "quorum": [], "monmap": monmap }).to_string()
+}
+
+#[test]
+fn a_firewalled_monitor_does_not_prove_that_the_others_are_down() {
+    let found = diagnosis(&fixture("advice/firewalled.json"));
+    assert!(found.says[1].starts_with("mon.a and mon.b may be down, hung or unreachable from mon.c."), "{found:?}");
+    assert_eq!(found.outside.iter().map(|mon| mon.reason).collect::<Vec<_>>(), [Reason::NotRunning; 2]);
+    let steps = [
+        "systemctl status ceph-mon@a",
+        "ceph daemon mon.a mon_status",
+        "ceph daemon mon.b mon_status",
+        "tail -n 200 /var/log/ceph/ceph-mon.a.log",
+        "systemctl reset-failed ceph-mon@a",
+        "systemctl start ceph-mon@a",
+    ];
+    let suggested: Vec<&str> = commands(&found).into_iter().filter(|command| steps.contains(command)).collect();
+    assert_eq!(suggested, steps);
+}
+
+#[test]
+fn monmap_surgery_and_mon_add_are_never_suggested() {
+    for name in [
+        "advice/firewalled.json",
+        "advice/one-outsider.json",
+        "mon_status.no_quorum.json",
+        "around/22-monmaptool-print-crlf.txt",
+        "around/28-two-monitors-two-answers.txt",
+    ] {
+        let found = format!("{:?}", diagnosis(&fixture(name)));
+        for advice in [Lang::En.say(Phrase::ClinicLost), "ceph mon add", "isn't running", "journalctl"] {
+            assert!(!found.contains(advice), "{name}: {advice}");
+        }
+    }
+}
+
+#[test]
+fn a_quorum_is_never_guessed() {
+    let files = [
+        "mon_dump.txt",
+        "advice/mon_stat-folded.txt",
+        "advice/one-outsider.json",
+        "advice/rook-crash-loop.json",
+        "advice/rook-scaled-to-zero.txt",
+        "advice/rook-timeout-and-pods.txt",
+    ];
+    let texts = [
+        "mon.a  a  running (5d)  3m ago\nmon.b  b  running (5d)  3m ago\nmon.c  c  stopped  3m ago",
+        "cluster [INF] mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)",
+        "e1: 2 mons at {a=192.0.2.1:6789/0,b=192.0.2.2:6789/0}",
+        // Saved by f725a9c from a bare monmap and from a pod list.
+        "monitors 3\nimported \"ceph mon dump\"",
+        "monitors 3\nimported \"Ceph's tools\"",
+    ];
+    for input in files.map(fixture).into_iter().chain(texts.map(String::from)) {
+        let found = diagnosis(&input);
+        assert!(found.says[0].contains(UNKNOWN), "{input}\n{:?}", found.says);
+        assert!(!found.quorum && found.leader.is_none() && found.losses.is_empty(), "{input}");
+    }
+}
+
+#[test]
+fn a_reported_quorum_counts_without_a_named_leader() {
+    let saved = "monitors 3\nimported \"ceph status\"".to_owned();
+    for input in [fixture("mon_dump.json"), fixture("status.txt"), saved] {
+        assert!(diagnosis(&input).quorum, "{input}");
+    }
+}
+
+#[test]
+fn running_pods_do_not_overrule_a_monitor() {
+    let (pods, status) = (fixture("advice/rook-timeout-and-pods.txt"), fixture("advice/firewalled.json"));
+    for input in [format!("{pods}\n{status}"), format!("{status}\n{pods}")] {
+        assert_eq!(diagnosis(&input).says, diagnosis(&status).says);
+    }
+}
+
+#[test]
+fn truncated_output_never_shows_a_quorum() {
+    let whole = fixture("advice/firewalled.json");
+    for end in whole.find("\"quorum\"").expect("a quorum field")..whole.trim_end().len() {
+        let verdict = match paste::read(&whole[..end]) {
+            Err(error) => error.to_string(),
+            Ok(scenario) => {
+                let found = diagnose(&scenario, Lang::En).expect("Ceph output");
+                assert_eq!((found.quorum, found.monitors), (false, 3), "cut at {end}");
+                found.says[0].clone()
+            }
+        };
+        assert!(verdict.contains(UNKNOWN), "cut at {end}: {verdict}");
+    }
+}
+
+#[test]
+fn commands_use_valid_values_and_placeholders_for_the_rest() {
+    for (input, expected) in [
+        (mon_status("node-2.lan", "192.0.2.2:6789/0", UUID), &*format!("systemctl start ceph-{UUID}@mon.node-2.lan")),
+        (mon_status("b", "[2001:db8::2]:6789/0", UUID), "nc -zv -w 5 2001:db8::2 3300"),
+        (mon_status("b", "192.0.2.2:4000/0", UUID), "nc -zv -w 5 192.0.2.2 4000"),
+        (mon_status("b", "x.x.x.2:6789/0", UUID), "nc -zv -w 5 ADDRESS 3300"),
+        (mon_status("--help", "192.0.2.2:6789/0", UUID), "systemctl start ceph-mon@NAME"),
+        (fixture("advice/fsid-with-command.txt"), "systemctl start ceph-FSID@mon.a"),
+    ] {
+        let found = diagnosis(&input);
+        assert!(commands(&found).contains(&expected), "{expected}: {:?}", commands(&found));
+    }
+}
+
+/// The valid value, often with shell syntax or arbitrary characters in it.
+fn tampered(valid: &'static str) -> impl Strategy<Value = String> {
+    let payload = "[-;&|$`()<>'\"\\\\*?#!~{} \t\r\n\x1ba-c]{1,6}|.{1,4}";
+    let spliced = (0..=valid.len(), payload).prop_map(|(at, payload)| [&valid[..at], &payload, &valid[at..]].concat());
+    prop_oneof![Just(valid.to_owned()), spliced]
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 512, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn input_adds_no_shell_syntax_or_arguments(
+        name in tampered("b"),
+        address in tampered("192.0.2.2:6789"),
+        fsid in tampered(UUID),
+    ) {
+        let opened = paste::read(&mon_status(&name, &address, &fsid)).and_then(|s| scenario::read(&s.to_json()));
+        prop_assume!(opened.is_ok());
+        let found = diagnose(&opened?, Lang::En).expect("Ceph output");
+        let clean = diagnosis(&mon_status("b", "192.0.2.2:6789", UUID));
+        let shapes = |found| -> Vec<Vec<bool>> {
+            commands(found).iter().map(|line| line.split(' ').map(|word| word.starts_with('-')).collect()).collect()
+        };
+        prop_assert_eq!(shapes(&found), shapes(&clean));
+        for command in commands(&found) {
+            prop_assert!(command.chars().all(|c| c.is_ascii_alphanumeric() || " -_.+@/=:".contains(c)), "{}", command);
+        }
+    }
+}
