@@ -7,6 +7,8 @@ use monscope_core::mon::Time;
 use monscope_core::paste::{self, Opened};
 use monscope_core::scenario::{self, Scenario, gallery};
 
+use crate::output;
+
 /// A built-in scenario, the document in that file, or with `-` the one on standard input.
 pub(crate) fn open(name: &str) -> Result<Scenario, String> {
     opened(name).map(|opened| opened.scenario)
@@ -28,7 +30,7 @@ pub(crate) fn opened(name: &str) -> Result<Opened, String> {
             paste::open(&bytes.map_err(|error| format!("{name}: no built-in scenario, and no file: {error}"))?)
         }
     };
-    found.map_err(|error| format!("{name}: {error}"))
+    found.map_err(|error| output::escape(&format!("{name}: {error}")))
 }
 
 /// An instant, written as a scenario writes it: the value of that option.

@@ -8,16 +8,16 @@ mod picture;
 mod run;
 mod why;
 
-use std::io::{self, Write};
+use std::io::Write;
 use std::process::ExitCode;
 
 const HELP: &str = "\
 monscope shows how a cluster of Ceph monitors elects its leader.
 
   monscope                        opens the page in your browser
-  ceph quorum_status | monscope why
-                                  says why there is no quorum, and what brings it back; with a quorum,
-                                  which loss it can bear; the exit status is 1 without a quorum
+  ceph daemon mon.X mon_status | monscope why
+                                  explains why monitors are out of quorum, and what to check next; run it on
+                                  the host of mon.X; the exit status is 0 only if the input shows a quorum
   monscope run SCENARIO --until 60s
                                   plays a scenario and prints each event as a line of JSON;
                                   the exit status is 1 when an expectation was not met
@@ -52,11 +52,11 @@ fn main() -> ExitCode {
 }
 
 fn print(text: &str) -> ExitCode {
-    output::end(io::stdout().write_all(text.as_bytes()), ExitCode::SUCCESS)
+    output::end(output::stdout().write_all(text.as_bytes()), ExitCode::SUCCESS)
 }
 
 fn refuse(why: &str) -> ExitCode {
-    eprintln!("{why}");
+    output::warn(why);
     ExitCode::from(2)
 }
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { mkdtemp, readFile, readdir, rm } from "node:fs/promises";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -72,5 +72,46 @@ test("run and picture take a name, a file or standard input, and tell by their s
     const { status, stderr } = run(words);
     assert.equal(status, 2);
     assert.match(stderr, why);
+  }
+});
+
+const read = (name) => readFile(new URL(`../../${name}`, import.meta.url), "utf8");
+
+test("why exits with 0 only if the input shows a quorum", async () => {
+  const whole = await read("tests/pasted/mon_status.a.json");
+  assert.equal(run(["why"], whole).status, 0);
+  const truncated = whole.slice(0, whole.indexOf('"rank": 3'));
+  const monmap = await read("tests/pasted/mon_dump.txt");
+  const pods = await read("tests/pasted/advice/rook-timeout-and-pods.txt");
+  const results = [truncated, monmap, pods].map((input) => run(["why"], input));
+  assert.deepEqual(results.map(({ status }) => status), [2, 1, 1]);
+  for (const { stdout, stderr } of results) assert.match(stdout || stderr, /^.*input does not show the quorum/);
+});
+
+test("control characters in the input do not reach the terminal", async () => {
+  const payload = "\u001b]0;HELLO\u0007\u009b2J\u007f";
+  const status = JSON.parse(await read("tests/pasted/advice/firewalled.json"));
+  const answers = JSON.stringify(status) + JSON.stringify({ ...status, name: "b", state: `${payload}\nforged` });
+  const crafted = JSON.stringify({ ...status, monmap: { ...status.monmap, fsid: payload } });
+  for (const { stdout, stderr } of [
+    run(["why"], await read("tests/pasted/advice/name-with-escape.json")),
+    run(["why"], answers),
+    run(["why", payload]),
+    run(["run", "-", "--until", "1s"], answers),
+    run(["run", "-", "--until", "1s"], crafted),
+    run(["run", "--log", payload]),
+    run(["picture", "-"], JSON.stringify({ monscope: 1, monitors: 1, title: payload })),
+    run([payload]),
+  ]) {
+    assert.match(stdout + stderr, /HELLO/);
+    assert.doesNotMatch(stdout + stderr, /(?!\n)\p{Cc}|^forged/mu);
+  }
+  const lines = run(["run", "-", "--until", "1s"], crafted).stdout.trim().split("\n");
+  assert.equal(JSON.parse(lines.at(-2)).diagnosis.quorum, false, "escaped output is still JSON");
+});
+
+test("the help and the READMEs lead with a command that needs no quorum", async () => {
+  for (const text of [run(["--help"]).stdout, await read("README.md"), await read("README.zh.md")]) {
+    assert.equal(/\bceph .*/.exec(text)[0], "ceph daemon mon.X mon_status | monscope why");
   }
 });

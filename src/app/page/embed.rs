@@ -27,7 +27,7 @@ pub(crate) fn main(words: impl Iterator<Item = String>) -> Result<(), String> {
         fs::create_dir_all(place.parent().unwrap_or(&made)).map_err(wrong)?;
         fs::write(&place, file(&name).unwrap_or_default()).map_err(wrong)?;
     }
-    output::end(writeln!(io::stdout(), "{}", made.display()), ExitCode::SUCCESS);
+    output::end(writeln!(output::stdout(), "{}", made.display()), ExitCode::SUCCESS);
     if env!("MONSCOPE_IS_SMALL") == "no" && !shrink(&made) {
         eprintln!(
             "The page weighs 70 kB more than it has to (compressed), as `wasm-opt` is not installed. It is part of \

@@ -8,7 +8,7 @@
 mod scenes;
 mod theme;
 
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -79,9 +79,9 @@ struct Wanted {
 /// The exit status is 2 for a command or a document that can't be used, which is said on stderr.
 pub(crate) fn main(program: &str, words: impl Iterator<Item = String>) -> ExitCode {
     match draw(program, words) {
-        Ok(picture) => output::end(writeln!(io::stdout(), "{picture}"), ExitCode::SUCCESS),
+        Ok(picture) => output::end(writeln!(output::stdout(), "{picture}"), ExitCode::SUCCESS),
         Err(why) => {
-            eprintln!("{why}");
+            output::warn(&why);
             ExitCode::from(2)
         }
     }

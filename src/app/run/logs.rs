@@ -24,18 +24,18 @@ pub(super) fn main(names: &[String], zone: i64) -> ExitCode {
         };
         match read {
             Ok(()) => has_read = true,
-            Err(error) => eprintln!("{name}: {error}"),
+            Err(error) => output::warn(&output::escape(&format!("{name}: {error}"))),
         }
     }
     let run = reader.finish();
     for remark in &run.remarks {
-        eprintln!("{}", remark.text(Lang::En));
+        output::warn(&output::escape(&remark.text(Lang::En)));
     }
     if !has_read || run.is_empty() {
-        eprintln!("nothing here was written by a monitor");
+        output::warn("nothing here was written by a monitor");
         return ExitCode::from(2);
     }
-    let mut out = io::BufWriter::new(io::stdout().lock());
+    let mut out = io::BufWriter::new(output::stdout());
     let printed = json_lines::lines(&run, Lang::En).try_for_each(|line| out.write_all(line.as_bytes()));
     output::end(printed.and_then(|()| out.flush()), ExitCode::SUCCESS)
 }

@@ -38,7 +38,7 @@ pub(crate) fn main(program: &str, words: impl Iterator<Item = String>) -> ExitCo
         return match files(program, &words) {
             Ok((files, zone)) => logs::main(&files, zone),
             Err(why) => {
-                eprintln!("{why}");
+                output::warn(&why);
                 ExitCode::from(2)
             }
         };
@@ -47,7 +47,7 @@ pub(crate) fn main(program: &str, words: impl Iterator<Item = String>) -> ExitCo
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
         Err(Refused::Input(why)) => {
-            eprintln!("{why}");
+            output::warn(&why);
             ExitCode::from(2)
         }
         Err(Refused::Output(error)) => output::end(Err(error), ExitCode::SUCCESS),
@@ -59,9 +59,9 @@ fn run(program: &str, words: impl Iterator<Item = String>) -> Result<bool, Refus
     let (name, until) = arguments(program, words).map_err(Refused::Input)?;
     let scenario = document::open(&name).map_err(Refused::Input)?;
     for remark in scenario.remarks() {
-        eprintln!("{name}: {}", remark.text(Lang::En));
+        output::warn(&output::escape(&format!("{name}: {}", remark.text(Lang::En))));
     }
-    let mut out = BufWriter::new(io::stdout().lock());
+    let mut out = BufWriter::new(output::stdout());
     let all_met = print::run(&mut Player::new(scenario), until, &mut out)?;
     out.flush()?;
     Ok(all_met)
