@@ -211,7 +211,7 @@ fn the_cause_of_an_outage_is_what_was_done_then() {
         player.advance_to(Time::from_ms(at_ms));
         let said = verdict(&gather(&player), player.now(), Lang::En);
         let said = [said.headline, said.count, said.since].map(|line| line.text());
-        assert_eq!(said, ["Nothing can be written ", count, because], "{slug}");
+        assert_eq!(said, ["Map updates blocked ", count, because], "{slug}");
     }
 }
 

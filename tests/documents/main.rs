@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod advice;
+mod claims;
 mod clinic;
 mod damaged;
 #[allow(dead_code, reason = "not every test needs all of its kinds of chance")]

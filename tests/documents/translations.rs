@@ -21,7 +21,9 @@ fn sentences() -> Vec<(&'static str, Vec<&'static str>)> {
     tables.push(("failure", words.filter_map(|line| line.split('"').nth(1)).collect()));
     let states = StateName::ALL.iter().map(|state| state.name());
     tables.push(("outcomes", BRANCHES.iter().map(|branch| branch.outcome()).chain(states).collect()));
-    let entry = |entry: &'static Entry| [entry.title(), entry.headline(), entry.line].into_iter().chain(entry.notes());
+    let entry = |entry: &'static Entry| {
+        [Lang::En.told(entry.title()), entry.headline(), entry.line].into_iter().chain(entry.notes())
+    };
     let asked = GALLERY.iter().flat_map(|entry| entry.scenario().asks.leak().iter().flat_map(asked));
     tables.push(("gallery", GALLERY.iter().flat_map(entry).chain(asked).collect()));
     tables.push(("doors", around_the_cluster()));

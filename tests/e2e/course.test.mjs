@@ -234,3 +234,20 @@ for (const { lang, viewport } of [
       page.assertNoComplaints();
     }));
 }
+
+const RELEASED = JSON.parse(readFileSync(new URL("fixtures/questions-f725a9c.json", import.meta.url), "utf8"));
+
+for (const [lang, lessons] of Object.entries(RELEASED)) {
+  test(`every guess that f725a9c saved still counts (${lang})`, () =>
+    withPage({}, async (page) => {
+      await page.open(`?src=course/03-the-leader-dies/lesson.${lang}.txt&lang=en`);
+      const wrong = lessons.map(([first]) => first);
+      const saved = Object.fromEntries(lessons.flat().map((question) => [question, !wrong.includes(question)]));
+      await page.page.evaluate((json) => localStorage.setItem("monscope-guesses", json), JSON.stringify(saved));
+      await page.page.getByText(/All lessons|全部课程/).click();
+      const scores = page.page.getByText("right at the first guess");
+      await scores.first().waitFor();
+      const score = (all) => `${all.filter((one) => saved[one]).length} of ${all.length} right at the first guess`;
+      assert.deepEqual(await scores.allTextContents(), lessons.map(score));
+    }));
+}

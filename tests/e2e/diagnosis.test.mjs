@@ -49,7 +49,7 @@ test("a healthy cluster is told what it can lose, and what a restart costs", () 
     const diagnosis = await paste(page, five("0,1,2,3,4 a,b,c,d,e"));
     await diagnosis.getByRole("heading", { name: /^mon.a leads 5 of 5 monitors/ }).waitFor();
     await diagnosis.getByText("It can lose 2 more monitors, but not 3.").waitFor();
-    const costs = diagnosis.getByRole("listitem").filter({ hasText: /A restart costs [\d.]+ s without writes/ });
+    const costs = diagnosis.getByRole("listitem").filter({ hasText: /a restart blocks map updates for [\d.]+ s/ });
     assert.equal(await costs.count(), 5);
     assert.match(await costs.last().textContent(), /^mon\.a/, "the leader last");
     assert.equal(await page.overhang(), 0);

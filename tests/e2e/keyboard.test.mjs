@@ -122,7 +122,7 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
     };
 
     await page.monitor("a").press("k");
-    await hear("11.000 seconds. you killed mon.a. Nothing can be written.");
+    await hear("11.000 seconds. you killed mon.a. Map updates blocked.");
     await said();
     // Faster, until something happens.
     await page.region.press("+");

@@ -20,7 +20,7 @@ test("several logs are one run: findings with their lines, the stage, and time",
     await stop.getByText(/^mon\.[abc]\.log\.gz:\d+$/).first().waitFor();
     await stop.getByText("systemctl status ceph-mon@b", { exact: true }).waitFor();
 
-    await view.getByRole("heading", { name: /^Nothing can be written for/ }).waitFor();
+    await view.getByRole("heading", { name: /^Map updates blocked for/ }).waitFor();
     const mon = (name) => view.getByRole("button", { name: new RegExp(`^mon\\.${name}`) });
     await mon("b").and(view.getByRole("button", { name: /down.*concluded/ })).waitFor();
 

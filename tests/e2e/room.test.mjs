@@ -110,7 +110,7 @@ for (const [width, height] of SIZES) {
       await check("paused");
       const here = await reachable(page);
       const logs = await openLogs(page);
-      await logs.getByRole("heading", { name: /^Nothing can be written/ }).waitFor();
+      await logs.getByRole("heading", { name: /^Map updates blocked/ }).waitFor();
       await page.frames();
       assert.deepEqual(await logs.evaluate(crowded), [], "a recorded run");
       await logs.getByRole("button", { name: "Simulate a run like this" }).press("Enter");

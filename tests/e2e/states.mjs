@@ -69,7 +69,7 @@ export const STATES = [
   {
     name: "findings in logs, and their run",
     part: ".recorded",
-    enter: async (page) => (await openLogs(page)).getByRole("heading", { name: /^Nothing can be written/ }).waitFor(),
+    enter: async (page) => (await openLogs(page)).getByRole("heading", { name: /^Map updates blocked/ }).waitFor(),
   },
   {
     name: "all that logs tell",

@@ -37,7 +37,7 @@ test("the tour goes through a run that the reader changes, and gives back what w
     await page.expectMonitor("b", "probing");
     await press("Next");
     await says("Now they vote");
-    await page.expectVerdict("Nothing can be written");
+    await page.expectVerdict("Map updates blocked");
     await press("Next");
     await page.expectVerdict("mon.b leads in epoch 6");
     await press("Next");

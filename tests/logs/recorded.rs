@@ -36,7 +36,7 @@ fn the_stage_shows_what_was_true_then() {
     assert!(recorded.scene(at(&recorded, "03:24:43")).unwritable_since.is_some(), "its leader is gone");
 
     let stage = recorded.stage(at(&recorded, "03:24:43"), (600.0, 400.0), 1.0, Lang::En);
-    assert!(stage.headline.starts_with("Nothing can be written for "), "{}", stage.headline);
+    assert!(stage.headline.starts_with("Map updates blocked for "), "{}", stage.headline);
     let large = recorded.stage(at(&recorded, "03:24:43"), (1_000.0, 800.0), 1.0, Lang::En);
     assert!(!large.mons[1].words.contains("killed"), "no log says so: {}", large.mons[1].words);
     let names: Vec<&str> = stage.mons.iter().map(|mon| mon.name.as_str()).collect();

@@ -65,8 +65,8 @@ fn who_kills_the_leader_hears_three_sentences() {
     assert_eq!(
         listener.play(60),
         [
-            "you killed mon.a. Nothing can be written. Nobody has noticed yet: the peons of mon.a still hold its \
-             lease.",
+            "you killed mon.a. Map updates blocked. The peons of mon.a will not notice until \
+             their lease timeout fires.",
             "An election begins, called by mon.c in epoch 5.",
             "mon.b leads in epoch 6. Quorum 1 2 3 4. mon.a is outside it.",
         ]
@@ -81,8 +81,8 @@ fn a_cluster_without_a_majority_is_told_once() {
     assert_eq!(
         listener.play(300),
         [
-            "you killed mon.a, mon.b and mon.c. Nothing can be written. 2 of 5 monitors are up; a leader needs 3.",
-            "Still nothing can be written after 30 seconds. 2 of 5 monitors are up; a leader needs 3.",
+            "you killed mon.a, mon.b and mon.c. No quorum. 2 of 5 monitors are up; a leader needs 3.",
+            "Map updates are still blocked after 30 seconds. 2 of 5 monitors are up; a leader needs 3.",
         ]
     );
 }
@@ -94,8 +94,8 @@ fn who_steps_hears_where_they_are_and_what_happened() {
     listener.act(Action::Kill(vec![MonId(0)]));
     assert_eq!(
         listener.arrive(),
-        "12.000 seconds. you killed mon.a. Nothing can be written. Nobody has noticed yet: the peons of mon.a still \
-         hold its lease."
+        "12.000 seconds. you killed mon.a. Map updates blocked. The peons of mon.a will not notice until \
+             their lease timeout fires."
     );
     let mut said = Vec::new();
     while said.last().is_none_or(|last: &String| !last.contains("leads")) {

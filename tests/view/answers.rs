@@ -76,7 +76,7 @@ fn all_through_the_gallery_the_answer_is_true() {
                     let leader = player.world().monitor(leader);
                     check_leader(&player, leader, &short.sentence, &short.more);
                 }
-                None => assert!(short.sentence.starts_with("Nothing can be written because ")),
+                None => assert!(short.sentence.starts_with("Map updates are blocked because ")),
             }));
             assert!(checked.is_ok(), "{place}");
         }
@@ -93,7 +93,8 @@ fn the_death_of_a_leader_is_told_with_its_waits() {
     assert_eq!(
         said(13_000),
         [
-            "Nothing can be written because mon.a is gone, and nobody has noticed yet: its lease lasts until 19.3 s.",
+            "Map updates are blocked because mon.a is gone: its last lease is valid only until 14.2 s, but the \
+             peons wait for the lease timeout at 19.3 s.",
             "That has been so since 12.0 s, because the scenario killed mon.a."
         ]
     );
@@ -101,8 +102,8 @@ fn the_death_of_a_leader_is_told_with_its_waits() {
         said(36_000),
         [
             "mon.b leads because it has the lowest rank of those alive.",
-            "It has led since 24.4 s. Before that, nothing could be written for 12.4 s: 7.3 s until the lease ran out \
-             and 5 s of waiting for mon.a to vote."
+            "It has led since 24.4 s. Before that, map updates were blocked for 12.4 s: 7.3 s until the lease \
+             timeout fired and 5 s of waiting for mon.a to vote."
         ]
     );
     let split = answer(&at("even-split", 59_000), Lang::En).sentence;

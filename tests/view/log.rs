@@ -82,11 +82,15 @@ fn the_verdict_says_who_leads_or_why_nobody_does() {
         println!("{text:?}");
         text
     };
-    assert_eq!(say(0, false)[0], "Nothing can be written yet");
+    assert_eq!(say(0, false)[0], "No quorum yet");
     assert_eq!(say(10_000, false)[..3], ["mon.a leads in epoch 4", "", "Quorum 0 1 2 3 4"]);
     let dead = say(12_000, true);
-    assert_eq!(dead[0], "Nothing can be written ");
-    assert_eq!(dead[2], "Nobody has noticed yet: the peons of mon.a still hold its lease.");
+    assert_eq!(dead[0], "Map updates blocked ");
+    assert_eq!(
+        dead[2],
+        "The peons of mon.a will not notice until \
+             their lease timeout fires."
+    );
     let later = say(15_000, false);
     assert_eq!(later[1], "for 3.0 s");
     assert_eq!(later[3], "Because you killed mon.a.");

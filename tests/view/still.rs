@@ -41,5 +41,5 @@ fn the_instant_without_a_wish_is_in_the_first_election_after_something_was_done(
     let scenario = scenario::read(entry.text).expect("a good scenario");
     let at = busiest(&scenario);
     assert!(Time::from_ms(12_000) < at && at < Time::from_ms(40_000));
-    assert!(picture(entry.text, false).contains("Nothing can be written"));
+    assert!(picture(entry.text, false).contains("Map updates blocked"));
 }

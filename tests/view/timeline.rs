@@ -144,7 +144,7 @@ fn the_leader_dies_as_the_picture_has_it() {
     assert!(notes.contains(&"mon.a leads, quorum a b c d e"), "{notes:?}");
     assert!(notes.contains(&"the scenario killed mon.a"), "{notes:?}");
     let outages = says(&picture, TextLook::Outage);
-    assert!(outages.contains(&"nothing can be written for 12.4 s"), "{outages:?}");
+    assert!(outages.contains(&"map updates blocked for 12.4 s"), "{outages:?}");
     assert!(says(&picture, TextLook::EpochLeader).contains(&"4"));
     // Probes to the dead end in a cross; nobody sees them as landed.
     assert!(picture.strokes[Layer::Cross as usize].len() >= 8);
@@ -156,7 +156,7 @@ fn the_leader_dies_as_the_picture_has_it() {
 #[test]
 fn long_waits_say_what_they_are_for() {
     for (slug, until_s, wanted) in [
-        ("leader-dies", 31, ["7.3 s: the lease runs out", "5 s: waiting for mon.a's vote"]),
+        ("leader-dies", 31, ["7.3 s: until the lease timeout", "5 s: waiting for mon.a's vote"]),
         ("peon-dies", 40, ["10 s: waiting for mon.e to answer", "5 s: waiting for mon.e's vote"]),
     ] {
         let (player, facts) = played(read(slug), until_s);
@@ -338,7 +338,7 @@ fn the_strip_prints_as_svg() {
     let (player, facts) = played(read("leader-dies"), 31);
     let shapes = strip(&player, &facts, true, ZOOM_ONE).shapes("bg");
     let svg: String = shapes.iter().map(svg::element).collect();
-    for words in ["mon.e", "mon.a leads, quorum a b c d e", "nothing can be written for 12.4 s", "var(--leader)"] {
+    for words in ["mon.e", "mon.a leads, quorum a b c d e", "map updates blocked for 12.4 s", "var(--leader)"] {
         assert!(svg.contains(words), "{words}");
     }
     let count = |what: &str| svg.matches(what).count();
@@ -380,7 +380,7 @@ fn no_word_is_cut_off_at_an_edge() {
 /// Two numbers that count beside each other would differ now and then.
 #[test]
 fn an_outage_that_goes_on_is_counted_by_the_verdict_alone() {
-    for (until_s, wanted) in [(20, "nothing can be written"), (31, "nothing can be written for 12.4 s")] {
+    for (until_s, wanted) in [(20, "map updates blocked"), (31, "map updates blocked for 12.4 s")] {
         let (player, facts) = played(read("leader-dies"), until_s);
         let picture = whole(&strip(&player, &facts, false, ZOOM_ONE), &player);
         let outages = says(&picture, TextLook::Outage);

@@ -272,9 +272,9 @@ export interface Conditions {
   leaders?: number;
   /** The longest stretch without a leader so far is no longer. */
   outage_ms?: number;
-  /** The longest stretch in which nothing could be written so far is no longer. */
+  /** Map updates have never been blocked for longer than this. */
   unwritable_ms?: number;
-  /** Something can be written: a leader has its whole quorum running, reachable both ways and following it. */
+  /** Map updates can commit: a leader has its whole quorum running, reachable both ways and following it. */
   serving?: true;
   /** Exactly so many elections were won in that time. */
   elections?: Some<{ count: number; from_ms: number; to_ms: number }>;

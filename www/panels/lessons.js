@@ -1,34 +1,9 @@
 // The course around a lesson: the next one, all of them, and what somebody guessed, which stays in their browser.
+import { clearGuesses, loadGuesses } from "./guesses.js";
 import { titleOf } from "./telling.js";
 import { make } from "./words.js";
 
 /** @typedef {import("./answers.js").Say} Say */
-
-/** Where the browser keeps whether the first guess at each question was right. */
-const GUESSES = "monscope-guesses";
-
-/** @returns {Record<string, boolean>} */
-function guesses() {
-  try {
-    return JSON.parse(localStorage.getItem(GUESSES)) ?? {};
-  } catch {
-    // A browser may refuse to keep anything.
-    return {};
-  }
-}
-
-/**
- * Only the first guess tells something.
- * @param {string} question
- * @param {boolean} right
- */
-export function keep(question, right) {
-  try {
-    localStorage.setItem(GUESSES, JSON.stringify({ [question]: right, ...guesses() }));
-  } catch {
-    // It is nobody's loss.
-  }
-}
 
 /** @param {URL} address */
 async function textAt(address) {
@@ -92,7 +67,7 @@ export function courseOf(host, say) {
     const fill = async () => {
       const names = await all;
       const texts = await Promise.all(names.map(read));
-      const known = guesses();
+      const known = loadGuesses();
       const rows = texts.map((text, nth) => {
         const asked = [...text.matchAll(/^ask \S+ "((?:[^"\\]|\\.)*)"/gm)].map(([, question]) => question);
         const made = asked.filter((question) => question in known);
@@ -105,7 +80,7 @@ export function courseOf(host, say) {
       items.replaceChildren(...rows);
       const forget = make("button", { type: "button", className: "text", textContent: say("forget") });
       forget.onclick = () => {
-        localStorage.removeItem(GUESSES);
+        clearGuesses();
         fill();
       };
       const note = make("p", { className: "dim" }, say("kept"));

@@ -2,7 +2,8 @@
 // Then the run goes on to the next note, which says who was right, and why.
 import { cover, hasRoom, label, monitorOf, stretchOf } from "./answers.js";
 import { short } from "./language.js";
-import { courseOf, keep, translated } from "./lessons.js";
+import { saveGuess } from "./guesses.js";
+import { courseOf, translated } from "./lessons.js";
 import { tell } from "./telling.js";
 import { dress, make, prose } from "./words.js";
 
@@ -273,7 +274,7 @@ class Questions {
     this.answers.set(ask, nth);
     const answer = ask.answers[nth];
     const right = Boolean(answer?.right);
-    if (answer) keep(ask.question, right);
+    if (answer) saveGuess(ask.question, right);
     tell(/** @type {HTMLElement} */ (this.root.host), "answer", {
       at_ms: ask.at_ms,
       question: ask.question,

@@ -66,8 +66,8 @@ phrases! {
     DiagnosisProbing = "Runs, and looks for the others. Test the ports 3300 and 6789 between them, in both directions.",
 
     // What a loss costs.
-    DiagnosisRestart = "A restart costs {restart} without writes; if it stays away, {stop}.",
-    DiagnosisRestartFatal = "Until it is back, nothing can be written.",
+    DiagnosisRestart = "Simulated: a restart blocks map updates for {restart}; if it stays down, for {stop}.",
+    DiagnosisRestartFatal = "There is no quorum until it is back.",
     DiagnosisOneHost = "{mons} run on one host, {place}. If it fails, nobody leads.",
     DiagnosisOneSite = "{mons} stand at one site, {place}. If it fails, nobody leads.",
     DiagnosisOrder = "To restart all of them, take one at a time: {mons}. Run the `ok-to-stop` check before each, and \

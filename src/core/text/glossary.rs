@@ -43,14 +43,18 @@ terms! {
     "Candidate" ["candidate", "candidates"] "cold-start":
         "A monitor that has proposed itself as leader and collects votes. It gives up when it hears from a monitor \
          with a stronger claim.",
+    "Clients" ["client", "clients", "blocked"] "no-majority":
+        "Clients read and write data directly on the OSDs, so connected clients keep working while map updates are \
+         blocked. Without a quorum, new clients cannot connect and most ceph commands hang. Client I/O stalls once it \
+         needs a new map, as after an OSD failure, or a new cephx ticket.",
     "Epoch" ["epoch", "epochs"] "cold-start":
         "The number of an election round: an odd one while the monitors vote, an even one when they have a leader. It \
          only grows, often by more than one, and messages from older epochs no longer count.",
     "Leader" ["leader", "leaders"] "leader-dies":
         "The monitor that the others in the quorum follow. Every change to the cluster's state goes through it.",
     "Lease" ["lease", "leases"] "leader-dies":
-        "The leader's promise that it is still there, renewed every 3 s. A peon that gets no new one for 10 s gives up \
-         on its leader.",
+        "The leader's permission for a peon to answer reads. It lasts 5 s and is renewed every 3 s. After 10 s without \
+         a new lease, the lease timeout fires and triggers an election.",
     "Majority" ["majority", "majorities"] "joining":
         "More than half of all monitors that belong to the cluster, running or not: 3 of 5, but also 3 of 4.",
     "Monmap" ["monmap", "monmaps"] "joining":
@@ -62,18 +66,20 @@ terms! {
         "How the quorum agrees on changes, one after the other. A change is committed once every monitor of the \
          quorum has stored it.",
     "Peon" ["peon", "peons"] "peon-dies":
-        "A monitor in the quorum that follows the leader. It answers clients that read, and passes their writes on to \
-         the leader.",
+        "A monitor in the quorum that follows the leader. It answers requests for the cluster maps, and forwards \
+         changes to the leader.",
     "Probe" ["probe", "probes", "probing"] "cold-start":
         "A question to all other monitors: are you there, and is there a quorum? A monitor asks it when it starts, and \
          whenever it has lost touch with its leader.",
     "Quorum" ["quorum", "quorums"] "no-majority":
-        "The monitors that work together under one leader. They have to be more than half of all that belong to the \
-         cluster; without them nothing can be written.",
+        "The monitors that work together under one leader. They must be more than half of the monmap. Without a \
+         quorum, map updates are blocked and new clients cannot connect.",
     "Rank" ["rank", "ranks"] "leader-dies":
-        "The number of a monitor, counted from 0. The lowest rank that takes part wins the election.",
+        "A monitor's position in the monmap, counted from 0. With the classic strategy, the lowest rank that takes \
+         part wins the election. The other strategies can exclude a monitor or prefer a better connected one.",
     "Sync" ["sync", "synchronizing"] "sync":
-        "A monitor copies the whole store of another one, because the changes that it missed are no longer kept.",
+        "A monitor that is more than 10 versions behind (paxos_max_join_drift) catches up from another one before it \
+         joins an election. If the versions that it missed are no longer kept, it copies the whole store.",
     "Victory" ["victory", "victories"] "two-victories":
         "The message with which a candidate tells the others that it has won. Those who receive it follow the new \
          leader.",

@@ -11,9 +11,9 @@ phrases! {
     LogsRhythm = "{count} in {span}, every {pause}. {outage} {verdict}",
     LogsOneElection = "1 election",
     LogsSomeElections = "{count} elections",
-    LogsOutage = "Nothing could be written for {span} in all.",
+    LogsOutage = "Map updates were blocked for {span} in total.",
     LogsNoOutage = "No outage is seen.",
-    LogsOutageUnknown = "How long nothing could be written, the log doesn't say.",
+    LogsOutageUnknown = "The log does not show how long map updates were blocked.",
     LogsNormal = "That is normal: monitors elect when one of them starts or stops, or when their map changes.",
     LogsNotNormal = "That is not normal: a healthy cluster elects only when somebody starts or stops a monitor, or \
         changes the map.",
@@ -47,8 +47,8 @@ phrases! {
     LogsShutdown = "{mons} got the order to stop {when}.",
     LogsFreeze = "{mons} stood still, beginning {when}, and went on later without a restart.",
     LogsLost = "{mons} went missing {when}. Whether the process, its host or the network failed, the log doesn't say.",
-    LogsSlowStore = "The leases of all peons of {mons} ran out {when}, in the middle of a write, although the leader \
-        was there. No peon is to blame: the leader's store was slow.",
+    LogsSlowStore = "The lease timeout fired on all peons of {mons} {when}, in the middle of a write, although the \
+        leader was there. No peon is to blame: the leader's store was slow.",
     LogsClockSkew = "Ceph complains of the clock of {mons}.",
     LogsClockAhead = "The clock of {mons} is {span} ahead of that of {other}.",
     LogsClockBehind = "The clock of {mons} is {span} behind that of {other}.",

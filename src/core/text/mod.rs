@@ -65,12 +65,22 @@ impl Lang {
 
     /// What an author wrote: of the built-in scenarios, in this language.
     pub fn told(self, text: &str) -> &str {
-        translation::of(text)
+        translation::of(correct_title(text))
     }
 
     /// A phrase that takes no values.
     pub fn say(self, phrase: Phrase) -> &'static str {
         self.template(phrase)
+    }
+}
+
+/// Saved runs and embedding pages identify a built-in story by its title, so a false one is corrected only for display.
+pub(crate) fn correct_title(title: &str) -> &str {
+    match title {
+        "A wrong MTU: every election succeeds, nothing can be written" => {
+            "A wrong MTU: elections succeed, map updates are blocked"
+        }
+        _ => title,
     }
 }
 

@@ -261,11 +261,11 @@ phrases! {
     TourDeath = "What if the leader dies? Kill it and watch: the others notice ten seconds after its last lease.",
     TourVotes = "Now they vote. Each proposes itself (triangles), and acks any candidate with a lower rank (ticks). \
         The boxes beside mon.b are its votes.",
-    TourVictory = "mon.b has a majority. It declares victory (stars), the others follow, and the cluster works again.",
+    TourVictory = "mon.b has a majority. It declares victory (stars), the others follow, and map updates resume.",
     TourWhy = "Why mon.b? This panel shows how it decided, step by step, and the chain of events that led there, back \
         to the death of mon.a.",
-    TourTime = "The whole story on a timeline: a row for each monitor, a line for each message, shaded while nothing \
-        could be written. Drag here to go back to any moment.",
+    TourTime = "The whole story on a timeline: a row for each monitor, a line for each message, shaded while map \
+        updates were blocked. Drag here to go back to any moment.",
     TourYou = "Now it's your turn. Click a monitor to restart or kill it, or a link to cut it, and see who leads next.",
     TourPlace = "{n} of {all}",
     TourBack = "Back",
@@ -305,8 +305,8 @@ phrases! {
         own vote.",
     HelpProbing = "Probing: dotted. Down: dashed and grey.",
     HelpArc = "The arc around a monitor is its timer.",
-    HelpLanes = "On the timeline, each monitor has a lane: solid = leading, thin = following, hollow = in an \
-        election, dotted = probing. Shaded: nothing can be written.",
+    HelpLanes = "On the timeline, each monitor has a lane: solid = leading, thin = following, hollow = in an election, \
+        dotted = probing. Shaded: map updates are blocked.",
     HelpShapes = "Hollow shapes are requests, filled ones replies. Each carries its epoch. Messages keep to the \
         right, like traffic.",
 

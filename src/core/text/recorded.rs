@@ -38,7 +38,7 @@ phrases! {
     ReasonRestart = "a monitor had started",
     ReasonLease = "no lease had come for 10 s, as the leader was gone or not heard",
     ReasonPeonLost = "a peon hadn't answered for 10 s",
-    ReasonSlowStore = "all leases had run out during a slow write",
+    ReasonSlowStore = "the lease timeout had fired on all peons during a slow write",
     ReasonAccept = "a peon hadn't accepted a write in time",
     ReasonCollect = "the new leader hadn't got the state of all peons in time",
     ReasonOutsider = "a monitor outside the quorum wanted to join it",

@@ -1,4 +1,4 @@
-//! The verdict: who leads in which epoch with which quorum, or for how long nothing can be written and why, in at most
+//! The verdict: who leads in which epoch with which quorum, or for how long map updates are blocked and why, in at most
 //! three lines.
 
 use super::stage::scene::{DeedScene, MonScene, Scene};
@@ -10,7 +10,7 @@ use crate::scenario::{Action, Address, By, Deed, How, Share, StateName};
 /// What a person should be able to tell at a glance.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
-    /// `mon.a leads in epoch 4`, `Nothing can be written`.
+    /// `mon.a leads in epoch 4`, `Map updates blocked`.
     pub headline: Line,
     /// What of the headline counts on: `for 0.04 s`.
     pub count: Line,
@@ -38,6 +38,7 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let since = scene.unwritable_since.filter(|t| *t > Time::ZERO);
     verdict.headline = lang.line(
         match since {
+            Some(_) if look.lacks_majority() => Phrase::VerdictNoQuorum,
             Some(_) => Phrase::VerdictNone,
             None => Phrase::VerdictNoneYet,
         },
@@ -66,6 +67,15 @@ fn number(n: Option<u32>) -> Val<'static> {
 }
 
 impl Look<'_> {
+    /// Whether too few monitors are running, or connected to each other, for any election to succeed.
+    fn lacks_majority(&self) -> bool {
+        let members = self.scene.monitors.iter().filter(|m| m.rank.is_some());
+        let running = members.clone().filter(|m| m.state != Some(StateName::Down));
+        let reach = |from: MonId| running.clone().filter(|to| !self.scene.cuts.contains(&(from, to.id))).count();
+        let half = members.count() / 2;
+        running.clone().all(|m| reach(m.id) <= half)
+    }
+
     fn line_of(&self, phrase: Phrase, mon: &MonScene) -> Line {
         let quorum = mon.quorum.to_string();
         self.lang.line(
@@ -103,7 +113,7 @@ impl Look<'_> {
         self.lang.list(&mons.iter().map(name).collect::<Vec<_>>())
     }
 
-    /// Why nothing can be written.
+    /// Why map updates are blocked.
     fn why_none(&self) -> Line {
         let in_state = |state: StateName| self.scene.monitors.iter().filter(move |m| m.state == Some(state));
         let all = self.scene.monitors.iter().filter(|m| m.rank.is_some()).count();

@@ -3,7 +3,7 @@
 
 use super::Scenario;
 use crate::mon::{Time, named};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, correct_title};
 
 pub const FIRST: &str = "leader-dies";
 
@@ -43,7 +43,7 @@ const HEADLINES: &[(&str, &str)] = &[
 impl Entry {
     /// What the gallery calls it: what one will see.
     pub fn headline(&self) -> &'static str {
-        let title = self.title();
+        let title = correct_title(self.title());
         HEADLINES.iter().find(|(known, _)| *known == title).map_or(title, |(_, headline)| headline)
     }
 
@@ -117,7 +117,7 @@ gallery! {
     FirstSteps {
         "cold-start" at 90 then "leader-dies" "no-majority": "Five monitors find each other and elect a leader.",
         "leader-dies" at 30_000 then "peon-dies" "leader-cut-off": "The others notice, vote, and carry on.",
-        "peon-dies" at 35_000 then "quorum-exit-enter" "joining": "Four of five are up, yet writes stop for a while.",
+        "peon-dies" at 35_000 then "quorum-exit-enter" "joining": "Four of five are up, yet map updates pause.",
         "lone-monitor" at 1_000 then "cold-start" "joining": "It needs nobody's vote but its own.",
     }
     Failures {

@@ -2,6 +2,7 @@
 
 use super::page_options::PageOptions;
 use crate::scenario::gallery;
+use crate::text::correct_title;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Host {
@@ -33,7 +34,7 @@ pub fn snippet(into: Host, folder: &str, link: &str, options: &PageOptions) -> S
     let picture = || {
         let entry = options.scenario.and_then(gallery::find);
         entry.map_or_else(String::new, |entry| {
-            let (address, title) = ([folder, "stills/", entry.slug, ".svg"].concat(), entry.title());
+            let (address, title) = ([folder, "stills/", entry.slug, ".svg"].concat(), correct_title(entry.title()));
             ["\n  <img src=\"", &escape(&address), "\" alt=\"", &escape(title), "\" loading=\"lazy\">\n"].concat()
         })
     };

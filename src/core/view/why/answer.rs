@@ -241,7 +241,10 @@ impl Look<'_> {
             }
             let mon = self.list(&leader);
             let at = Val::Tenths(first.armed(Timer::LeaseTimeout)?.at.0);
-            return Some(self.text(Phrase::NoneMissed, &[("mon", Val::Text(&mon)), ("at", at)]));
+            // A pending write has revoked the lease, so there is no expiry to name.
+            let expiry = first.paxos.lease_expire.0;
+            let phrase = if expiry == 0 { Phrase::NoneMissed } else { Phrase::NoneMissedLease };
+            return Some(self.text(phrase, &[("mon", Val::Text(&mon)), ("at", at), ("expiry", Val::Tenths(expiry))]));
         }
         let votes = |m: &&Monitor| m.elector.voters().len();
         let mut electing = monitors().filter(|m| m.state == State::Electing);
