@@ -39,6 +39,8 @@ struct Painted {
     known: u32,
     until: Time,
     dense: bool,
+    /// Playback repaints only the recent part, which can leave a centred label stale. Pausing repaints everything.
+    playing: bool,
     kin: Option<EventId>,
 }
 
@@ -334,6 +336,7 @@ impl Board {
             known: self.facts.upto(),
             until: player.known_until(),
             dense: strip.ends_dense(),
+            playing,
             kin: self.kin.as_ref().map(|(id, _)| *id),
         };
         let width = canvas.size.0;
