@@ -46,11 +46,13 @@ fn a_firewalled_monitor_does_not_prove_that_the_others_are_down() {
         "systemctl status ceph-mon@a",
         "ceph daemon mon.a mon_status",
         "ceph daemon mon.b mon_status",
+        "nc -zv -w 5 10.0.0.11 3300",
         "tail -n 200 /var/log/ceph/ceph-mon.a.log",
         "systemctl reset-failed ceph-mon@a",
         "systemctl start ceph-mon@a",
     ];
-    let suggested: Vec<&str> = commands(&found).into_iter().filter(|command| steps.contains(command)).collect();
+    let suggested: Vec<&str> =
+        found.checks.iter().map(|check| &*check.packages).filter(|command| steps.contains(command)).collect();
     assert_eq!(suggested, steps);
 }
 
@@ -84,6 +86,8 @@ fn a_quorum_is_never_guessed() {
         "mon.a  a  running (5d)  3m ago\nmon.b  b  running (5d)  3m ago\nmon.c  c  stopped  3m ago",
         "cluster [INF] mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)",
         "e1: 2 mons at {a=192.0.2.1:6789/0,b=192.0.2.2:6789/0}",
+        "Health detail: HEALTH_WARN 1/3 mons down, quorum a,b\n\
+         mon.c (rank 2) addr 192.0.2.3:6789/0 is down (out of quorum)",
         // Saved by f725a9c from a bare monmap and from a pod list.
         "monitors 3\nimported \"ceph mon dump\"",
         "monitors 3\nimported \"Ceph's tools\"",
@@ -109,6 +113,18 @@ fn running_pods_do_not_overrule_a_monitor() {
     for input in [format!("{pods}\n{status}"), format!("{status}\n{pods}")] {
         assert_eq!(diagnosis(&input).says, diagnosis(&status).says);
     }
+}
+
+#[test]
+fn a_quorum_that_a_member_has_since_left_does_not_count() {
+    let input = [fixture("mon_status.a.json"), fixture("mon_status.no_quorum.json")].join("\n");
+    assert!(!diagnosis(&input).quorum);
+}
+
+#[test]
+fn truncated_health_detail_is_not_a_smaller_cluster() {
+    let input = "HEALTH_WARN 2/5 mons down, quorum c,d,e\nmon.a (rank 0) addr 192.0.2.1:6789/0 is down (out of quorum)";
+    assert!(paste::read(input).is_err_and(|error| error.to_string().contains(UNKNOWN)));
 }
 
 #[test]

@@ -121,7 +121,7 @@ test("in front of a class, hands go up before the answer is revealed", () =>
     await story.getByText("Hands up for each answer!").waitFor();
     await button("Reveal").click();
     await story.getByText("The run says: in 7 to 10 s.").waitFor();
-    await story.getByText("in 20 to 30 s: A lease is good for 10 s at most.").waitFor();
+    await story.getByText("in 20 to 30 s: A lease lasts 5 s, and the lease timeout fires 10 s after").waitFor();
   }));
 
 test("what is to be tried is checked by its condition", () =>

@@ -91,19 +91,19 @@ test("what can't be read is refused, and nothing on the stage is lost", () =>
 
 test("a link can go into a public ticket: one press takes all names out", () =>
   withPage({}, async (page) => {
-    await paste(page, five("0,1 a,b").replaceAll(/\b([a-e])=/g, "secret-$1=").replace(" a,b", " secret-a,secret-b"));
+    await paste(page, five("0,1 a,b").replaceAll(/\b([a-e])=/g, "acme-$1=").replace(" a,b", " acme-a,acme-b"));
     await page.button("Share").click();
     const dialog = page.region.getByRole("dialog");
     await dialog.getByRole("button", { name: "Replace all names, addresses and sites" }).click();
     await page.monitor("e").waitFor();
-    await page.until(async () => !(await page.region.getByText("secret").count()), "no name is left");
+    await page.until(async () => !(await page.region.getByText("acme").count()), "no name is left");
     const link = dialog.getByRole("textbox", { name: "Link to this moment" });
     await page.until(async () => (await link.inputValue()).length < 400, "it is compressed");
     const again = await page.page.context().newPage();
     await again.goto(await link.inputValue());
     const there = again.getByRole("region", { name: "Monitor cluster" });
     await there.getByRole("heading", { name: "Only 2 of 5 monitors were heard from; a quorum needs 3." }).waitFor();
-    assert.equal(await there.getByText("secret").count(), 0);
+    assert.equal(await there.getByText("acme").count(), 0);
     page.assertNoComplaints();
   }));
 

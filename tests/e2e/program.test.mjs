@@ -100,7 +100,7 @@ test("control characters in the input do not reach the terminal", async () => {
     run(["run", "-", "--until", "1s"], answers),
     run(["run", "-", "--until", "1s"], crafted),
     run(["run", "--log", payload]),
-    run(["picture", "-"], JSON.stringify({ monscope: 1, monitors: 1, title: payload })),
+    run(["picture", "-", "--whole"], JSON.stringify({ monscope: 1, monitors: 1, title: payload })),
     run([payload]),
   ]) {
     assert.match(stdout + stderr, /HELLO/);

@@ -96,7 +96,7 @@ test("a word explains itself, and shows what it means", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
     const { story } = storyOf(page);
-    await story.getByRole("button", { name: /^rank: The number/ }).focus();
+    await story.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
     await story.getByRole("tooltip").getByText("counted from 0").waitFor();
   }));
 

@@ -47,7 +47,7 @@ test("Why says who leads and why, what happened last, because of what, and every
     assert.match(said[4], /it is the epoch after mine\s+yes\s+→ take epoch 6\s+HVIC-5/);
     await why.getByText("electing → peon").waitFor();
     await why.getByRole("button", { name: /the scenario killed mon\.a/ }).waitFor();
-    await why.getByRole("button", { name: /^rank: The number of a monitor/ }).focus();
+    await why.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
     await why.getByRole("tooltip").filter({ hasText: "counted from 0" }).waitFor();
     page.assertNoComplaints();
   }));

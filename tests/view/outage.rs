@@ -1,4 +1,4 @@
-//! For how long nothing can be written: one rule for a death, a cut and a pause, which scenarios can expect.
+//! For how long no map can be updated: one rule for a death, a cut and a pause, which scenarios can expect.
 
 use crate::common;
 
@@ -33,7 +33,7 @@ fn wait(player: &mut Player, ms: u64) {
     player.advance_to(player.now() + Span::from_ms(ms));
 }
 
-/// Nothing can be written from the very instant at which a quorum is not whole any more, whoever has noticed.
+/// No map can be updated from the very instant at which a quorum is not whole any more, whoever has noticed.
 #[test]
 fn a_death_a_cut_and_a_pause_are_counted_by_one_rule() {
     let at = Time::from_ms(12_000);

@@ -1,7 +1,7 @@
 //! Writes the folder that other people's pages need.
 
 use std::fs;
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::Path;
 use std::process::{Command, ExitCode};
 

@@ -137,7 +137,7 @@ impl Election {
     }
 }
 
-/// A time in which nothing could be written.
+/// A time in which no map could be updated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outage {
     /// From when on at the latest.

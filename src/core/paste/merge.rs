@@ -142,7 +142,10 @@ impl Merged {
         }
         let now = cluster.now.filter(|now| now.of_several || scenario.monitors.len() == 1);
         say_what_is_open(&mut scenario.import_remarks, now.as_ref().is_some_and(|now| now.led != Led::Unsaid));
-        if let Some(now) = now {
+        if let Some(mut now) = now {
+            if now.has_ended(&views) {
+                now = Now { has_quorum: false, led: Led::Nobody, leader: None, ..now };
+            }
             now.start(&mut scenario, &views);
         }
         if !clusters.is_empty() && most == 0 {
@@ -182,6 +185,16 @@ impl Now {
         let epoch = scenario.monitors.first().and_then(|mon| mon.epoch);
         let of_several = scenario.monitors.len() > 1;
         Self { command, of_several, has_quorum: led != Led::Nobody, epoch, up: up.collect(), led, leader }
+    }
+
+    /// Whether a member of this quorum reported from a later epoch that it is out of quorum.
+    fn has_ended(&self, views: &[View]) -> bool {
+        let Some(epoch) = self.epoch else { return false };
+        views.iter().any(|view| {
+            self.up.contains(&view.mon)
+                && view.election_epoch > Some(epoch.into())
+                && !["leader", "peon"].contains(&view.state.as_str())
+        })
     }
 
     /// Starts the monitors as they were: those that answered run, whatever others say of them.

@@ -1,15 +1,15 @@
-//! Under whom something could be written when, and what ended it. Known of the future too, once it was passed.
+//! Under whom maps could be updated when, and what ended it. Known of the future too, once it was passed.
 
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::scenario::Scripted;
 use crate::sim::{EventId, EventKind, Trace, World};
 
-/// From an instant on, something can be written under this monitor.
+/// From an instant on, maps can be updated under this monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reign {
     pub at: Time,
-    /// Who leads, with its whole quorum in reach; `None`: nothing can be written.
+    /// Who leads, with its whole quorum in reach; `None`: no map can be updated.
     pub leader: Option<MonId>,
     event: u32,
     before: Span,
@@ -92,7 +92,7 @@ fn deed_behind(event: EventId, trace: &Trace) -> Option<u32> {
 }
 
 impl Player {
-    /// Why nothing can be written now, if that is somebody's doing: what was done, and for how long nothing could be
+    /// Why no map can be updated now, if that is somebody's doing: what was done, and for how long nothing could be
     /// written since then.
     pub fn unwritable_because(&self) -> Option<(&Scripted, Span)> {
         let begun = self.reigns.list.partition_point(|reign| reign.event <= self.world.last_event());

@@ -21,7 +21,7 @@ pub struct Calm {
 pub struct Outcome {
     /// Who leads in the end; `None`: nobody.
     pub leads: Option<MonId>,
-    /// For how long nothing could be written, from the first deed on.
+    /// For how long no map could be updated, from the first deed on.
     pub outage: Span,
     /// How long after the last deed the last quorum came together.
     pub settles: Span,

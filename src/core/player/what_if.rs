@@ -32,7 +32,7 @@ pub struct Run {
     pub at: Time,
     /// Who leads in the end, and its quorum; `None`: nobody.
     pub leads: Option<(MonId, RankSet)>,
-    /// For how long nothing could be written, from the loss on.
+    /// For how long no map could be updated, from the loss on.
     pub outage: Span,
 }
 
@@ -49,7 +49,7 @@ pub struct Case {
 pub struct Answer {
     /// The run that stands for all: the one in the middle.
     pub run: Run,
-    /// The shortest time in which nothing could be written.
+    /// The shortest time in which no map could be updated.
     pub least: Span,
     pub most: Span,
 }
@@ -85,7 +85,7 @@ pub(super) struct Going {
     what: Doing,
     pub(super) since: Time,
     state: Option<(MonId, RankSet, u32)>,
-    /// For how long nothing could be written before the loss.
+    /// For how long no map could be updated before the loss.
     before: Span,
     from: Time,
 }

@@ -189,7 +189,7 @@ pub enum Condition {
     Leaders(u32),
     /// `outage <= S`: the longest stretch without a leader so far is no longer than this.
     Outage(Span),
-    /// `unwritable <= S`: the longest stretch in which nothing could be written so far is no longer than this.
+    /// `unwritable <= S`: the longest stretch in which no map could be updated so far is no longer than this.
     Unwritable(Span),
     /// `serving`: a leader has its whole quorum running, reachable both ways and following it.
     Serving,

@@ -4,7 +4,7 @@ use super::Phrase;
 
 phrases! {
     // What Ceph printed.
-    PrintedInstead = "paste the output of `ceph quorum_status -f json` instead",
+    PrintedInstead = "paste the output of `ceph daemon mon.X mon_status` or `ceph quorum_status -f json` instead",
     PrintedNoMons = "{what} doesn't list the monitors; {instead}",
     PrintedMonStat = "`ceph mon stat -f json` lists neither addresses nor the monitors outside the quorum; {instead}",
     PrintedNeither = "this is neither a scenario (an object with \"monscope\": 1) nor Ceph's output about monitors; \

@@ -24,7 +24,7 @@ phrases! {
     DiagnosisCopies = "{mon} copies the others' data first, and joins when it is done.",
     DiagnosisWouldLead = "A quorum needs {need} monitors that can reach each other. In the simulation, {mon} would \
         lead.",
-    DiagnosisWouldLeadAlone = "{mon} leads as soon as it runs.",
+    DiagnosisWouldLeadAlone = "In the simulation, {mon} would lead alone.",
     DiagnosisPorts = "They don't hear each other. Test the ports 3300 and 6789 between them, in both directions.",
     DiagnosisElecting = "They are electing. If that doesn't end within seconds, some messages get lost: test each pair \
         of them, with large packets, too.",
@@ -41,8 +41,8 @@ phrases! {
 
     // What can be tried.
     DiagnosisStart = "Start {mons}",
-    DiagnosisCure = "Simulated with {mons} down: {mon} leads about {span} after the start.",
-    DiagnosisNoCure = "Simulated with {mons} down: a start alone does not restore the quorum.",
+    DiagnosisCure = "In the simulation, starting {mons} restores the quorum in about {span}, with {mon} as leader.",
+    DiagnosisNoCure = "In the simulation, starting {mons} does not restore the quorum.",
     DiagnosisStop = "Stop {mons}",
     DiagnosisWatch = "Watch {mons}",
 
@@ -67,7 +67,7 @@ phrases! {
 
     // What a loss costs.
     DiagnosisRestart = "Simulated: a restart blocks map updates for {restart}; if it stays down, for {stop}.",
-    DiagnosisRestartFatal = "There is no quorum until it is back.",
+    DiagnosisRestartFatal = "If it stops, the quorum is lost until it is back.",
     DiagnosisOneHost = "{mons} run on one host, {place}. If it fails, nobody leads.",
     DiagnosisOneSite = "{mons} stand at one site, {place}. If it fails, nobody leads.",
     DiagnosisOrder = "To restart all of them, take one at a time: {mons}. Run the `ok-to-stop` check before each, and \
@@ -92,10 +92,10 @@ phrases! {
     // Commands to check it with.
     CheckTitle = "Check it yourself",
     CheckRuns = "Is {mon} running? Check on its host",
-    CheckAnswers = "If it is running, query {mon} there. If this hangs, it is hung; state `leader` or `peon` means \
-        that it is in a quorum",
-    CheckPort = "If it answers, is {mon} reachable? Test from the other monitors' hosts and back, also with port \
-        6789",
+    CheckAnswers = "If {mon} is running, query it there. No reply means that it is hung; `leader` or `peon` means that \
+        it is in a quorum",
+    CheckPort = "If {mon} answers, test its address from the other monitors' hosts. Repeat with port 6789, and in the \
+        other direction",
     CheckAllowStart = "If {mon} is down, allow it to start again",
     CheckStart = "Then start {mon}, only if it is down",
     CheckSees = "What does {mon} see? (on its own host)",

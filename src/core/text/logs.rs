@@ -4,8 +4,8 @@ use super::Phrase;
 
 phrases! {
     // The whole.
-    LogsNone = "No election in these logs. This does not show whether there is a quorum. Package installs log \
-        elections to /var/log/ceph/ceph-mon.NAME.log, not to the journal.",
+    LogsNone = "No election in these logs. This does not show whether there is a quorum. If this is the journal of a \
+        package install, use /var/log/ceph/ceph-mon.NAME.log instead.",
     LogsNoElection = "No election in these logs.",
     LogsElections = "{count} in {span}. {outage} {verdict}",
     LogsRhythm = "{count} in {span}, every {pause}. {outage} {verdict}",

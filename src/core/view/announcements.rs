@@ -1,6 +1,6 @@
 //! What is read out to somebody who listens: an election in three sentences, and never a number that counts.
 //!
-//! While time passes: that nothing can be written any more, that an election begins, who has won with whom; and once,
+//! While time passes: that no map can be updated any more, that an election begins, who has won with whom; and once,
 //! when it takes long. Whoever goes through time by hand hears where they are and what happened there.
 
 use super::inspect::fields::Names;
@@ -24,7 +24,7 @@ enum Known {
     Nothing,
     /// This monitor leads, in this epoch.
     Leads(MonId, Option<u32>),
-    /// Nothing can be written.
+    /// No map can be updated.
     Nobody,
     /// Nor can it, and there is an election.
     Election,
@@ -115,7 +115,7 @@ impl Aloud {
         }
     }
 
-    /// What somebody did, if it wasn't read out yet: it was the person who listens, or nothing can be written since.
+    /// What somebody did, if it wasn't read out yet: it was the person who listens, or no map can be updated since.
     fn deed(&mut self, scene: &Scene, news: bool, lang: Lang) -> Option<String> {
         let cost = |deed: &&DeedScene| news && scene.unwritable_since == Some(deed.at);
         let by_user = |deed: &&DeedScene| deed.by == By::User;

@@ -1,4 +1,4 @@
-//! When nothing could be written.
+//! When no map could be updated.
 
 use crate::logs::run::{Election, Kind, Outage, Reason};
 use crate::logs::story::incidents::Incident;

@@ -3,7 +3,7 @@
 use super::super::named::{Mon, Named};
 use super::super::refusal::then_run;
 use super::{Found, Lines, text_of};
-use crate::scenario::syntax::Node;
+use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
 /// `1/3 mons down, quorum a,b`, and a line for each that is out:
@@ -26,9 +26,14 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
         named.mons.push(Mon { rank, ..Mon::new(name, Some(true)) });
     }
     named.mons.extend(lines.on(LENGTH).iter().map_while(|line| down(line)));
+    let total = quorum?.0.strip_suffix(" mons ").and_then(|count| count.rsplit_once('/')?.1.parse::<usize>().ok());
+    if total.is_some_and(|total| total > named.mons.len()) {
+        return Some(Err(DocError::new(lines.place(), Phrase::PrintedCutOff)));
+    }
     named.is_modern = lines.this().contains("v2:") || lines.this().contains("v1:");
     // Monitors also write these lines to their logs.
-    named.is_quorum_assumed = ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.this().contains(prefix));
+    named.is_quorum_assumed = ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.this().contains(prefix))
+        || lines.above(LENGTH).any(|line| line.contains("Health detail: "));
     named.answer()
 }
 

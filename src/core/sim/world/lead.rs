@@ -1,6 +1,6 @@
-//! Who leads, whether anything can be written, and for how long not.
+//! Who leads, whether maps can be updated, and for how long not.
 //!
-//! Something can be written while a leader has its whole quorum running, reachable both ways and following it, whether
+//! Maps can be updated while a leader has its whole quorum running, reachable both ways and following it, whether
 //! or not anybody has noticed that this is over.
 
 use super::start::FSID;

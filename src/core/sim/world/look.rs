@@ -92,7 +92,7 @@ impl World {
         self.leaderless.longest(at)
     }
 
-    /// The leader under which something can be written: its whole quorum runs, hears it, is heard and follows it.
+    /// The leader under which maps can be updated: its whole quorum runs, hears it, is heard and follows it.
     pub const fn serving(&self) -> Option<MonId> {
         self.serving
     }
@@ -101,17 +101,17 @@ impl World {
         self.unwritable.since
     }
 
-    /// The longest time in which nothing could be written, up to an instant between the latest event and the next one.
+    /// The longest time in which no map could be updated, up to an instant between the latest event and the next one.
     pub fn longest_unwritable_by(&self, at: Time) -> Span {
         self.unwritable.longest(at)
     }
 
-    /// All time so far in which nothing could be written.
+    /// All time so far in which no map could be updated.
     pub fn unwritable(&self) -> Span {
         self.unwritable.all(self.now)
     }
 
-    /// The place of the last action in the run's list, a boot left out, and for how long nothing could be written
+    /// The place of the last action in the run's list, a boot left out, and for how long no map could be updated
     /// since then.
     pub fn last_deed(&self) -> Option<(u32, Span)> {
         self.last_deed.map(|(index, before)| (index, self.unwritable() - before))

@@ -93,7 +93,7 @@ pub struct World {
     leaderless: Outages,
     serving: Option<MonId>,
     unwritable: Outages,
-    /// The place of the last action in the run's list, and the time in which nothing could be written before it.
+    /// The place of the last action in the run's list, and the time in which no map could be updated before it.
     pub(super) last_deed: Option<(u32, Span)>,
     /// How many events there were so far in each stretch that somebody asked for.
     counts: Vec<(Stretch, u32)>,

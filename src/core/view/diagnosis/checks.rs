@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::Case;
 use crate::mon::MonId;
-use crate::scenario::{default_addr, limits};
+use crate::scenario::default_addr;
 use crate::shell::{Command, Target};
 use crate::text::Phrase;
 
@@ -43,7 +43,7 @@ pub(super) fn guard_stop(case: &Case<'_>, mon: MonId) -> Vec<Check> {
 pub(super) fn target<'a>(case: &'a Case<'_>, mon: MonId) -> Target<'a> {
     let spec = case.spec(mon);
     // The readers fill missing addresses with the defaults, and a command must not name an invented host.
-    let may_be_invented = (0..2 * limits::MONS_MAX as usize).any(|index| default_addr(index) == spec.addr);
+    let may_be_invented = (0..2 * case.scenario.monitors.len()).any(|index| default_addr(index) == spec.addr);
     Target::new(&spec.name, case.scenario.fsid.as_deref(), (!may_be_invented).then_some(&spec.addr))
 }
 

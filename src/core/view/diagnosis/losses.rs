@@ -22,7 +22,7 @@ pub struct Loss {
     pub mon: String,
     /// Without it nobody leads.
     pub fatal: bool,
-    /// For how long nothing can be written when it is restarted, and when it stays away. `None`: until it is back.
+    /// For how long no map can be updated when it is restarted, and when it stays away. `None`: until it is back.
     pub restart_ms: Option<u64>,
     pub stop_ms: Option<u64>,
     pub text: String,

@@ -58,7 +58,7 @@ pub struct Show {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cure {
     pub start: Vec<String>,
-    /// How long it takes until something can be written. `None`: it doesn't help.
+    /// How long it takes until maps can be updated. `None`: it doesn't help.
     pub takes_ms: Option<u64>,
     pub text: String,
     pub show: Show,
@@ -242,12 +242,8 @@ impl Case<'_> {
         } else {
             vec![self.not_known(), lang.owned(Phrase::DiagnosisAskEach), would]
         };
-        Diagnosis {
-            says,
-            checks,
-            clinic: vec![lang.say(Phrase::ClinicTooFew), lang.say(Phrase::ClinicOutside)],
-            ..counts
-        }
+        let guides = [Phrase::ClinicTooFew, Phrase::ClinicOutside, Phrase::ClinicAgain];
+        Diagnosis { says, checks, clinic: guides.map(|guide| lang.say(guide)).into(), ..counts }
     }
 
     /// What was printed of a quorum that may or may not be there.
@@ -361,7 +357,7 @@ mod tests {
         let cure = &found.cures[0];
         assert_eq!(cure.start, ["c"]);
         assert!(cure.takes_ms.is_some_and(|ms| (5_000..15_000).contains(&ms)), "{cure:?}");
-        assert!(cure.text.starts_with("Simulated with mon.c down: mon.a leads about "), "{cure:?}");
+        assert!(cure.text.starts_with("In the simulation, starting mon.c restores the quorum"), "{cure:?}");
         assert!(read(&cure.show.scenario).is_ok_and(|run| run.script.len() == 1), "{cure:?}");
         assert_eq!(found.outside.len(), 3);
         assert_eq!(diagnose(&read("monitors 3").expect("a scenario"), Lang::En), None);

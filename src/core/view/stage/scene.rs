@@ -16,9 +16,9 @@ pub struct Scene {
     /// The directions (from, to) in which some kinds of messages are lost, with a bit for each kind.
     pub filters: Vec<(MonId, MonId, u32)>,
     pub groups: Vec<Vec<MonId>>,
-    /// The leader under which something can be written: its whole quorum runs, hears it, is heard and follows it.
+    /// The leader under which maps can be updated: its whole quorum runs, hears it, is heard and follows it.
     pub leader: Option<MonId>,
-    /// Since when nothing can be written, when nothing can.
+    /// Since when no map can be updated, if none can.
     pub unwritable_since: Option<Time>,
     /// What somebody did that led to it.
     pub because: Option<DeedScene>,
@@ -39,7 +39,7 @@ pub struct DeedScene {
     pub at: Time,
     pub action: Action,
     pub by: By,
-    /// For how long nothing could be written from then to the instant of the scene.
+    /// For how long no map could be updated from then to the instant of the scene.
     pub unwritable: Span,
 }
 

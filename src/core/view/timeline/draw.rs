@@ -101,7 +101,7 @@ impl Strip<'_> {
         self.in_sight((x, end)) == (x, end)
     }
 
-    // -- while nothing can be written
+    // -- while no map can be updated
 
     fn outages(&self, picture: &mut Picture, from: f32, to: f32) {
         let writable = self.facts.writable();

@@ -132,7 +132,7 @@ impl Facts {
         &self.folding
     }
 
-    /// From when on something can be written, or nothing can.
+    /// From when on maps can be updated, or not.
     pub fn writable(&self) -> &[(Time, bool)] {
         self.folding.writable()
     }

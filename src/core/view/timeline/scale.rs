@@ -1,7 +1,7 @@
 //! From virtual time to the width of the strip and back: in whole microseconds and 256ths of a pixel.
 //!
 //! *Squeezed*, the stretches in which something flies are opened. Between them calm time is folded to a few pixels,
-//! more for longer ones; time in which nothing can be written is seen as what it is: a wait. In *real time* a second is
+//! more for longer ones; time in which no map can be updated is seen as what it is: a wait. In *real time* a second is
 //! as wide as any other.
 
 use crate::mon::{Span, Time};
@@ -40,7 +40,7 @@ pub struct Folding {
     usual: Span,
     longest: Span,
     stretches: Vec<Stretch>,
-    /// From when on something can be written, or nothing can.
+    /// From when on maps can be updated, or not.
     writable: Vec<(Time, bool)>,
 }
 
@@ -189,7 +189,7 @@ pub struct Part {
     pub from: Time,
     pub to: Time,
     pub folded: bool,
-    /// Nothing can be written meanwhile: it is wide enough to be told in seconds.
+    /// No map can be updated meanwhile: it is wide enough to be told in seconds.
     pub waits: bool,
 }
 

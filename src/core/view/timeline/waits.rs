@@ -1,4 +1,4 @@
-//! What a cluster waited for while nothing could be written: the timers on the way back from the end of an outage to
+//! What a cluster waited for while no map could be updated: the timers on the way back from the end of an outage to
 //! its beginning.
 
 use std::cmp::Reverse;

@@ -1,4 +1,4 @@
-//! The answer in a sentence: who leads and why, or why nothing can be written; and what took so long.
+//! The answer in a sentence: who leads and why, or why no map can be updated; and what took so long.
 
 use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
 use crate::player::Player;
@@ -182,7 +182,7 @@ impl Look<'_> {
         self.text(phrase, &[("at", Val::Tenths(since.0)), ("what", Val::Text(&what))])
     }
 
-    /// Why nothing can be written, as a clause.
+    /// Why no map can be updated, as a clause.
     pub(super) fn why_none(&self) -> String {
         let Some(map) = self.world.newest_map() else {
             return String::new();
