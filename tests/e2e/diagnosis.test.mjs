@@ -126,6 +126,7 @@ test("the view of a firewalled monitor does not lead to monmap surgery", () =>
     const diagnosis = await paste(page, await fixture("advice/firewalled.json"));
     assert.doesNotMatch(await diagnosis.textContent(), /lost for good|inject-monmap|isn't running/);
     await diagnosis.getByText("down, hung or unreachable from mon.c").waitFor();
+    await diagnosis.getByText("The picture and the tabs are a simulation.").waitFor();
     page.assertNoComplaints();
   }));
 

@@ -8,7 +8,7 @@ const SHEET = new URL("diagnosis.sheet.txt", import.meta.url);
 /** @typedef {{ text: string, packages: string, cephadm: string, rook: string }} Check */
 /**
  * @typedef {{
- *   says: string[], notes: string[], checks: Check[], cures: { text: string, show: Show }[],
+ *   quorum: boolean, says: string[], notes: string[], checks: Check[], cures: { text: string, show: Show }[],
  *   outside: { mon: string, addr: string, text: string, show: Show | null }[],
  *   losses: { mon: string, text: string, show: Show }[],
  * }} Diagnosis
@@ -76,6 +76,7 @@ export async function fill(section, scenario, show) {
   );
   section.replaceChildren(
     make("h2", {}, ...prose(head)),
+    ...(found.quorum ? [] : [make("p", { className: "dim" }, words.simulated)]),
     ...more.map((text) => make("p", { className: "next-step" }, ...prose(text))),
     ...(cures.length ? [make("ul", { className: "cures" }, ...cures)] : []),
     ...list(words.outside, found.outside),

@@ -83,6 +83,7 @@ phrases! {
 
     // What stands around all that on the page.
     DiagnosisShow = "Show me",
+    DiagnosisSimulated = "The picture and the tabs are a simulation. They guess which monitors are running.",
     DiagnosisWhoIsOut = "Who is out, and why",
     DiagnosisCosts = "What a restart costs",
     DiagnosisInstalled = "installed as",

@@ -77,9 +77,7 @@ impl Lang {
 /// Saved runs and embedding pages identify a built-in story by its title, so a false one is corrected only for display.
 pub(crate) fn correct_title(title: &str) -> &str {
     match title {
-        "A wrong MTU: every election succeeds, nothing can be written" => {
-            "A wrong MTU: elections succeed, map updates are blocked"
-        }
+        "A wrong MTU: every election succeeds, nothing can be written" => "A wrong MTU blocks map updates",
         _ => title,
     }
 }

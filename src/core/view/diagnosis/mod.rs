@@ -299,6 +299,7 @@ impl Case<'_> {
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Words {
     show: &'static str,
+    simulated: &'static str,
     outside: &'static str,
     losses: &'static str,
     checks: &'static str,
@@ -313,6 +314,7 @@ impl Words {
     pub fn new(lang: Lang) -> Self {
         Self {
             show: lang.say(Phrase::DiagnosisShow),
+            simulated: lang.say(Phrase::DiagnosisSimulated),
             outside: lang.say(Phrase::DiagnosisWhoIsOut),
             losses: lang.say(Phrase::DiagnosisCosts),
             checks: lang.say(Phrase::CheckTitle),
