@@ -12,27 +12,26 @@ use monscope_core::view::wording::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::browser::{SightWatch, prefers_less_motion, use_effect, use_effect_with};
-use super::controls::toolbar::{Toolbar, ToolbarProps};
-use super::controls::transport::{Transport, TransportProps, clock_state, use_clock};
+use super::browser::{SightWatch, prefers_less_motion};
+use super::controls::toolbar::Toolbar;
+use super::controls::transport::{Transport, clock_state, use_clock};
 use super::controls::{bar, breakpoints, context_menu, keyboard};
-use super::dialogs::export::{Sheet, SheetProps};
-use super::dialogs::share::{EmbedView, ShareProps, ShareView};
-use super::dialogs::tour::{Tour, TourProps};
+use super::dialogs::export::Sheet;
+use super::dialogs::share::{EmbedView, ShareView};
+use super::dialogs::tour::Tour;
 use super::dialogs::{help, notifications, paste, share, tour};
 use super::panels;
-use super::panels::filled::{Filled, FilledProps};
-use super::panels::reference::{ReferenceProps, ReferenceView};
-use super::panels::settings::{SettingsProps, SettingsView};
-use super::panels::story::{Story, StoryProps};
-use super::panels::{Panels, PanelsProps};
-use super::stage::announcements::{AloudLine, AloudProps};
+use super::panels::Panels;
+use super::panels::filled::Filled;
+use super::panels::reference::ReferenceView;
+use super::panels::settings::SettingsView;
+use super::panels::story::Story;
+use super::stage::Stage;
+use super::stage::announcements::AloudLine;
 use super::stage::ring::Ring;
-use super::stage::{Stage, StageProps};
 use super::stage::{legend, prose, verdict};
 use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui};
 use super::timeline::use_strip;
-use super::widgets::part;
 use crate::page::browser::words::{attr, say};
 
 /// With more monitors than that, a small ring leaves no corner free.
@@ -126,7 +125,7 @@ pub fn App(props: &AppProps) -> Html {
         _ => "panels",
     };
     let tab = if panels::shows_tools(&page) { "tools" } else { "panel" };
-    html! {
+    let content = html! {
         <section class="monscope" aria-label={attr(page.lang, Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root} data-theme={page.theme_name()} data-tab={tab} data-reads={page.reads.to_string()}
             data-over={page.settings.then_some("settings")} data-tour={page.tour.map(tour::part_at)}
@@ -152,49 +151,32 @@ pub fn App(props: &AppProps) -> Html {
                         { legend::view(counts(&scene), &page.ui) }
                         <div class="corner">{ tour::button(&page) }</div>
                     }
-                    { part::<Stage>(StageProps {
-                        run: page.run.clone(),
-                        ring: opening.ring.clone(),
-                        ui: page.ui.clone(),
-                        tick,
-                        on_monitor,
-                        on_link,
-                    }) }
+                    <Stage ring={opening.ring.clone()} {tick} {on_monitor} {on_link} />
                     { notifications::view(&page) }
                     { share::way_out(&page) }
                 </div>
             } else {
                 { notifications::view(&page) }
             }
-            { part::<AloudLine>(AloudProps {
-                run: page.run.clone(),
-                ui: page.ui.clone(),
-                tick,
-                unasked: opening.plays && !opening.standalone,
-            }) }
+            <AloudLine {tick} unasked={opening.plays && !opening.standalone} />
             if let Some(place) = page.tour {
-                { part::<Tour>(TourProps { page: page.clone(), place, shown }) }
+                <Tour {place} {shown} />
             }
             if parts.all() {
-                { part::<Toolbar>(ToolbarProps { page: page.clone(), done }) }
+                <Toolbar {done} />
             }
             if asks || diagnosed && !tells {
-                { part::<Filled>(FilledProps { page: page.clone(), loads, shown: if asks { shown } else { 0 } }) }
+                <Filled {loads} shown={if asks { shown } else { 0 }} />
             } else if tells {
-                { part::<Story>(StoryProps { page: page.clone(), shown }) }
+                <Story {shown} />
             }
             if has_panels {
-                { part::<Panels>(PanelsProps { page: page.clone(), shown }) }
+                <Panels {shown} />
             }
             if parts.has(Panel::Transport) || parts.has(Panel::Timeline) {
                 <div class="time" part="time">
                     if parts.has(Panel::Transport) {
-                        { part::<Transport>(TransportProps {
-                            page: page.clone(),
-                            done,
-                            clock,
-                            state: clock_state(&page.run, page.lang),
-                        }) }
+                        <Transport {done} {clock} state={clock_state(&page.run, page.lang)} />
                     }
                     if page.stops {
                         { breakpoints::view(&page) }
@@ -203,20 +185,17 @@ pub fn App(props: &AppProps) -> Html {
                 </div>
             }
             if parts.bar() {
-                { part::<SettingsView>(SettingsProps {
-                    page: page.clone(),
-                    loads,
-                    by_hand: page.run.look(Player::by_hand),
-                }) }
+                <SettingsView {loads} by_hand={page.run.look(Player::by_hand)} />
             }
             { context_menu::view(&page, &opening.ring) }
             { dialog(&page, opening.standalone) }
-            { part::<Sheet>(SheetProps { page: page.clone(), standalone: opening.standalone }) }
+            <Sheet standalone={opening.standalone} />
             if page.dragging {
                 <div class="drop"><p>{ say(page.lang, Phrase::PasteDrop) }</p></div>
             }
         </section>
-    }
+    };
+    html! { <ContextProvider<PageHandle> context={page}>{ content }</ContextProvider<PageHandle>> }
 }
 
 /// Keeps the focus inside when what has it goes away (a closed list, a button that is of no use any more), so that
@@ -295,13 +274,12 @@ fn use_tick(opening: &Opening, root: &NodeRef) -> u32 {
 }
 
 fn dialog(page: &PageHandle, standalone: bool) -> Html {
-    let page = page.clone();
     match page.dialog.clone() {
-        Some(Dialog::Paste(text)) => paste::view(&page, &text),
-        Some(Dialog::Help) => help::view(&page, standalone),
-        Some(Dialog::Share) => part::<ShareView>(ShareProps { page, standalone }),
-        Some(Dialog::Embed) => part::<EmbedView>(ShareProps { page, standalone }),
-        Some(Dialog::Reference(branch)) => part::<ReferenceView>(ReferenceProps { page, branch }),
+        Some(Dialog::Paste(text)) => paste::view(page, &text),
+        Some(Dialog::Help) => help::view(page, standalone),
+        Some(Dialog::Share) => html! { <ShareView {standalone} /> },
+        Some(Dialog::Embed) => html! { <EmbedView {standalone} /> },
+        Some(Dialog::Reference(branch)) => html! { <ReferenceView {branch} /> },
         None => Html::default(),
     }
 }

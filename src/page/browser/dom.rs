@@ -12,8 +12,6 @@ use web_sys::{
 };
 use yew::prelude::*;
 
-use super::effect::use_effect_with;
-
 pub struct SizeWatch {
     observer: ResizeObserver,
     _callback: Closure<dyn FnMut()>,

@@ -1,7 +1,6 @@
 //! What yew leaves to us of the browser: events, sizes, icons, the element's scripts.
 
 mod dom;
-mod effect;
 pub mod icon;
 mod plain;
 pub mod scripts;
@@ -11,6 +10,5 @@ pub use dom::{
     SightWatch, SizeWatch, has_coarse_pointer, into_sight, listen, now_ms, on_scroll, prefers_less_motion, put_at,
     use_element, write_to_clipboard, zoom_of,
 };
-pub use effect::{use_effect, use_effect_with};
 pub use icon::Icon;
 pub use plain::{from_js, to_js};

@@ -11,12 +11,12 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::page::browser::words::{attr, say};
-use crate::page::browser::{SizeWatch, icon, put_at, use_effect_with, use_element};
+use crate::page::browser::{SizeWatch, icon, put_at, use_element};
 use crate::page::panels::what_if;
 use crate::page::stage::ring::Ring;
 use crate::page::stage::svg::{glyph, line};
-use crate::page::state::{Change, Menu, PageHandle};
-use crate::page::widgets::{focus, keep_focus, on_leave, part, put_beside, siblings, use_borrowed_focus};
+use crate::page::state::{Change, Menu, PageHandle, use_page};
+use crate::page::widgets::{focus, keep_focus, on_leave, put_beside, siblings, use_borrowed_focus};
 
 /// How far from the right edge of the stage the list of messages begins.
 const WIDTH: f32 = 216.0;
@@ -26,7 +26,6 @@ const LISTED: usize = 100;
 
 #[derive(PartialEq, Properties)]
 pub struct CardProps {
-    pub page: PageHandle,
     pub ring: Ring,
     pub menu: Menu,
 }
@@ -34,7 +33,7 @@ pub struct CardProps {
 pub fn view(page: &PageHandle, ring: &Ring) -> Html {
     match page.menu {
         None | Some(Menu::Picker | Menu::Export(_)) => Html::default(),
-        Some(menu) => part::<Card>(CardProps { page: page.clone(), ring: ring.clone(), menu }),
+        Some(menu) => html! { <Card ring={ring.clone()} {menu} /> },
     }
 }
 
@@ -52,7 +51,8 @@ fn content(page: &PageHandle, open: Menu) -> Option<menu::Menu> {
 
 #[component]
 pub fn Card(props: &CardProps) -> Html {
-    let (page, ring, open, lang) = (&props.page, &props.ring, props.menu, props.page.lang);
+    let page = &use_page();
+    let (ring, open, lang) = (&props.ring, props.menu, page.lang);
     let (card, spot) = (use_node_ref(), use_node_ref());
     let pointed = use_state(|| None::<u32>);
     use_borrowed_focus(&card, open, "[role^=menuitem]");

@@ -10,10 +10,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::page::browser::icon;
 use crate::page::browser::words::{attr, say};
-use crate::page::browser::{icon, use_effect_with};
-use crate::page::state::{Change, Dialog, Menu, PageHandle};
-use crate::page::widgets::{along, focus, keep_focus, on_leave, part, siblings, use_borrowed_focus};
+use crate::page::state::{Change, Dialog, Menu, PageHandle, use_page};
+use crate::page::widgets::{along, focus, keep_focus, on_leave, siblings, use_borrowed_focus};
 
 /// The button that shows the title of what is on the stage, and opens the gallery.
 pub fn view(page: &PageHandle, title: &str) -> Html {
@@ -27,7 +27,7 @@ pub fn view(page: &PageHandle, title: &str) -> Html {
                 <span>{ title.to_owned() }</span>{ icon::DOWN.node() }
             </button>
             if open {
-                { part::<Gallery>(GalleryProps { page: page.clone(), title: title.to_owned() }) }
+                <Gallery title={title.to_owned()} />
             }
         </div>
     }
@@ -35,14 +35,14 @@ pub fn view(page: &PageHandle, title: &str) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct GalleryProps {
-    page: PageHandle,
     /// That of the scenario on the stage.
     title: String,
 }
 
 #[component]
 fn Gallery(props: &GalleryProps) -> Html {
-    let GalleryProps { page, title } = props;
+    let page = &use_page();
+    let GalleryProps { title } = props;
     let node = use_node_ref();
     use_borrowed_focus(&node, (), "[tabindex='0']");
     let pictures = use_pictures();

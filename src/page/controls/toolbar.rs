@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::page::browser::words::{attr, say};
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle, Tool};
+use crate::page::state::{Change, PageHandle, Tool, use_page};
 use crate::page::widgets::{along, focus, tip, with_key};
 
 pub const TOOLS: [(Tool, Icon, Phrase, &str); 7] = [
@@ -40,14 +40,13 @@ const fn purpose(tool: Tool) -> Phrase {
 
 #[derive(PartialEq, Properties)]
 pub struct ToolbarProps {
-    pub page: PageHandle,
     /// Counts what somebody did: while time just passes, nothing changes here.
     pub done: u32,
 }
 
 #[component]
-pub fn Toolbar(props: &ToolbarProps) -> Html {
-    let page = &props.page;
+pub fn Toolbar(_props: &ToolbarProps) -> Html {
+    let page = &use_page();
     let lang = page.lang;
     let undo = undoable(page);
     // A title may be longer than the row.

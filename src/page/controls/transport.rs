@@ -8,8 +8,8 @@ use yew::prelude::*;
 use super::breakpoints::in_words;
 use super::timeline_options;
 use crate::page::browser::words::{attr, say};
-use crate::page::browser::{Icon, icon, prefers_less_motion, use_effect_with};
-use crate::page::state::{PageHandle, RunHandle};
+use crate::page::browser::{Icon, icon, prefers_less_motion};
+use crate::page::state::{PageHandle, RunHandle, use_page};
 use crate::page::widgets::with_key;
 
 /// The speeds of the slider, in thousandths of real time: evenly spread, if one looks at their logarithms.
@@ -17,7 +17,6 @@ pub const SPEEDS: [u32; 13] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 1
 
 #[derive(PartialEq, Properties)]
 pub struct TransportProps {
-    pub page: PageHandle,
     /// Counts what somebody did: while time just passes, nothing changes here.
     pub done: u32,
     /// Where the time is written: see [`use_clock`].
@@ -27,7 +26,8 @@ pub struct TransportProps {
 
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    let (page, lang) = (&props.page, props.page.lang);
+    let page = &use_page();
+    let lang = page.lang;
     let (play, play_icon) =
         if page.run.playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
     let button = |class: &'static str, phrase, key: &'static str, icon: Icon, act: fn(&RunHandle)| {

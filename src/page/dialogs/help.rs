@@ -10,7 +10,7 @@ use crate::page::browser::words::say;
 use crate::page::panels::PANELS;
 use crate::page::panels::story::PRESENT_KEY;
 use crate::page::state::PageHandle;
-use crate::page::widgets::{Window, WindowProps, part};
+use crate::page::widgets::Window;
 
 const KEYS: [(&str, Phrase); 17] = [
     ("Space", Phrase::HelpPlay),
@@ -68,5 +68,5 @@ pub fn view(page: &PageHandle, standalone: bool) -> Html {
             }) }</ul>
         </div>
     };
-    part::<Window>(WindowProps { page: page.clone(), title: lang.say(Phrase::HelpTitle), keeps: false, children })
+    html! { <Window title={lang.say(Phrase::HelpTitle)} keeps=false>{ children }</Window> }
 }

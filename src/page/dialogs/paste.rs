@@ -15,7 +15,7 @@ use crate::page::browser::scripts;
 use crate::page::browser::words::{attr, say};
 use crate::page::stage::svg;
 use crate::page::state::{Change, Notice, PageHandle};
-use crate::page::widgets::{Window, WindowProps, part};
+use crate::page::widgets::Window;
 
 pub const PASTE_KEY: &str = "O";
 
@@ -53,7 +53,7 @@ pub fn view(page: &PageHandle, text: &str) -> Html {
             </div>
         </form>
     };
-    part::<Window>(WindowProps { page: page.clone(), title: lang.say(Phrase::PasteTitle), keeps: true, children })
+    html! { <Window title={lang.say(Phrase::PasteTitle)} keeps=true>{ children }</Window> }
 }
 
 /// Puts a document on the stage; what is there stays when it is a bad one. `at`: where on the page that was wanted.

@@ -10,9 +10,9 @@ use monscope_core::view::wording::{Phrase, Val};
 use yew::prelude::*;
 
 use crate::page::browser::words::{attr, say};
-use crate::page::browser::{icon, prefers_less_motion, use_effect_with};
+use crate::page::browser::{icon, prefers_less_motion};
 use crate::page::panels::why;
-use crate::page::state::{Change, PageHandle, Painting, RunHandle};
+use crate::page::state::{Change, PageHandle, Painting, RunHandle, use_page};
 use crate::page::widgets::{icon_button, use_borrowed_focus};
 
 pub fn button(page: &PageHandle) -> Html {
@@ -24,7 +24,6 @@ pub fn button(page: &PageHandle) -> Html {
 
 #[derive(PartialEq, Properties)]
 pub struct TourProps {
-    pub page: PageHandle,
     pub place: usize,
     /// Counts the times that something new is to be seen.
     pub shown: u32,
@@ -33,7 +32,8 @@ pub struct TourProps {
 /// The words of a stop, and the way to the others.
 #[component]
 pub fn Tour(props: &TourProps) -> Html {
-    let (page, lang, place) = (&props.page, props.page.lang, props.place);
+    let page = &use_page();
+    let (lang, place) = (page.lang, props.place);
     let node = use_node_ref();
     use_borrowed_focus(&node, (), ".solid");
     let before = use_memo((), |()| (*page.ui).clone());

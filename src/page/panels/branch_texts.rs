@@ -10,7 +10,6 @@ use web_sys::{Response, window};
 use yew::prelude::*;
 
 use crate::page::browser::scripts::address;
-use crate::page::browser::use_effect_with;
 
 thread_local! {
     /// The text, once it is here; and whom to tell then.

@@ -11,11 +11,10 @@ use yew::prelude::*;
 use crate::page::browser::words::attr;
 use crate::page::browser::{scripts, use_element};
 use crate::page::stage::svg::line;
-use crate::page::state::PageHandle;
+use crate::page::state::{PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
 pub struct FilledProps {
-    pub page: PageHandle,
     pub loads: u32,
     /// Counts the times that something new is to be seen. A diagnosis stays as it is.
     pub shown: u32,
@@ -29,9 +28,13 @@ pub fn is_diagnosed(page: &PageHandle) -> bool {
 /// `www/panels/diagnosis.js` fills it, or `questions.js` beside it.
 #[component]
 pub fn Filled(props: &FilledProps) -> Html {
+    let page = &use_page();
     let node = use_node_ref();
-    let (page, loads) = (props.page.clone(), props.loads);
     let (lang, asks) = (page.lang, page.run.asks());
+    // What was read of a cluster is said here, not over the stage.
+    let notice = page.notice.as_ref().filter(|notice| !notice.bad && !asks);
+    let lines = notice.map_or(&[][..], |notice| &notice.lines);
+    let (page, loads) = (page.clone(), props.loads);
     let changes = asks.then(|| (props.shown, page.run.playing()));
     use_element(&node, (loads, changes), move |section: HtmlElement| {
         if let Some((_, playing)) = changes {
@@ -48,9 +51,6 @@ pub fn Filled(props: &FilledProps) -> Html {
         scripts::diagnose(&section, &document, &show);
         Some(show)
     });
-    // What was read of a cluster is said here, not over the stage.
-    let notice = props.page.notice.as_ref().filter(|notice| !notice.bad && !asks);
-    let lines = notice.map_or(&[][..], |notice| &notice.lines);
     let (part, name) = if asks { ("story", Phrase::StoryTitle) } else { ("diagnosis", Phrase::DiagnosisTitle) };
     html! {
         <section key={part} class={classes!("story", part)} {part} aria-label={attr(lang, name)}>

@@ -15,14 +15,14 @@ use crate::page::browser::words::{attr, say};
 use crate::page::browser::write_to_clipboard;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle};
-use crate::page::widgets::{choice, part, select};
+use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::widgets::{choice, select};
 
 pub const PANEL: PanelEntry = PanelEntry {
     id: "inspect",
     title: Phrase::InspectTitle,
     key: "2",
-    view: |page| part::<InspectView>(InspectProps { page: page.clone(), shown: page.run.revision().shown }),
+    view: |page| html! { <InspectView shown={page.run.revision().shown} /> },
 };
 
 const BAR: u32 = 132;
@@ -35,14 +35,14 @@ const WRITTEN: usize = 6;
 
 #[derive(PartialEq, Properties)]
 struct InspectProps {
-    page: PageHandle,
     /// Counts the times that something new is to be seen.
     shown: u32,
 }
 
 #[component]
-fn InspectView(props: &InspectProps) -> Html {
-    let (page, lang) = (&props.page, props.page.lang);
+fn InspectView(_props: &InspectProps) -> Html {
+    let page = &use_page();
+    let lang = page.lang;
     // What Ceph would print, if not the fields.
     let command = use_state(|| None::<Command>);
     let copied = use_state(|| false);

@@ -12,8 +12,8 @@ use super::why::{show, stop_button};
 use crate::page::browser::words::{attr, say};
 use crate::page::browser::{SizeWatch, has_coarse_pointer, use_element};
 use crate::page::stage::svg;
-use crate::page::state::{PageHandle, Revision, RunHandle};
-use crate::page::widgets::{choice, part, select};
+use crate::page::state::{PageHandle, Revision, RunHandle, use_page};
+use crate::page::widgets::{choice, select};
 
 pub const PANEL: PanelEntry = PanelEntry {
     id: "log",
@@ -21,7 +21,7 @@ pub const PANEL: PanelEntry = PanelEntry {
     key: "3",
     view: |page| {
         let Revision { told, past, .. } = page.run.revision();
-        part::<LogView>(LogProps { page: page.clone(), told, past })
+        html! { <LogView {told} {past} /> }
     },
 };
 
@@ -35,7 +35,6 @@ const SPARE: usize = 8;
 
 #[derive(PartialEq, Properties)]
 struct LogProps {
-    page: PageHandle,
     /// Up to which event it tells as happened.
     told: u32,
     /// Counts the times the past was changed.
@@ -72,7 +71,8 @@ struct Sight {
 
 #[component]
 fn LogView(props: &LogProps) -> Html {
-    let LogProps { page, told, .. } = props;
+    let page = &use_page();
+    let LogProps { told, .. } = props;
     let lang = page.lang;
     let (follow, filter) = (use_state(|| true), use_state(Filter::default));
     let active = use_state(|| None::<usize>);

@@ -19,7 +19,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::browser::{SizeWatch, on_scroll, use_element};
-use super::state::{Change, PageHandle};
+use super::state::{Change, PageHandle, use_page};
 use super::widgets::along;
 use crate::page::browser::words::{attr, say};
 
@@ -54,7 +54,6 @@ pub fn there(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
 
 #[derive(PartialEq, Properties)]
 pub struct PanelsProps {
-    pub page: PageHandle,
     /// Counts the times that something new is to be seen.
     pub shown: u32,
 }
@@ -68,8 +67,8 @@ enum Room {
 }
 
 #[component]
-pub fn Panels(props: &PanelsProps) -> Html {
-    let page = &props.page;
+pub fn Panels(_props: &PanelsProps) -> Html {
+    let page = &use_page();
     let node = use_node_ref();
     let room = use_room(&node);
     use_reads(&node, page);

@@ -10,19 +10,19 @@ use yew::prelude::*;
 use super::branch_texts::use_reference;
 use crate::page::browser::use_element;
 use crate::page::browser::words::say;
-use crate::page::state::PageHandle;
-use crate::page::widgets::{Window, WindowProps, part};
+use crate::page::state::use_page;
+use crate::page::widgets::Window;
 
 #[derive(PartialEq, Properties)]
 pub struct ReferenceProps {
-    pub page: PageHandle,
     /// The branch it is opened at.
     pub branch: Branch,
 }
 
 #[component]
 pub fn ReferenceView(props: &ReferenceProps) -> Html {
-    let (page, at) = (&props.page, props.branch);
+    let page = &use_page();
+    let at = props.branch;
     let reference = use_reference();
     let here = use_node_ref();
     let deps = (at, reference.is_empty());
@@ -56,10 +56,5 @@ pub fn ReferenceView(props: &ReferenceProps) -> Html {
             { for procedures.iter().map(group) }
         </div>
     };
-    part::<Window>(WindowProps {
-        page: page.clone(),
-        title: page.lang.say(Phrase::ReferenceTitle),
-        keeps: false,
-        children,
-    })
+    html! { <Window title={page.lang.say(Phrase::ReferenceTitle)} keeps=false>{ children }</Window> }
 }

@@ -6,17 +6,16 @@ use monscope_core::view::note::reading_ms;
 use monscope_core::view::wording::{Phrase, Val};
 use yew::prelude::*;
 
+use crate::page::browser::icon;
 use crate::page::browser::words::{attr, say};
-use crate::page::browser::{icon, use_effect_with};
 use crate::page::stage::prose;
-use crate::page::state::{Change, PageHandle};
+use crate::page::state::{Change, PageHandle, use_page};
 
 /// Ring and note fill the page, or no longer.
 pub const PRESENT_KEY: &str = "V";
 
 #[derive(PartialEq, Properties)]
 pub struct StoryProps {
-    pub page: PageHandle,
     /// Counts the times that something new is to be seen.
     pub shown: u32,
 }
@@ -27,8 +26,8 @@ pub fn is_there(page: &PageHandle) -> bool {
 }
 
 #[component]
-pub fn Story(props: &StoryProps) -> Html {
-    let page = &props.page;
+pub fn Story(_props: &StoryProps) -> Html {
+    let page = &use_page();
     let (told, count) = page.run.look(|player| (player.step_told(), player.steps().len()));
     let note = prose::note(page).unwrap_or_default();
     let place = told.unwrap_or_default();

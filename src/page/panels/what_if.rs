@@ -15,16 +15,15 @@ use yew::prelude::*;
 
 use super::PanelEntry;
 use crate::page::browser::words::say;
-use crate::page::browser::{icon, into_sight, now_ms, use_effect_with, use_element};
+use crate::page::browser::{icon, into_sight, now_ms, use_element};
 use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle};
-use crate::page::widgets::part;
+use crate::page::state::{Change, PageHandle, use_page};
 
 pub const PANEL: PanelEntry = PanelEntry {
     id: "what-if",
     title: Phrase::WhatIfTitle,
     key: "4",
-    view: |page| part::<WhatIfView>(WhatIfProps { page: page.clone(), moment: Moment::of(page) }),
+    view: |page| html! { <WhatIfView moment={Moment::of(page)} /> },
 };
 
 /// Asks what the loss of these would come to.
@@ -51,7 +50,6 @@ const WORDY: usize = 6;
 
 #[derive(PartialEq, Properties)]
 struct WhatIfProps {
-    page: PageHandle,
     moment: Moment,
 }
 
@@ -74,7 +72,7 @@ type Kept = RefCell<WhatIf>;
 
 #[component]
 fn WhatIfView(props: &WhatIfProps) -> Html {
-    let page = &props.page;
+    let page = &use_page();
     let kept = use_memo(props.moment, |_| RefCell::new(page.run.look(WhatIf::at)));
     use_work(&kept, props.moment);
     let open = {

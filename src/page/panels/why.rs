@@ -20,8 +20,7 @@ use crate::page::browser::words::{attr, say};
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::prose::{self, with_terms};
 use crate::page::stage::svg;
-use crate::page::state::{Change, Dialog, PageHandle, Revision};
-use crate::page::widgets::part;
+use crate::page::state::{Change, Dialog, PageHandle, Revision, use_page};
 
 pub const PANEL: PanelEntry = PanelEntry {
     id: "why",
@@ -32,7 +31,7 @@ pub const PANEL: PanelEntry = PanelEntry {
         if page.run.tells_story() && !page.explains && page.event.is_none() {
             return beside_story(page);
         }
-        part::<WhyView>(WhyProps { page: page.clone(), explained, past, shown })
+        html! { <WhyView {explained} {past} {shown} /> }
     },
 };
 
@@ -47,7 +46,6 @@ thread_local! {
 
 #[derive(PartialEq, Properties)]
 struct WhyProps {
-    page: PageHandle,
     /// The event that is explained while none is selected.
     explained: Option<EventId>,
     /// Counts the times the past was changed.
@@ -80,7 +78,7 @@ pub fn show(page: &PageHandle, event: EventId) {
 
 #[component]
 fn WhyView(props: &WhyProps) -> Html {
-    let page = &props.page;
+    let page = &use_page();
     let reference = use_reference();
     let event = asked(page);
     // The same event, explained once.

@@ -7,15 +7,13 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::browser::now_ms;
-use crate::page::state::{RunHandle, UiHandle};
+use crate::page::state::{PageHandle, RunHandle, UiHandle, use_page};
 
 /// Between two sentences at least so much time passes; what isn't so any more by then is left out.
 const PAUSE_MS: f64 = 1_500.0;
 
 #[derive(PartialEq, Properties)]
 pub struct AloudProps {
-    pub run: RunHandle,
-    pub ui: UiHandle,
     pub tick: u32,
     /// It plays by itself in somebody's page: silent until somebody comes to it.
     pub unasked: bool,
@@ -61,7 +59,7 @@ impl Reader {
 
 #[component]
 pub fn AloudLine(props: &AloudProps) -> Html {
-    let AloudProps { run, ui, .. } = props;
+    let PageHandle { run, ui } = &use_page();
     let node = use_node_ref();
     let reader = use_mut_ref(Reader::default);
     let mut reader = reader.borrow_mut();

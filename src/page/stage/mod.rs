@@ -17,9 +17,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::state::{Change, Menu, RunHandle, Tool, UiHandle};
-use super::widgets::{Tip, TipProps, part, place};
-use crate::page::browser::{use_effect, use_effect_with};
+use super::state::{Change, Menu, PageHandle, RunHandle, Tool, UiHandle, use_page};
+use super::widgets::{Tip, place};
 use pointer::{Press, use_press};
 use ring::{Marked, Ring};
 use svg::line;
@@ -29,9 +28,7 @@ const REACH: f32 = 12.0;
 
 #[derive(PartialEq, Properties)]
 pub struct StageProps {
-    pub run: RunHandle,
     pub ring: Ring,
-    pub ui: UiHandle,
     /// Counts pictures: another number, another picture.
     pub tick: u32,
     pub on_monitor: Callback<MonId>,
@@ -40,7 +37,8 @@ pub struct StageProps {
 
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let StageProps { run, ui, ring, .. } = props;
+    let PageHandle { run, ui } = &use_page();
+    let ring = &props.ring;
     let hover = use_state(|| None::<u32>);
     {
         let (ring, lang) = (ring.clone(), ui.lang);
@@ -83,7 +81,7 @@ pub fn Stage(props: &StageProps) -> Html {
         <div class={classes!("ring", armed)} onmousemove={hovering} onmouseleave={leaving}
             onpointerdown={press.on(Press::down)} onpointermove={press.on(Press::moves)}
             onpointerup={press.on(Press::up)} onpointercancel={press.on(Press::cancel)}
-            onclick={on_click(props, &press, false)} oncontextmenu={on_click(props, &press, true)}
+            onclick={on_click(props, ui, &press, false)} oncontextmenu={on_click(props, ui, &press, true)}
             onkeydown={on_key(&props.on_monitor)} onfocusin={on_focus(ui)}>
             { Html::VRef(ring.element().clone().into()) }
             { press.line() }
@@ -93,8 +91,8 @@ pub fn Stage(props: &StageProps) -> Html {
 }
 
 /// A click on a message, a monitor or a link; one that asks for its menu is given `opens`.
-fn on_click(props: &StageProps, press: &Press, opens: bool) -> Callback<MouseEvent> {
-    let (ui, press) = (props.ui.clone(), press.clone());
+fn on_click(props: &StageProps, ui: &UiHandle, press: &Press, opens: bool) -> Callback<MouseEvent> {
+    let (ui, press) = (ui.clone(), press.clone());
     let (on_monitor, on_link) = (props.on_monitor.clone(), props.on_link.clone());
     Callback::from(move |event: MouseEvent| {
         if press.takes_click() {
@@ -203,5 +201,5 @@ fn tip(hover: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
         return Html::default();
     };
     let children = html! { <><p>{ line(&told.what) }</p><p>{ told.lands }<code>{ told.branches }</code></p></> };
-    part::<Tip>(TipProps { at: (mark.x, mark.y, REACH + 4.0), children })
+    html! { <Tip at={(mark.x, mark.y, REACH + 4.0)}>{ children }</Tip> }
 }

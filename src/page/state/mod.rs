@@ -14,10 +14,16 @@ pub use run::{Held, Painting, Revision, RunHandle, kept};
 pub use ui_state::{Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle};
 
 /// What every part of the page works with: the run, and the state of the page around it.
-#[derive(Clone, PartialEq, Properties)]
+#[derive(Clone, PartialEq)]
 pub struct PageHandle {
     pub run: RunHandle,
     pub ui: UiHandle,
+}
+
+/// Returns the page that contains the component, which renders again when the page's UI state changes.
+#[hook]
+pub fn use_page() -> PageHandle {
+    use_context::<PageHandle>().expect("`App` provides the page")
 }
 
 impl Deref for PageHandle {

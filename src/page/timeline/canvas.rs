@@ -154,7 +154,6 @@ impl Board {
         self.whole_painted = None;
     }
 
-    #[inline(never)]
     pub(super) fn strip<'a>(&'a self, player: &'a Player) -> Strip<'a> {
         let (width, height) = self.parts.lanes.size;
         let room = Room { width, height, text: self.text, bare: self.bare };

@@ -12,7 +12,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::state::{RunHandle, UiHandle};
-use crate::page::browser::use_effect;
 use pointer::Hands;
 pub use pointer::seen;
 

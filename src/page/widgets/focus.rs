@@ -7,8 +7,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement, Node, ShadowRoot};
 use yew::prelude::*;
 
-use crate::page::browser::use_effect_with;
-
 pub fn focus(element: Option<Element>) {
     if let Some(element) = element {
         // `focus`, all that is used of it, is the same in HTML and SVG; what can't take it leaves it where it is.

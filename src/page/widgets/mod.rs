@@ -2,12 +2,10 @@
 
 mod buttons;
 mod focus;
-mod part;
 mod popup;
 mod window;
 
 pub use buttons::{choice, icon_button, select, tip, with_key};
 pub use focus::{along, focus, keep_focus, siblings, use_borrowed_focus};
-pub use part::part;
-pub use popup::{List, ListProps, Tip, TipProps, on_leave, place, put_beside};
-pub use window::{Window, WindowProps};
+pub use popup::{List, Tip, on_leave, place, put_beside};
+pub use window::Window;

@@ -6,11 +6,10 @@ use yew::prelude::*;
 
 use super::focus::{along, focus, keep_focus, use_borrowed_focus};
 use crate::page::browser::{put_at, use_element};
-use crate::page::state::{Change, PageHandle};
+use crate::page::state::{Change, PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
 pub struct ListProps {
-    pub page: PageHandle,
     pub name: &'static str,
     pub children: Html,
 }
@@ -18,11 +17,12 @@ pub struct ListProps {
 /// A list of things to do. The focus moves into it; it closes when the focus leaves.
 #[component]
 pub fn List(props: &ListProps) -> Html {
+    let page = &use_page();
     let node = use_node_ref();
     use_borrowed_focus(&node, (), "button");
     html! {
-        <div class="menu" role="menu" aria-label={props.name} ref={node} onkeydown={props.page.on(on_key)}
-            onfocusout={on_leave(&props.page, "[role=menu]")} onmousedown={Callback::from(keep_focus)}>
+        <div class="menu" role="menu" aria-label={props.name} ref={node} onkeydown={page.on(on_key)}
+            onfocusout={on_leave(page, "[role=menu]")} onmousedown={Callback::from(keep_focus)}>
             { props.children.clone() }
         </div>
     }

@@ -4,13 +4,12 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::buttons::icon_button;
-use crate::page::browser::{icon, use_effect_with};
-use crate::page::state::{Change, PageHandle};
+use crate::page::browser::icon;
+use crate::page::state::{Change, use_page};
 use monscope_core::view::wording::Phrase;
 
 #[derive(PartialEq, Properties)]
 pub struct WindowProps {
-    pub page: PageHandle,
     pub title: &'static str,
     /// Something is typed in it: a click beside it doesn't close it.
     pub keeps: bool,
@@ -20,7 +19,8 @@ pub struct WindowProps {
 /// The browser keeps the focus in it, and closes it with Escape.
 #[component]
 pub fn Window(props: &WindowProps) -> Html {
-    let WindowProps { page, title, keeps, .. } = props;
+    let page = &use_page();
+    let WindowProps { title, keeps, .. } = props;
     let node = use_node_ref();
     let pressed_beside = use_mut_ref(|| false);
     {

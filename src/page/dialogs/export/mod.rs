@@ -17,8 +17,8 @@ use crate::page::browser::{prefers_less_motion, write_to_clipboard};
 use crate::page::stage::canvas::{painted, text_scale, theme_of};
 use crate::page::state::{Change, Menu, Notice, PageHandle, RunHandle, UiHandle};
 use crate::page::timeline;
-use crate::page::widgets::{List, ListProps, keep_focus, part};
-pub use print::{Sheet, SheetProps};
+use crate::page::widgets::{List, keep_focus};
+pub use print::Sheet;
 use trace::Made;
 
 pub fn view(run: &RunHandle, ui: &UiHandle) -> Html {
@@ -47,7 +47,7 @@ pub fn view(run: &RunHandle, ui: &UiHandle) -> Html {
                 { share::nameless(&page, Some("menuitem"), None) }
             </>
         };
-        part::<List>(ListProps { page, name, children })
+        html! { <List {name}>{ children }</List> }
     });
     html! {
         <div class="export">

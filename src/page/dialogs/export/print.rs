@@ -7,11 +7,10 @@ use monscope_core::view::still::{Still, Window, picture, title};
 use web_sys::{Element, window};
 use yew::prelude::*;
 
-use crate::page::browser::use_effect_with;
 use crate::page::dialogs::share;
 use crate::page::stage::canvas::{text_scale, theme_of};
 use crate::page::stage::prose;
-use crate::page::state::PageHandle;
+use crate::page::state::{PageHandle, use_page};
 
 /// The width of the picture and the height of its stage on paper that stands, and on paper that lies, in pixels. The
 /// style sheet shows one of them.
@@ -19,7 +18,6 @@ const PAPERS: [(&str, f32, f32); 2] = [("upright", 720.0, 440.0), ("sideways", 1
 
 #[derive(PartialEq, Properties)]
 pub struct SheetProps {
-    pub page: PageHandle,
     /// Does the page have the window to itself?
     pub standalone: bool,
 }
@@ -27,7 +25,8 @@ pub struct SheetProps {
 /// It is empty until the browser is about to print.
 #[component]
 pub fn Sheet(props: &SheetProps) -> Html {
-    let SheetProps { page, standalone } = props;
+    let page = &use_page();
+    let SheetProps { standalone } = props;
     let node = use_node_ref();
     let prints = use_state(|| false);
     {

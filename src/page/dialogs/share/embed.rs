@@ -10,8 +10,8 @@ use yew::virtual_dom::{VTag, VText};
 use super::{ShareProps, folder, on_focus, use_copy, use_link, wishes};
 use crate::page::browser::words::attr;
 use crate::page::browser::{listen, use_element};
-use crate::page::state::PageHandle;
-use crate::page::widgets::{Window, WindowProps, choice, part};
+use crate::page::state::{PageHandle, use_page};
+use crate::page::widgets::{Window, choice};
 
 const HOSTS: [(Host, Phrase, Phrase); 4] = [
     (Host::Html, Phrase::EmbedHtml, Phrase::EmbedHtmlHint),
@@ -61,7 +61,8 @@ fn preview(options: &PageOptions) -> Html {
 /// The window with the lines to paste, for the moment at which it was opened.
 #[component]
 pub fn EmbedView(props: &ShareProps) -> Html {
-    let (page, lang) = (&props.page, props.page.lang);
+    let page = &use_page();
+    let lang = page.lang;
     let options = use_memo((), |()| asked(page));
     let framed = use_memo((), |()| PageOptions {
         embed: true,
@@ -90,5 +91,5 @@ pub fn EmbedView(props: &ShareProps) -> Html {
             <div role="group" aria-label={attr(lang, Phrase::EmbedPreview)} ref={place}>{ preview(&options) }</div>
         </div>
     };
-    part::<Window>(WindowProps { page: page.clone(), title: lang.say(Phrase::EmbedTitle), keeps: false, children })
+    html! { <Window title={lang.say(Phrase::EmbedTitle)} keeps=false>{ children }</Window> }
 }

@@ -17,10 +17,10 @@ use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement, window};
 use yew::prelude::*;
 
 use crate::page::browser::words::{attr, say};
-use crate::page::browser::{icon, scripts, use_effect_with, use_element, write_to_clipboard};
+use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
 use crate::page::panels;
-use crate::page::state::{Change, Dialog, PageHandle, RunHandle, Ui, UiHandle};
-use crate::page::widgets::{Window, WindowProps, part};
+use crate::page::state::{Change, Dialog, PageHandle, RunHandle, Ui, UiHandle, use_page};
+use crate::page::widgets::Window;
 
 pub use embed::EmbedView;
 
@@ -253,7 +253,6 @@ fn on_focus(event: FocusEvent) {
 
 #[derive(PartialEq, Properties)]
 pub struct ShareProps {
-    pub page: PageHandle,
     /// Does the page have the window to itself?
     pub standalone: bool,
 }
@@ -289,7 +288,8 @@ pub fn nameless(page: &PageHandle, role: Option<&'static str>, then: Option<Dial
 
 #[component]
 pub fn ShareView(props: &ShareProps) -> Html {
-    let (page, lang) = (&props.page, props.page.lang);
+    let page = &use_page();
+    let lang = page.lang;
     let loads = page.run.revision().loads;
     let options = use_memo(loads, |_| wishes(page));
     let link = use_link(&options, props.standalone);
@@ -306,5 +306,5 @@ pub fn ShareView(props: &ShareProps) -> Html {
             { nameless(page, None, Some(Dialog::Share)) }
         </div>
     };
-    part::<Window>(WindowProps { page: page.clone(), title: lang.say(Phrase::ShareTitle), keeps: false, children })
+    html! { <Window title={lang.say(Phrase::ShareTitle)} keeps=false>{ children }</Window> }
 }

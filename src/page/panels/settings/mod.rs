@@ -16,8 +16,8 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::page::browser::words::attr;
-use crate::page::state::{Change, Notice, PageHandle};
-use crate::page::widgets::{part, use_borrowed_focus};
+use crate::page::state::{Change, Notice, PageHandle, use_page};
+use crate::page::widgets::use_borrowed_focus;
 use view::SettingsForm;
 
 /// So many lines of the script that were left out are named.
@@ -25,7 +25,6 @@ const NAMED: usize = 3;
 
 #[derive(PartialEq, Properties)]
 pub struct SettingsProps {
-    pub page: PageHandle,
     pub loads: u32,
     pub by_hand: usize,
 }
@@ -63,7 +62,7 @@ impl Draft {
 
 #[component]
 pub fn SettingsView(props: &SettingsProps) -> Html {
-    let page = &props.page;
+    let page = &use_page();
     let draft = use_mut_ref(|| Draft::of(page, None));
     let refresh = use_force_update();
     if draft.borrow().loads != props.loads {
@@ -74,28 +73,28 @@ pub fn SettingsView(props: &SettingsProps) -> Html {
     }
     let hands = Hands { page: page.clone(), draft: draft.clone(), refresh };
     let view = SettingsForm { lang: page.lang, draft: &draft.borrow(), hands: &hands };
-    part::<Beside>(BesideProps { page: page.clone(), children: view.panel(props.by_hand) })
+    html! { <Beside>{ view.panel(props.by_hand) }</Beside> }
 }
 
 #[derive(PartialEq, Properties)]
 struct BesideProps {
-    page: PageHandle,
     children: Html,
 }
 
 /// The place of the panel. The focus moves into it and comes back; its keys don't reach the cluster.
 #[component]
 fn Beside(props: &BesideProps) -> Html {
+    let page = &use_page();
     let node = use_node_ref();
     use_borrowed_focus(&node, (), "h2");
-    let onkeydown = props.page.on(|page, event: KeyboardEvent| {
+    let onkeydown = page.on(|page, event: KeyboardEvent| {
         event.stop_propagation();
         if event.key() == "Escape" {
             page.dispatch(Change::Settings(false));
         }
     });
     html! {
-        <section class="settings" aria-label={attr(props.page.lang, Phrase::SetTitle)} ref={node} {onkeydown}>
+        <section class="settings" aria-label={attr(page.lang, Phrase::SetTitle)} ref={node} {onkeydown}>
             { props.children.clone() }
         </section>
     }
