@@ -16,6 +16,7 @@
 //! * [`view`]: what eyes and ears get at an instant.
 //! * [`text`]: every sentence for people, in tables.
 
+mod compat;
 pub mod logs;
 pub mod mon;
 pub mod paste;

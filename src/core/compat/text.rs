@@ -1,0 +1,1 @@
+//! The text API of release `f725a9c`.
