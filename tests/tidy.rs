@@ -144,7 +144,8 @@ fn arrows(root: &str, crate_path: &str) -> BTreeMap<(String, String), String> {
         let mut named = parts_named(&file.text, crate_path);
         named.extend(parts_named(&file.text, &"super::".repeat(modules.len())));
         for to in named {
-            if to != *from && parts.contains(to.as_str()) {
+            // Any module may re-export its released paths from `compat`.
+            if to != *from && to != "compat" && parts.contains(to.as_str()) {
                 arrows.insert(((*from).to_owned(), to), file.path.clone());
             }
         }

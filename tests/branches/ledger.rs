@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use monscope_core::mon::Branch;
 use monscope_core::mon::branches::BRANCHES;
-use monscope_core::view::wording::branches::{EN, sentence, sentences};
+use monscope_core::view::wording::{Lang, english_catalogs};
 
 use super::sources::{Source, Way};
 
@@ -40,12 +40,7 @@ pub(crate) fn rows(sources: &[Source]) -> Vec<Row<'_>> {
         for source in sources.iter().filter(|s| s.taken.contains(&branch)) {
             taken_by.entry(source.way).or_default().push(&source.name);
         }
-        Row {
-            branch,
-            sentence: sentence(EN, branch).unwrap_or_default(),
-            crafted: crafted.get(branch.id()).copied(),
-            taken_by,
-        }
+        Row { branch, sentence: Lang::En.branch(branch).sentence, crafted: crafted.get(branch.id()).copied(), taken_by }
     };
     branches.into_iter().map(row).collect()
 }
@@ -71,7 +66,8 @@ pub(crate) fn complaints(rows: &[Row<'_>]) -> Vec<String> {
             complain(id, "in not-ids.txt is no id of spec-ids.txt, or has no reason");
         }
     }
-    for (id, _) in sentences(EN) {
+    for (key, _) in english_catalogs().iter().filter(|(name, _)| *name == "branches").flat_map(|(_, entries)| entries) {
+        let id = key.split('.').next().unwrap_or_default();
         if !is_branch(id) && !spec.contains(id) {
             complain(id, "has a sentence, but is no id");
         }
@@ -87,7 +83,7 @@ pub(crate) fn complaints(rows: &[Row<'_>]) -> Vec<String> {
             complain(id, "is a branch, but not in spec-ids.txt");
         }
         if row.sentence.is_empty() {
-            complain(id, "has no sentence in branches.en.txt");
+            complain(id, "has no sentence in en/branches.txt");
         }
         let runs = row.taken_by.keys().any(|way| *way != Way::Step);
         match (row.taken_by.is_empty(), runs, row.crafted) {

@@ -5,8 +5,9 @@ use std::path::Path;
 
 use monscope_core::mon::Options;
 use monscope_core::scenario::gallery::GALLERY;
+use monscope_core::text::Lang;
 use monscope_core::text::glossary::Term;
-use monscope_core::text::{Lang, TABLES};
+use monscope_core::view::wording::english_catalogs;
 
 /// Each fact, with lower-case wordings that contradict it.
 const FALSE_CLAIMS: &[(&str, &[&str])] = &[
@@ -50,9 +51,9 @@ fn read_all(path: &Path) -> String {
 #[test]
 fn no_text_repeats_a_disproved_claim() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let files =
-        ["README.md", "README.zh.md", "docs", "www/course", "www/languages"].map(|path| read_all(&root.join(path)));
-    let phrases = TABLES.iter().flat_map(|(_, phrases)| phrases.iter().copied());
+    let files = ["README.md", "README.zh.md", "docs", "www/course", "www/languages", "src/core/text/locales/zh"]
+        .map(|path| read_all(&root.join(path)));
+    let phrases = english_catalogs().into_iter().flat_map(|(_, entries)| entries).map(|(_, text)| text);
     let titles = GALLERY.iter().map(|entry| Lang::En.told(entry.title()));
     let text = files.iter().map(String::as_str).chain(phrases).chain(titles).collect::<String>().to_lowercase();
     for (fact, claims) in FALSE_CLAIMS {

@@ -1,144 +1,173 @@
-//! The languages of the page: each folder of www/languages has every sentence that the page says, and no other.
+//! Checks the catalogs against the English texts, and that a `Lang` value alone selects the language.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use monscope_core::mon::branches::BRANCHES;
-use monscope_core::scenario::gallery::{Entry, GALLERY};
-use monscope_core::scenario::{self, Ask, StateName};
-use monscope_core::text::glossary::TERMS;
-use monscope_core::text::{Lang, TABLES, translation};
+use monscope_core::mon::Branch;
+use monscope_core::scenario;
+use monscope_core::scenario::gallery::GALLERY;
+use monscope_core::text::{Lang, Phrase, parse_catalog};
+use monscope_core::view::wording::english_catalogs;
 
-/// What there is to translate, by the file it stands in, without repetitions.
-fn sentences() -> Vec<(&'static str, Vec<&'static str>)> {
-    let mut known = BTreeSet::new();
-    let mut tables: Vec<(&str, Vec<&str>)> = TABLES.iter().map(|(name, all)| (*name, all.to_vec())).collect();
-    tables.push(("glossary", TERMS.iter().flat_map(|term| [term.name, term.meaning]).collect()));
-    // What is said where the wasm can't be had.
-    let script = include_str!("../../www/element/failure.js").split_once("const WORDS = {").expect("its words").1;
-    let words = script.split_once("};").expect("their end").0.lines().filter(|line| !line.trim().starts_with("//"));
-    tables.push(("failure", words.filter_map(|line| line.split('"').nth(1)).collect()));
-    let states = StateName::ALL.iter().map(|state| state.name());
-    tables.push(("outcomes", BRANCHES.iter().map(|branch| branch.outcome()).chain(states).collect()));
-    let entry = |entry: &'static Entry| {
-        [Lang::En.told(entry.title()), entry.headline(), entry.line].into_iter().chain(entry.notes())
-    };
-    let asked = GALLERY.iter().flat_map(|entry| entry.scenario().asks.leak().iter().flat_map(asked));
-    tables.push(("gallery", GALLERY.iter().flat_map(entry).chain(asked).collect()));
-    tables.push(("doors", around_the_cluster()));
-    for (_, table) in &mut tables {
-        table.retain(|sentence| is_language(sentence) && known.insert(*sentence));
-    }
-    tables
-}
-
-fn asked(ask: &'static Ask) -> impl Iterator<Item = &'static str> {
-    let answers = ask.answers.iter().filter(|answer| answer.text.contains(' ')).map(|answer| &*answer.text);
-    let because = ask.answers.iter().filter_map(|answer| answer.because.as_deref());
-    [&*ask.question].into_iter().chain(answers).chain(because)
-}
-
-/// What the standalone page says itself: texts and labels, and what its script adds.
-fn around_the_cluster() -> Vec<&'static str> {
-    let page = include_str!("../../index.html").split_once("<main>").expect("its content").1;
-    let page = page.split_once("<noscript>").expect("what it is without scripts").0;
-    let texts = page.split('>').filter_map(|piece| Some(piece.split_once('<')?.0.trim()));
-    let labels = page.split("aria-label=\"").skip(1).filter_map(|rest| rest.split('"').next());
-    let script = include_str!("../../www/page/doors.js").split("say(\"").skip(1);
-    texts.chain(labels).chain(script.filter_map(|rest| rest.split('"').next())).collect()
-}
-
-/// Is there anything in it that another language may say or punctuate otherwise?
-fn is_language(sentence: &str) -> bool {
+/// Whether a template has words or punctuation outside its placeholders.
+fn needs_translation(template: &str) -> bool {
     let mut inside = false;
-    sentence.chars().any(|letter| {
+    template.chars().any(|letter| {
         inside = letter == '{' || inside && letter != '}';
         !inside && (letter.is_alphabetic() || ",.:;%(".contains(letter))
     })
 }
 
-/// The values and marks in it.
-fn values(sentence: &str) -> BTreeSet<&str> {
-    sentence.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0)).collect()
+/// Placeholders and style marks. An unclosed one extends to the next `{`, so that it causes a mismatch.
+fn placeholders(template: &str) -> BTreeSet<&str> {
+    template.split('{').skip(1).filter_map(|rest| rest.split_inclusive('}').next()).collect()
 }
 
-fn languages() -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/languages");
-    let entries = fs::read_dir(folder).expect("the folder of the languages");
-    let mut found: Vec<PathBuf> = entries.map(|entry| entry.expect("an entry").path()).collect();
-    found.retain(|path| path.is_dir());
-    found
+fn check(source: &str, english: &[(String, &str)]) -> Vec<String> {
+    let (mut errors, mut entries) = (Vec::new(), BTreeMap::new());
+    for entry in parse_catalog(source) {
+        match entry {
+            Ok((id, text)) => errors.extend(entries.insert(id, text).map(|_| format!("duplicate id `{id}`"))),
+            Err(line) => errors.push(format!("expected `id = text`, found `{line}`")),
+        }
+    }
+    for (id, original) in english {
+        match entries.remove(id.as_str()).filter(|text| !text.is_empty()) {
+            None if needs_translation(original) => errors.push(format!("missing `{id}`: {original}")),
+            Some(text) if placeholders(text) != placeholders(original) => {
+                errors.push(format!("placeholders of `{id}` differ from: {original}"));
+            }
+            _ => {}
+        }
+    }
+    errors.extend(entries.keys().map(|id| format!("unknown id `{id}`")));
+    errors
 }
 
-fn read(folder: &Path) -> String {
-    let files = fs::read_dir(folder).expect("the folder of a language");
-    let text = |path: PathBuf| fs::read_to_string(path).expect("a text in UTF-8") + "\n";
-    files.map(|entry| text(entry.expect("an entry").path())).collect()
+/// An empty entry for each missing id, below its English text.
+fn missing_entries(source: &str, english: &[(String, &str)]) -> String {
+    let present: BTreeMap<_, _> = parse_catalog(source).flatten().collect();
+    let missing = english.iter().filter(|(id, text)| needs_translation(text) && !present.contains_key(id.as_str()));
+    missing.map(|(id, text)| format!("\n# {text:?}\n{id} =\n")).collect()
 }
 
-/// Each sentence that has a translation, with it: as `www/panels/language.js` reads them.
-fn pairs(text: &str) -> BTreeMap<&str, &str> {
-    let bare = |text| str::trim_matches(text, '"');
-    let lines: Vec<&str> = text.lines().collect();
-    let translated = lines.windows(2).filter_map(|pair| Some((pair[0], pair[1].strip_prefix("= ")?)));
-    let translated = translated.filter(|(_, translation)| !translation.is_empty());
-    translated.map(|(sentence, translation)| (bare(sentence), bare(translation))).collect()
+#[test]
+fn every_catalog_matches_the_english_texts() {
+    let locales = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/core/text/locales");
+    let mut errors = Vec::new();
+    for folder in fs::read_dir(locales).expect("the locales folder") {
+        let folder = folder.expect("a directory entry");
+        let tag = folder.file_name().to_string_lossy().into_owned();
+        if tag == "en" || !folder.path().is_dir() {
+            continue;
+        }
+        if Lang::from_tag(&tag).is_none() {
+            errors.push(format!("{tag}: add the language to src/core/text/lang.rs and set `PageLanguage = {tag}`"));
+        }
+        for (name, english) in english_catalogs() {
+            let path = folder.path().join(name).with_extension("txt");
+            let source = if path.exists() { fs::read_to_string(&path).expect("UTF-8") } else { String::new() };
+            errors.extend(check(&source, &english).iter().map(|error| format!("{tag}/{name}.txt: {error}")));
+            if std::env::var_os("UPDATE").is_some() {
+                fs::write(path, source.clone() + &missing_entries(&source, &english)).expect("a writable catalog");
+            }
+        }
+    }
+    assert!(errors.is_empty(), "\n{}\n\nSee docs/translating.md.\n", errors.join("\n"));
 }
 
-/// As it stands in a file: blanks at its ends between quotes.
-fn written(sentence: &str) -> String {
-    if sentence.trim() == sentence && !sentence.is_empty() { sentence.to_owned() } else { format!("\"{sentence}\"") }
+#[test]
+fn mistakes_in_a_catalog_are_reported() {
+    let english = [("A", "one {n}"), ("B", "two"), ("C", "three")].map(|(id, text)| (id.to_owned(), text));
+    let expected = [
+        "duplicate id `C`",
+        "expected `id = text`, found `stray text`",
+        "placeholders of `A` differ from: one {n}",
+        "missing `B`: two",
+        "unknown id `D`",
+    ];
+    assert_eq!(check("A = eins {n\nB =\nC = drei\nC = drei\nD = vier\nstray text", &english), expected);
+    assert_eq!(missing_entries("A = eins {n}\nB =\n", &english), "\n# \"three\"\nC =\n");
 }
 
-/// Writes the files anew, with what is translated already.
-fn update(folder: &Path, known: &BTreeMap<&str, &str>) {
-    for (name, table) in sentences() {
-        let entry = |sentence: &&str| {
-            let translation = known.get(sentence).map_or(String::new(), |known| format!(" {}", written(known)));
-            format!("{}\n={translation}\n", written(sentence))
-        };
-        let text: Vec<String> = table.iter().map(entry).collect();
-        fs::write(folder.join(name).with_extension("txt"), text.join("\n")).expect("the file can be written");
+#[test]
+fn catalogs_allow_comments_quotes_and_crlf() {
+    let entries: Vec<_> = parse_catalog("# comment\r\n\r\nA = \" and \"\r\nB=x = \"y\"\r\n").collect();
+    assert_eq!(entries, [Ok(("A", " and ")), Ok(("B", "x = \"y\""))]);
+}
+
+#[test]
+fn ids_are_unique_across_catalogs() {
+    let mut seen = BTreeSet::new();
+    for (id, _) in english_catalogs().into_iter().flat_map(|(_, entries)| entries) {
+        assert!(seen.insert(id.clone()), "{id}");
     }
 }
 
 #[test]
-fn documents_are_complained_of_in_the_language_of_the_page() {
-    let text = read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("www/languages/zh"));
-    translation::learn(pairs(&text).iter().map(|(sentence, said)| format!("{sentence}\t{said}\n")).collect());
-    let said = |text| scenario::read(text).expect_err("a mistake").text(Lang::default());
-    assert_eq!(said("monitors 3\nat 5s kil 0"), "第 2 行第 7 列：操作中没有 `kil`；你是不是想写 `kill`？");
-    assert_eq!(said(r#"{ "monscope": 2 }"#), "monscope（第 1 行第 15 列）：此处应为格式版本 1，实际是`2`");
+fn gallery_texts_are_translated_and_user_texts_are_not() {
+    let source = include_str!("../../src/core/text/locales/zh/gallery.txt");
+    let chinese: BTreeMap<_, _> = parse_catalog(source).flatten().collect();
+    let (_, english) = english_catalogs().into_iter().find(|(name, _)| *name == "gallery").expect("a catalog");
+    for (id, text) in english {
+        assert_eq!(Lang::Zh.told(text), chinese[id.as_str()], "{id}: equal texts need equal translations");
+    }
+    for scenario in GALLERY.iter().map(|entry| entry.scenario()) {
+        let notes = scenario.notes.iter().map(|note| &note.text);
+        for text in notes.chain(scenario.asks.iter().map(|ask| &ask.question)).chain([&scenario.title]) {
+            assert_ne!(Lang::Zh.told(text), Lang::En.told(text));
+        }
+    }
+    assert_eq!(Lang::Zh.told("Stop"), "Stop");
 }
 
 #[test]
-fn every_language_has_every_sentence() {
-    let mut complaints = Vec::new();
-    for folder in languages() {
-        let text = read(&folder);
-        let known = pairs(&text);
-        if std::env::var_os("UPDATE").is_some() {
-            update(&folder, &known);
-        }
-        let tag = folder.file_name().expect("its tag").to_string_lossy().into_owned();
-        let mut all = BTreeSet::new();
-        for (name, sentence) in sentences().iter().flat_map(|(name, table)| table.iter().map(move |one| (name, one))) {
-            all.insert(*sentence);
-            let wrong = match known.get(sentence) {
-                None => "has no translation",
-                Some(translation) if values(translation) != values(sentence) => "has other {values} in its translation",
-                Some(_) => continue,
-            };
-            complaints.push(format!("{tag}/{name}.txt {wrong}: {sentence}"));
-        }
-        let left = known.keys().filter(|sentence| !all.contains(*sentence));
-        complaints.extend(left.map(|sentence| format!("{tag} translates what nobody says any more: {sentence}")));
+fn tags_select_a_language() {
+    for tag in ["zh", "ZH", "zh-Hans-CN", "zh_CN.UTF-8"] {
+        assert_eq!(Lang::from_tag(tag), Some(Lang::Zh), "{tag}");
     }
-    assert!(
-        complaints.is_empty(),
-        "\n{}\n\n`UPDATE=1 cargo test --test documents translations` adds what is missing to www/languages, each \
-         sentence above an empty `=`, and takes out what nobody says. Write the translations behind the `=`.\n",
-        complaints.join("\n")
-    );
+    for tag in ["", "-", "xx", "zha", "中文"] {
+        assert_eq!(Lang::from_tag(tag), None, "{tag}");
+    }
+    for lang in Lang::ALL {
+        assert_eq!(Lang::from_tag(lang.tag()), Some(*lang));
+    }
+}
+
+#[test]
+fn one_error_renders_in_either_language() {
+    let error = scenario::read("monitors 3\nat 5s kil 0").expect_err("a typo");
+    assert_eq!(error.text(Lang::Zh), "第 2 行第 7 列：操作中没有 `kil`；你是不是想写 `kill`？");
+    assert_eq!(error.text(Lang::En), "line 2, column 7: `kil` is not an action; did you mean `kill`?");
+    let error = scenario::read(r#"{ "monscope": 2 }"#).expect_err("an unknown version");
+    assert_eq!(error.text(Lang::Zh), "monscope（第 1 行第 15 列）：此处应为格式版本 1，实际是`2`");
+}
+
+#[test]
+#[allow(deprecated, reason = "tests the released API")]
+fn the_released_text_api_still_works() {
+    use monscope_core::text::{TABLES, translation};
+    use monscope_core::view::wording::branches::{EN, Reference, sentence};
+    use monscope_core::view::wording::{Role, Tone, Val};
+
+    let values = [("n", Val::Tenths(1_250_000)), ("tone", Val::Hue(Tone::Peon))];
+    let line = Lang::En.line(Phrase::of("{=tone}{n}{/} s"), &values);
+    assert_eq!((line.text().as_str(), line.0[0].role), ("1.3 s", Role::Tone(Tone::Peon)));
+    assert!(TABLES.iter().any(|(name, texts)| *name == "recorded" && texts.contains(&"Stop")));
+
+    let built_in = Lang::En.branch(Branch::Init2);
+    assert_eq!(Reference::new(EN.to_owned()).entry(Branch::Init2), built_in);
+    assert_eq!(sentence(EN, Branch::Init2), Some(built_in.sentence));
+    let custom = Reference::new("INIT-2 Is old. | {a} = {b} // outside → start, {c}; go on | {me} starts.".to_owned());
+    let entry = custom.entry(Branch::Init2);
+    assert_eq!((entry.sentence, entry.heading, entry.test), ("Is old.", "{a} = {b}", "outside"));
+    assert_eq!((entry.effect, entry.story), ("start, {c}; go on", "{me} starts."));
+
+    // `learn` lasts for the life of its thread.
+    let learned = std::thread::spawn(|| {
+        translation::learn("Cold start\tKaltstart\nStop\tHalt".to_owned());
+        [Lang::En.say(Phrase::RecordedStop), Lang::En.told("Cold start"), Lang::Zh.told("Cold start")]
+    });
+    assert_eq!(learned.join().expect("no panic"), ["Halt", "Kaltstart", "冷启动"]);
 }

@@ -8,9 +8,8 @@ use monscope_core::sim::trace::{EVENTS_KEPT, MARKS_KEPT};
 use monscope_core::sim::{EventId, EventKind};
 use monscope_core::view::log::{Filter, Kinds, Log, LogRow};
 use monscope_core::view::timeline::{Facts, facts_of};
-use monscope_core::view::why::why;
+use monscope_core::view::why::explain;
 use monscope_core::view::wording::Lang;
-use monscope_core::view::wording::branches::Reference;
 
 fn secs(s: u64) -> Time {
     Time::ZERO + Span::from_secs(s)
@@ -124,8 +123,7 @@ fn steps_marks_and_causes_reach_further_back_than_what_is_kept() {
     // Why did it win? Because somebody came back.
     let won = player.events().iter().rev();
     let won = won.clone().find(|event| event.kind == EventKind::Victory);
-    let reference = Reference::new(include_str!("../../src/core/view/wording/branches.en.txt").to_owned());
-    let told = won.and_then(|event| why(&player, event.id, &reference, Lang::En));
+    let told = won.and_then(|event| explain(&player, event.id, Lang::En));
     let causes = told.map(|told| told.causes).unwrap_or_default();
     assert!(causes.last().is_some_and(|cause| cause.by_hand), "{causes:?}");
     // An event that is not kept any more is still gone to, by its number.

@@ -6,13 +6,8 @@ use monscope_core::player::Player;
 use monscope_core::scenario::settings::{Setting, Settings};
 use monscope_core::scenario::{self, Edition, Scenario, gallery};
 use monscope_core::sim::{Event, EventKind};
-use monscope_core::view::why::{Answer, Reached, Row, Why, why};
+use monscope_core::view::why::{self, Answer, Reached, Row, Why};
 use monscope_core::view::wording::Lang;
-use monscope_core::view::wording::branches::{EN, Reference};
-
-fn reference() -> Reference {
-    Reference::new(EN.to_owned())
-}
 
 fn playing(name: &str, seed: Option<u64>, until_ms: u64) -> Player {
     let mut scenario = written(name);
@@ -103,7 +98,7 @@ fn row<'w>(why: &'w Why, label: &str) -> &'w Row {
 }
 
 fn explain(player: &Player, event: &Event) -> Why {
-    why(player, event.id, &reference(), Lang::En).expect("it has happened")
+    why::explain(player, event.id, Lang::En).expect("it has happened")
 }
 
 #[test]
@@ -197,7 +192,6 @@ fn what_is_no_ones_handling_is_told_too() {
 
 #[test]
 fn every_event_of_the_gallery_can_be_explained() {
-    let reference = reference();
     for entry in gallery::GALLERY {
         for edition in [Edition::Luminous, Edition::Modern] {
             let player = play(in_edition(&written(entry.slug), edition), 70_000);
@@ -209,16 +203,16 @@ fn every_event_of_the_gallery_can_be_explained() {
                 if told[last] > 5 {
                     continue;
                 }
-                let why = why(&player, event.id, &reference, Lang::En).expect("it has happened");
+                let why = why::explain(&player, event.id, Lang::En).expect("it has happened");
                 check(&why, event, entry.slug);
-                check_values(&why, &reference, entry.slug);
+                check_values(&why, entry.slug);
             }
         }
     }
 }
 
 /// Whatever was tested or done is told with all its values; what was not has no holes where they would stand.
-fn check_values(why: &Why, reference: &Reference, name: &str) {
+fn check_values(why: &Why, name: &str) {
     let holds = |template: &str, text: &str| {
         let said = print(why);
         assert!(fits(template, text), "{name}: {template:?} became {text:?} in\n{said}");
@@ -232,7 +226,7 @@ fn check_values(why: &Why, reference: &Reference, name: &str) {
         let Some(branch) = row.branch.filter(|_| row.mark != Reached::Never) else {
             continue;
         };
-        let entry = reference.entry(branch);
+        let entry = Lang::En.branch(branch);
         match (entry.test, entry.effect) {
             ("", "") => {}
             ("", effect) => holds(effect, &text),
@@ -248,7 +242,7 @@ fn check_values(why: &Why, reference: &Reference, name: &str) {
             told.push(step.branch);
         }
     }
-    let stories: Vec<&str> = told.iter().map(|it| reference.entry(*it).story).collect();
+    let stories: Vec<&str> = told.iter().map(|it| Lang::En.branch(*it).story).collect();
     holds(&stories.join(" "), &why.story.text());
 }
 
@@ -339,11 +333,10 @@ fn names(template: &str) -> impl Iterator<Item = &str> {
 
 #[test]
 fn every_choice_has_a_row_and_a_story_with_values_it_has() {
-    let reference = reference();
     for branch in BRANCHES.iter().filter(|branch| branch.level() == Level::Choice) {
-        let entry = reference.entry(*branch);
+        let entry = Lang::En.branch(*branch);
         let id = branch.id();
-        assert!(!entry.sentence.is_empty(), "{id} needs a line in branches.en.txt");
+        assert!(!entry.sentence.is_empty(), "{id} needs a line in en/branches.txt");
         assert!(!(entry.test.is_empty() && entry.effect.is_empty()), "{id} needs a test or an effect");
         assert!(!entry.story.is_empty(), "{id} needs a story");
         for template in [entry.effect, entry.story] {

@@ -1,1 +1,181 @@
-//! The text API of release `f725a9c`.
+//! Released text APIs, as adapters over the catalogs and [`Said`].
+#![allow(deprecated, reason = "the adapters use each other")]
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+
+use crate::mon::Branch;
+use crate::player::Player;
+use crate::sim::EventId;
+use crate::text::{Lang, PHRASES, Phrase, Said, parse_catalog};
+use crate::view::why::{Why, explain_with};
+use crate::view::wording::branches::{ENGLISH, Entry};
+use crate::view::wording::template::styled;
+use crate::view::wording::{Line, Tone, hundredths, tenths, thousandths};
+
+thread_local! {
+    /// Set only by [`translation::learn`], which monscope itself never calls.
+    static OVERRIDES: OnceCell<BTreeMap<&'static str, &'static str>> = const { OnceCell::new() };
+}
+
+pub(crate) fn override_english(text: &str) -> &str {
+    OVERRIDES.try_with(|overrides| overrides.get()?.get(text).copied()).ok().flatten().unwrap_or(text)
+}
+
+#[doc(hidden)]
+pub mod translation {
+    /// Replaces the texts of `Lang::En` on this thread. Each line is an English text, a tab and its replacement. Only
+    /// the first non-empty table takes effect.
+    #[doc(hidden)]
+    pub fn learn(words: String) {
+        if words.contains('\t') {
+            super::OVERRIDES.with(|overrides| {
+                overrides.get_or_init(|| words.leak().split('\n').filter_map(|line| line.split_once('\t')).collect());
+            });
+        }
+    }
+}
+
+const fn english<const N: usize>(phrases: &[Phrase]) -> [&'static str; N] {
+    let mut texts = [""; N];
+    let mut index = 0;
+    while index < N {
+        texts[index] = phrases[index].english;
+        index += 1;
+    }
+    texts
+}
+
+macro_rules! tables {
+    ($($index:literal)+) => {
+        &[$((PHRASES[$index].0, &english::<{ PHRASES[$index].1.len() }>(PHRASES[$index].1))),+]
+    };
+}
+
+/// The English templates of the ten released tables.
+#[doc(hidden)]
+pub const TABLES: &[(&str, &[&str])] = tables!(0 1 2 3 4 5 6 7 8 9);
+
+#[allow(non_upper_case_globals, reason = "released names")]
+impl Phrase {
+    #[doc(hidden)]
+    pub const Numbers: Self = Self::verbatim("One Two Three Four Five Six Seven Eight Nine");
+
+    #[doc(hidden)]
+    pub const fn of(text: &'static str) -> Self {
+        Self::verbatim(text)
+    }
+}
+
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Val<'a> {
+    Text(&'a str),
+    Num(u64),
+    /// Microseconds, printed as seconds with one decimal, rounded.
+    Tenths(u64),
+    /// Microseconds, printed as seconds with two decimals, rounded.
+    Hundredths(u64),
+    /// Microseconds, printed as seconds with three decimals, cut off.
+    Millis(u64),
+    /// The colour of `{=tone}`; prints nothing.
+    Hue(Tone),
+}
+
+#[doc(hidden)]
+pub fn fill(template: &str, values: &[(&'static str, Val<'_>)]) -> Line {
+    let (mut message, mut tone) = (Said::from(Phrase::verbatim("")), None);
+    for &(name, value) in values {
+        let text = match value {
+            Val::Text(text) => text.to_owned(),
+            Val::Num(n) => n.to_string(),
+            Val::Tenths(us) => tenths(us),
+            Val::Hundredths(us) => hundredths(us),
+            Val::Millis(us) => thousandths(us),
+            Val::Hue(hue) => {
+                tone.get_or_insert(hue);
+                String::new()
+            }
+        };
+        message = message.with(name, text);
+    }
+    styled(tone, |emit| message.substitute(template, Lang::En, emit))
+}
+
+impl Lang {
+    #[doc(hidden)]
+    pub fn line(self, phrase: Phrase, values: &[(&'static str, Val<'_>)]) -> Line {
+        fill(self.template(phrase), values)
+    }
+
+    #[doc(hidden)]
+    pub fn text(self, phrase: Phrase, values: &[(&'static str, Val<'_>)]) -> String {
+        self.line(phrase, values).text()
+    }
+}
+
+#[doc(hidden)]
+pub const EN: &str = ENGLISH;
+
+/// Reads branch texts as `(branch id, suffix, text)`, from a catalog or from lines in the released format:
+/// `ID Sentence. | HEADING // TEST → EFFECT | Story.`
+fn branch_texts(text: &str) -> impl Iterator<Item = (&str, &str, &str)> {
+    parse_catalog(text).flat_map(|entry| match entry.map_err(|line| line.split_once(' ')) {
+        Ok((id, text)) => {
+            let (id, suffix) = id.split_at(id.find('.').unwrap_or(id.len()));
+            vec![(id, suffix, text)]
+        }
+        Err(Some((id, rest))) => {
+            let mut parts = rest.split(" | ");
+            let [sentence, rule, story] = std::array::from_fn(|_| parts.next().unwrap_or_default());
+            let (heading, rule) = rule.split_once(" // ").unwrap_or(("", rule));
+            let (test, effect) = rule.split_once('→').unwrap_or((rule, ""));
+            vec![
+                (id, "", sentence),
+                (id, ".heading", heading),
+                (id, ".test", test.trim()),
+                (id, ".effect", effect.trim()),
+                (id, ".story", story),
+            ]
+        }
+        Err(None) => Vec::new(),
+    })
+}
+
+#[doc(hidden)]
+pub fn sentences(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    branch_texts(text).filter_map(|(id, suffix, text)| suffix.is_empty().then_some((id, text)))
+}
+
+#[doc(hidden)]
+pub fn sentence(text: &str, branch: Branch) -> Option<&str> {
+    sentences(text).find_map(|(id, sentence)| (id == branch.id()).then_some(sentence))
+}
+
+/// Branch texts supplied by the caller.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reference {
+    texts: BTreeMap<String, String>,
+    has_source: bool,
+}
+
+impl Reference {
+    pub fn new(text: String) -> Self {
+        let texts = branch_texts(&text).map(|(id, suffix, text)| ([id, suffix].concat(), text.to_owned())).collect();
+        Self { texts, has_source: !text.is_empty() }
+    }
+
+    pub fn entry(&self, branch: Branch) -> Entry<'_> {
+        Entry::from_catalog(branch, |id| self.texts.get(id).map(String::as_str))
+    }
+
+    pub const fn is_empty(&self) -> bool {
+        !self.has_source
+    }
+}
+
+#[doc(hidden)]
+pub fn why(player: &Player, id: EventId, reference: &Reference, lang: Lang) -> Option<Why> {
+    explain_with(player, id, &|branch| reference.entry(branch), lang)
+}

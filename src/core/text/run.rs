@@ -6,6 +6,7 @@ use super::Phrase;
 phrases! {
     // The kinds of message, the states, the timers.
     KindProbeReply = "probe reply",
+    KindSync = "sync",
     KindLeaseAck = "lease ack",
     KindPaxos = "paxos",
     StateUnknown = "unknown",
@@ -24,7 +25,15 @@ phrases! {
     TimerSync = "{length} without a word from its provider",
 
     // Pieces.
-    Numbers = "One Two Three Four Five Six Seven Eight Nine",
+    NumberOne = "One",
+    NumberTwo = "Two",
+    NumberThree = "Three",
+    NumberFour = "Four",
+    NumberFive = "Five",
+    NumberSix = "Six",
+    NumberSeven = "Seven",
+    NumberEight = "Eight",
+    NumberNine = "Nine",
     ListComma = ", ",
     ListAnd = " and ",
     Seconds = "{n} s",

@@ -41,8 +41,8 @@ pub(in crate::logs) fn find(run: &Run, incidents: Vec<Incident>) -> Vec<Finding>
 pub(in crate::logs) fn names(run: &Run, monitors: &[usize]) -> Said {
     let name = |mon: &usize| format!("mon.{}", run.name(*mon));
     match monitors {
-        [] => Phrase::of("").into(),
-        [one] => Phrase::of("{name}").with("name", name(one)),
+        [] => Phrase::verbatim("").into(),
+        [one] => Phrase::verbatim("{name}").with("name", name(one)),
         [first @ .., last] => {
             let first: Vec<String> = first.iter().map(name).collect();
             Phrase::LogsAnd.with("names", first.join(", ")).with("last", name(last))
@@ -127,7 +127,10 @@ fn pause(run: &Run) -> Option<Said> {
         return None;
     }
     let (least, most) = (span(least), span(most));
-    Some(if least == most { Phrase::of("{to}").into() } else { Phrase::LogsTo.with("from", least) }.with("to", most))
+    Some(
+        if least == most { Phrase::verbatim("{to}").into() } else { Phrase::LogsTo.with("from", least) }
+            .with("to", most),
+    )
 }
 
 pub(in crate::logs) fn finding(run: &Run, incident: Incident) -> Finding {

@@ -1,9 +1,13 @@
 //! The built-in scenarios. Each is a text of its own, with notes that tell what happens and expectations that a test
 //! checks.
 
+mod translation;
+
+pub(crate) use translation::correct_title;
+
 use super::Scenario;
 use crate::mon::{Time, named};
-use crate::text::{Lang, Phrase, correct_title};
+use crate::text::{Lang, Phrase};
 
 pub const FIRST: &str = "leader-dies";
 
@@ -49,8 +53,14 @@ impl Entry {
 
     /// Its notes, in order.
     pub fn notes(&self) -> impl Iterator<Item = &'static str> {
-        let lines = self.text.lines().filter(|line| line.starts_with("note "));
-        lines.filter_map(|line| line.split('"').nth(1))
+        self.timed_notes().map(|(_, note)| note)
+    }
+
+    fn timed_notes(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        self.text.lines().filter_map(|line| {
+            let mut parts = line.strip_prefix("note ")?.split('"');
+            Some((parts.next()?.trim(), parts.next()?))
+        })
     }
 
     pub fn title(&self) -> &'static str {

@@ -2,7 +2,7 @@
 
 use super::page_options::PageOptions;
 use crate::scenario::gallery;
-use crate::text::correct_title;
+use crate::scenario::gallery::correct_title;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Host {

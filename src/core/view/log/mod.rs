@@ -343,8 +343,7 @@ impl LineWriter<'_> {
             return self.vote();
         }
         let state = self.lang.state(self.event.state_before);
-        let outcome = Phrase::of(branch.outcome());
-        self.lang.text(outcome, &[("state", Val::Text(state))])
+        Phrase::verbatim(self.lang.outcome(branch)).with("state", state).text(self.lang)
     }
 
     /// `vote 2 of 3`: how many votes the candidate has now, counted in the trace.

@@ -4,12 +4,13 @@
 //! alternative to a row before it that was not ([`Shape::Else`]), or belongs to a heading that did not hold; what
 //! stands after it was never reached.
 
+use super::BranchTexts;
 use super::values::Values;
 use crate::mon::Branch;
 use crate::mon::State;
 use crate::mon::branches::{BRANCHES, Level, Procedure, Shape};
 use crate::mon::decision::Step;
-use crate::view::wording::branches::{Entry, Reference};
+use crate::view::wording::branches::Entry;
 use crate::view::wording::{Line, Role};
 
 /// How far the handler got with a row.
@@ -74,7 +75,7 @@ impl Visit<'_> {
 }
 
 /// The lists of the procedures in which something was decided; of the first one when nothing was.
-pub(super) fn lists(values: &Values<'_>, reference: &Reference) -> Vec<List> {
+pub(super) fn lists(values: &Values<'_>, reference: BranchTexts<'_>) -> Vec<List> {
     let visits = visits(&values.watched.steps);
     let decides = |visit: &&Visit<'_>| {
         let mut branches = visit.steps.iter().map(|step| step.branch);
@@ -84,7 +85,10 @@ pub(super) fn lists(values: &Values<'_>, reference: &Reference) -> Vec<List> {
     if chosen.is_empty() {
         chosen.extend(visits.first());
     }
-    let list = |visit: &Visit<'_>| List { procedure: visit.procedure, rows: Rail::of(values, reference, visit).rows };
+    let list = |visit: &Visit<'_>| List {
+        procedure: visit.procedure,
+        rows: Rail::of(values, &|branch| reference(branch), visit).rows,
+    };
     chosen.into_iter().map(list).collect()
 }
 
@@ -184,7 +188,7 @@ struct Heading {
 
 struct Rail<'a> {
     values: &'a Values<'a>,
-    reference: &'a Reference,
+    reference: BranchTexts<'a>,
     steps: &'a [&'a Step],
     /// The place of the last id taken.
     last: usize,
@@ -195,7 +199,7 @@ struct Rail<'a> {
 }
 
 impl<'a> Rail<'a> {
-    fn of(values: &'a Values<'a>, reference: &'a Reference, visit: &'a Visit<'a>) -> Self {
+    fn of(values: &'a Values<'a>, reference: BranchTexts<'a>, visit: &'a Visit<'a>) -> Self {
         let ids = &visit.ids;
         let taken = |branch: &Branch| visit.steps.iter().any(|step| step.branch == *branch);
         let mut rail = Self {
@@ -218,7 +222,7 @@ impl<'a> Rail<'a> {
     }
 
     fn add(&mut self, place: usize, branch: Branch, ids: &[Branch]) {
-        let entry = self.reference.entry(branch);
+        let entry = (self.reference)(branch);
         let label = label(branch);
         let above = parent(&label).to_owned();
         while self.headings.last().is_some_and(|h| !is_above(&h.label, &label)) {

@@ -22,8 +22,11 @@ use super::draw::glyph;
 use super::draw::glyph::Glyph;
 use super::inspect::fields::{Names, Story, changes};
 use super::log;
-use super::wording::branches::Reference;
+use super::wording::branches::Entry;
 use super::wording::{Lang, Line, Phrase, Role, Val};
+#[doc(hidden)]
+#[allow(deprecated, reason = "released path")]
+pub use crate::compat::text::why;
 use crate::mon::Branch;
 use crate::mon::branches::Level;
 use crate::player::Player;
@@ -101,7 +104,13 @@ pub fn beside(player: &Player, id: EventId, forwards: bool) -> Option<EventId> {
 }
 
 /// Explains an event; `None`: there is no such event.
-pub fn why(player: &Player, id: EventId, reference: &Reference, lang: Lang) -> Option<Why> {
+pub fn explain(player: &Player, id: EventId, lang: Lang) -> Option<Why> {
+    explain_with(player, id, &|branch| lang.branch(branch), lang)
+}
+
+type BranchTexts<'a> = &'a dyn Fn(Branch) -> Entry<'a>;
+
+pub(crate) fn explain_with(player: &Player, id: EventId, reference: BranchTexts<'_>, lang: Lang) -> Option<Why> {
     let event = subject(player, player.known_event(id)?);
     let names = Names { player, lang };
     let watched = player.look(event.id);
@@ -145,11 +154,8 @@ fn head(names: Names<'_>, event: &Event) -> Head {
             return Head { before, ..Head::default() };
         }
     };
-    let template = lang.template(phrase);
-    let (before, after) = template.split_once("{message}").unwrap_or((template, ""));
-    let values = [("mon", Val::Text(&who)), ("peer", Val::Text(&peer))];
-    let fill = |part| super::wording::template::fill(part, &values).text();
-    Head { before: fill(before), message: message(lang, event), after: fill(after) }
+    let (before, after) = phrase.with("mon", who).with("peer", peer).text_around("message", lang);
+    Head { before, message: message(lang, event), after }
 }
 
 /// `at 25.479 s, 36 ms after it was sent`.
@@ -168,7 +174,7 @@ fn when(names: Names<'_>, event: &Event) -> String {
 }
 
 /// What happened, in the words of the branches that were taken.
-fn story(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, reference: &Reference) -> Line {
+fn story(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, reference: BranchTexts<'_>) -> Line {
     let Some(values) = values else {
         return lost(names, event);
     };
@@ -180,7 +186,7 @@ fn story(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, reference
             continue;
         }
         said.push(branch);
-        let entry = reference.entry(branch);
+        let entry = reference(branch);
         // Chinese sentences follow each other without a blank.
         if !line.is_empty() && entry.sentence.is_ascii() {
             line.push(Role::Plain, " ");
@@ -209,10 +215,10 @@ fn lost(names: Names<'_>, event: &Event) -> Line {
     names.lang.line(phrase, &[("peer", Val::Text(&peer))])
 }
 
-fn step_lines(values: &Values<'_>, reference: &Reference) -> Vec<StepLine> {
+fn step_lines(values: &Values<'_>, reference: BranchTexts<'_>) -> Vec<StepLine> {
     let line = |step: &crate::mon::decision::Step| StepLine {
         branch: step.branch,
-        sentence: reference.entry(step.branch).sentence.to_owned(),
+        sentence: reference(step.branch).sentence.to_owned(),
         values: values.all_of(step),
     };
     values.watched.steps.iter().map(line).collect()

@@ -1,36 +1,17 @@
-//! What is decided at each branch, in words: one line an id, in a text of its own.
+//! The texts that explain each branch, from the catalog `branches.txt`.
 //!
-//! The text is no table in code: it is a twentieth of what the page weighs, so it loads it when somebody asks why.
-//! Native programs have it built in. A line is
-//!
-//! ```text
-//! ID Sentence. | TEST → EFFECT | What happened, with names.
-//! ```
-//!
-//! The sentence is about the monitor that takes the branch; tests and effects are said by it (`mine`, `my rank`). All
-//! but the sentence may be missing. `HEADING // TEST` gives the test that this id and its siblings share (of 6a, 6b and
-//! 6c). Values are named as in the table of ids; `view::why` tells how they are written.
+//! `ID` is a sentence about the monitor that takes the branch. `ID.test`, `ID.effect`, `ID.story` and `ID.heading` are
+//! optional; see [`Entry`]. Tests and effects are in the first person (`mine`, `my rank`). Placeholders are named as in
+//! the table of branches, and `view::why` formats their values.
+
+#[doc(hidden)]
+#[allow(deprecated, reason = "released paths")]
+pub use crate::compat::text::{EN, Reference, sentence, sentences};
 
 use crate::mon::Branch;
-use crate::mon::branches::BRANCHES;
+use crate::text::Lang;
 
-/// The text in English.
-#[cfg(not(target_arch = "wasm32"))]
-pub const EN: &str = include_str!("branches.en.txt");
-
-/// Every id of such a text with its sentence, in the text's order.
-pub fn sentences(text: &str) -> impl Iterator<Item = (&str, &str)> {
-    text.lines().filter_map(|line| {
-        let (id, rest) = line.split_once(' ')?;
-        Some((id, rest.split(" | ").next().unwrap_or_default()))
-    })
-}
-
-/// The sentence of a branch in such a text; `None`: it has none there.
-pub fn sentence(text: &str, branch: Branch) -> Option<&str> {
-    let mut all = sentences(text);
-    all.find_map(|(id, sentence)| (id == branch.id()).then_some(sentence))
-}
+pub(crate) const ENGLISH: &str = include_str!("../../text/locales/en/branches.txt");
 
 /// What is said of one branch. What is missing is empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,64 +26,36 @@ pub struct Entry<'a> {
 }
 
 impl<'a> Entry<'a> {
-    fn read(line: &'a str) -> Self {
-        let mut parts = line.split(" | ");
-        let sentence = parts.next().unwrap_or_default();
-        let (rule, story) = (parts.next().unwrap_or_default(), parts.next());
-        let (heading, rule) = rule.split_once(" // ").unwrap_or(("", rule));
-        let (test, effect) = rule.split_once('→').unwrap_or((rule, ""));
-        Self { sentence, test: test.trim(), effect: effect.trim(), story: story.unwrap_or_default(), heading }
+    pub(crate) fn from_catalog(branch: Branch, lookup: impl Fn(&str) -> Option<&'a str>) -> Self {
+        let [sentence, test, effect, story, heading] = ["", ".test", ".effect", ".story", ".heading"]
+            .map(|suffix| lookup(&[branch.id(), suffix].concat()).unwrap_or_default());
+        Self { sentence, test, effect, story, heading }
     }
 }
 
-/// Such a text, with each branch's line at hand.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reference {
-    text: String,
-    /// Where each branch's line begins, after its id, and ends.
-    places: Vec<(u32, u32)>,
-}
-
-impl Reference {
-    /// Reads a text. Lines of unknown ids, and branches without a line, do no harm.
-    pub fn new(text: String) -> Self {
-        let mut places = vec![(0, 0); BRANCHES.len()];
-        let mut begin = 0;
-        for line in text.split('\n') {
-            let end = begin + line.len();
-            let id = line.split(' ').next().unwrap_or_default();
-            if let Some(branch) = Branch::from_id(id) {
-                places[branch as usize] = ((begin + id.len() + 1).min(end) as u32, end as u32);
-            }
-            begin = end + 1;
-        }
-        Self { text, places }
-    }
-
-    pub fn entry(&self, branch: Branch) -> Entry<'_> {
-        let (begin, end) = self.places.get(branch as usize).copied().unwrap_or_default();
-        Entry::read(self.text.get(begin as usize..end as usize).unwrap_or_default())
-    }
-
-    pub const fn is_empty(&self) -> bool {
-        self.text.is_empty()
+impl Lang {
+    /// The texts that explain `branch`.
+    pub fn branch(self, branch: Branch) -> Entry<'static> {
+        Entry::from_catalog(branch, |id| self.lookup(id).or_else(|| Self::En.lookup(id)))
     }
 }
 
-#[cfg(all(test, not(target_arch = "wasm32")))]
+#[cfg(test)]
 mod tests {
     use super::*;
+    use crate::mon::branches::BRANCHES;
+    use crate::text::parse_catalog;
 
     #[test]
     fn every_branch_has_a_sentence() {
-        let without = BRANCHES.iter().filter(|b| sentence(EN, **b).is_none());
+        let without = BRANCHES.iter().filter(|branch| Lang::En.branch(**branch).sentence.is_empty());
         let without: Vec<&str> = without.map(|branch| branch.id()).collect();
-        assert_eq!(without, [""; 0], "these ids need a line in branches.en.txt");
+        assert_eq!(without, [""; 0], "these ids need a line in en/branches.txt");
     }
 
     #[test]
     fn sentences_are_short_and_end() {
-        for (id, sentence) in sentences(EN) {
+        for (id, sentence) in parse_catalog(ENGLISH).flatten().filter(|(id, _)| !id.contains('.')) {
             let first = sentence.chars().next();
             assert!(first.is_some_and(char::is_uppercase), "{id}");
             assert!(sentence.ends_with(['.', '?']), "{id}");
@@ -114,7 +67,7 @@ mod tests {
     #[test]
     fn no_line_holds_a_number_of_seconds() {
         let units = ["s", "ms", "second", "seconds", "minute", "minutes"];
-        for line in EN.lines() {
+        for line in ENGLISH.lines() {
             let words: Vec<&str> = line.split(|c: char| !c.is_alphanumeric()).collect();
             let is_number = |word: &str| word.starts_with(|c: char| c.is_ascii_digit());
             let is_time = |pair: &[&str]| is_number(pair[0]) && units.contains(&pair[1]);
@@ -123,21 +76,11 @@ mod tests {
     }
 
     #[test]
-    fn no_id_is_there_twice() {
-        let mut ids: Vec<&str> = sentences(EN).map(|(id, _)| id).collect();
-        let all = ids.len();
-        ids.sort_unstable();
-        ids.dedup();
-        assert_eq!(ids.len(), all);
-    }
-
-    #[test]
-    fn a_line_is_taken_apart() {
-        let line = "Is old. | {a} < {b} // outside → start, {c}; go on | {me} starts.";
-        let entry = Entry::read(line);
-        assert_eq!(entry.sentence, "Is old.");
-        assert_eq!((entry.heading, entry.test), ("{a} < {b}", "outside"));
-        assert_eq!((entry.effect, entry.story), ("start, {c}; go on", "{me} starts."));
-        assert_eq!(Entry::read("Goes on.").test, "");
+    fn every_line_is_an_entry_with_a_known_suffix() {
+        for entry in parse_catalog(ENGLISH) {
+            let (id, _) = entry.expect("a line of the form `id = text`");
+            let suffix = id.split_once('.').map(|(_, suffix)| suffix);
+            assert!(matches!(suffix, None | Some("test" | "effect" | "story" | "heading")), "{id}");
+        }
     }
 }

@@ -1,38 +1,34 @@
 //! How the page and its log say things.
 //!
-//! The sentences stand in the table of [`crate::text`]. Their templates have named values (`mon.{mon} got {message}`)
-//! and mark what stands out (see [`template`]). What is decided at each branch stands apart, in [`branches`], and so
-//! does what each setting does, in `settings`.
+//! Phrases are declared in [`crate::text`]. This module maps values of the simulation to phrases, and renders phrases
+//! with their style marks (see [`template`]).
 
 pub mod branches;
+mod ids;
 mod settings;
 pub mod template;
 
-pub use template::{Line, Role, Run, Tone, Val};
+#[doc(hidden)]
+pub use ids::english_catalogs;
+pub use template::{Line, Role, Run, Tone, hundredths, tenths, thousandths};
+
+#[doc(hidden)]
+#[allow(deprecated, reason = "released path")]
+pub use crate::compat::text::Val;
 
 pub use crate::text::{Lang, Phrase, Said};
 
-use crate::mon::{Kind, Span, Timer};
+use crate::mon::{Branch, Kind, Span, Timer};
 use crate::scenario::StateName;
 use crate::sim::invariants::Property;
 
 impl Lang {
-    pub fn line(self, phrase: Phrase, values: &[(&'static str, Val<'_>)]) -> Line {
-        template::fill(self.template(phrase), values)
-    }
-
-    pub fn text(self, phrase: Phrase, values: &[(&'static str, Val<'_>)]) -> String {
-        self.line(phrase, values).text()
-    }
-
     /// A phrase that takes no values, for those who keep it or put more behind it.
-    #[inline(never)]
     pub fn owned(self, phrase: Phrase) -> String {
         self.say(phrase).to_owned()
     }
 
     /// A phrase that takes no values, as a line.
-    #[inline(never)]
     pub fn plain(self, phrase: Phrase) -> Line {
         Line::plain(self.say(phrase))
     }
@@ -41,12 +37,18 @@ impl Lang {
         self.say(match kind {
             Kind::ProbeReply => Phrase::KindProbeReply,
             Kind::LeaseAck => Phrase::KindLeaseAck,
-            _ => Phrase::of(kind.name()),
+            Kind::Sync => Phrase::KindSync,
+            _ => Phrase::verbatim(kind.name()),
         })
     }
 
     pub fn state(self, state: StateName) -> &'static str {
-        self.say(Phrase::of(state.name()))
+        self.translate(&ids::state_id(state), state.name())
+    }
+
+    /// The template of [`Branch::outcome`].
+    pub(crate) fn outcome(self, branch: Branch) -> &'static str {
+        self.translate(&ids::outcome_id(branch), branch.outcome())
     }
 
     pub const fn timer(self, timer: Timer) -> Phrase {
@@ -85,11 +87,18 @@ impl Lang {
 
     /// A small number at the head of a sentence: `Three`; digits from ten on.
     pub fn number(self, n: usize) -> String {
-        let words = self.say(Phrase::Numbers);
-        match n.checked_sub(1).and_then(|i| words.split(' ').nth(i)) {
-            Some(word) => word.to_owned(),
-            None => template::decimal(n as u64),
-        }
+        const WORDS: [Phrase; 9] = [
+            Phrase::NumberOne,
+            Phrase::NumberTwo,
+            Phrase::NumberThree,
+            Phrase::NumberFour,
+            Phrase::NumberFive,
+            Phrase::NumberSix,
+            Phrase::NumberSeven,
+            Phrase::NumberEight,
+            Phrase::NumberNine,
+        ];
+        n.checked_sub(1).and_then(|index| WORDS.get(index)).map_or_else(|| n.to_string(), |word| self.owned(*word))
     }
 
     /// A list: `mon.a, mon.b and mon.c`.

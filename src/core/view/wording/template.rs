@@ -1,13 +1,16 @@
-//! Templates: named values and marks for what stands out, without the machinery of `std::fmt`.
+//! Renders templates as styled text.
 //!
-//! `{name}` is a value; `{=strong}`, `{=dim}`, `{=fault}` and `{=tone}` begin a run that `{/}` ends; `{=tone}` takes
-//! the colour of the value [`Val::Hue`]. A name that was not given is left out, so a slip shows as a gap, not a panic.
+//! `{=strong}`, `{=dim}`, `{=fault}` and `{=tone}` begin a styled run, and `{/}` ends it. A placeholder without a value
+//! is left out, so a mistake shows as a gap instead of a panic.
 
+#[doc(hidden)]
+#[allow(deprecated, reason = "released paths")]
+pub use crate::compat::text::{Val, fill};
 pub use crate::text::{decimal, push_decimal};
 
 use crate::mon::named::named;
 use crate::scenario::StateName;
-use crate::text::{Piece, pieces};
+use crate::text::{Lang, Piece, Said, pieces};
 
 named! {
     /// What a hue on the screen means: a state of a monitor, or a fault.
@@ -89,31 +92,25 @@ impl Line {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Val<'a> {
-    Text(&'a str),
-    Num(u64),
-    /// Microseconds, printed as seconds with one decimal, rounded.
-    Tenths(u64),
-    /// Microseconds, printed as seconds with two decimals, rounded.
-    Hundredths(u64),
-    /// Microseconds, printed as seconds with three decimals, cut off.
-    Millis(u64),
-    /// The colour of `{=tone}`; prints nothing.
-    Hue(Tone),
+/// Formats microseconds as seconds with one decimal, rounded.
+pub fn tenths(us: u64) -> String {
+    fixed(us.saturating_add(50_000) / 100_000, 1)
 }
 
-impl Val<'_> {
-    fn push_to(self, out: &mut String) {
-        match self {
-            Self::Text(text) => out.push_str(text),
-            Self::Num(n) => push_decimal(out, n),
-            Self::Tenths(us) => push_fixed(out, us.saturating_add(50_000) / 100_000, 1),
-            Self::Hundredths(us) => push_fixed(out, us.saturating_add(5_000) / 10_000, 2),
-            Self::Millis(us) => push_fixed(out, us / 1_000, 3),
-            Self::Hue(_) => {}
-        }
-    }
+/// Formats microseconds as seconds with two decimals, rounded.
+pub fn hundredths(us: u64) -> String {
+    fixed(us.saturating_add(5_000) / 10_000, 2)
+}
+
+/// Formats microseconds as seconds with three decimals, truncated.
+pub fn thousandths(us: u64) -> String {
+    fixed(us / 1_000, 3)
+}
+
+fn fixed(n: u64, digits: u32) -> String {
+    let mut text = String::new();
+    push_fixed(&mut text, n, digits);
+    text
 }
 
 /// Appends `n` with its last `digits` digits behind a point.
@@ -128,26 +125,25 @@ pub fn push_fixed(out: &mut String, n: u64, digits: u32) {
     }
 }
 
-pub fn fill(template: &str, values: &[(&'static str, Val<'_>)]) -> Line {
-    let hue = values.iter().find_map(|(_, value)| match value {
-        Val::Hue(tone) => Some(Role::Tone(*tone)),
-        _ => None,
+impl Said {
+    /// Renders styled text.
+    pub fn line(&self, lang: Lang) -> Line {
+        styled(None, |emit| self.render(lang, emit))
+    }
+
+    /// Renders styled text in which `{=tone}` has the colour `tone`.
+    pub fn toned_line(&self, tone: Tone, lang: Lang) -> Line {
+        styled(Some(tone), |emit| self.render(lang, emit))
+    }
+}
+
+/// Collects rendered pieces into runs, starting a new run at each style mark.
+pub(crate) fn styled(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Piece<'_>))) -> Line {
+    let (mut line, mut role) = (Line::default(), Role::Plain);
+    render(&mut |piece| match piece {
+        Piece::Text(text) => line.push(role, text),
+        Piece::Name(name) => role = mark(name, tone.map(Role::Tone)).unwrap_or(role),
     });
-    let mut line = Line::default();
-    let (mut role, mut text) = (Role::Plain, String::new());
-    pieces(template, &mut |piece| match piece {
-        Piece::Text(words) => text.push_str(words),
-        Piece::Name(name) => {
-            if let Some(mark) = mark(name, hue) {
-                line.push(role, &text);
-                text.clear();
-                role = mark;
-            } else if let Some((_, value)) = values.iter().find(|(known, _)| *known == name) {
-                value.push_to(&mut text);
-            }
-        }
-    });
-    line.push(role, &text);
     line
 }
 
@@ -206,13 +202,12 @@ fn mark(name: &str, hue: Option<Role>) -> Option<Role> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::text::Phrase;
 
     #[test]
     fn values_and_marks_become_runs() {
-        let line = fill(
-            "{=tone}leader{/} · epoch {epoch}{missing}",
-            &[("epoch", Val::Num(12)), ("tone", Val::Hue(Tone::Leader))],
-        );
+        let phrase = Phrase::verbatim("{=tone}leader{/} · epoch {epoch}{missing}");
+        let line = phrase.with("epoch", 12).toned_line(Tone::Leader, Lang::En);
         assert_eq!(line.text(), "leader · epoch 12");
         assert_eq!(line.0[0].role, Role::Tone(Tone::Leader));
         assert_eq!(line.0[1].role, Role::Plain);
@@ -230,17 +225,17 @@ mod tests {
 
     #[test]
     fn a_broken_template_says_what_it_can() {
-        assert_eq!(fill("at {time", &[]).text(), "at time");
-        assert!(fill("", &[]).is_empty());
+        let line = |template| Said::from(Phrase::verbatim(template)).line(Lang::En);
+        assert_eq!(line("at {time").text(), "at time");
+        assert!(line("").is_empty());
     }
 
     #[test]
     fn seconds_are_fixed_point() {
-        let say = |value| fill("{n}", &[("n", value)]).text();
-        assert_eq!(say(Val::Tenths(12_449_999)), "12.4");
-        assert_eq!(say(Val::Tenths(949_999)), "0.9");
-        assert_eq!(say(Val::Hundredths(35_000)), "0.04");
-        assert_eq!(say(Val::Millis(25_482_999)), "25.482");
-        assert_eq!(say(Val::Num(0)), "0");
+        assert_eq!(tenths(12_449_999), "12.4");
+        assert_eq!(tenths(949_999), "0.9");
+        assert_eq!(hundredths(35_000), "0.04");
+        assert_eq!(thousandths(25_482_999), "25.482");
+        assert_eq!(decimal(0), "0");
     }
 }

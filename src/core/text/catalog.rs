@@ -1,0 +1,25 @@
+//! The catalog format: one `id = text` per line.
+
+use std::collections::BTreeMap;
+
+/// Texts by id.
+pub(super) type Catalog = BTreeMap<&'static str, &'static str>;
+
+/// Yields each entry as `(id, text)`, or the line itself if it is malformed.
+///
+/// Blank lines and `#` comments are skipped. Double quotes around a text preserve the spaces at its ends.
+pub fn parse_catalog(source: &str) -> impl Iterator<Item = Result<(&str, &str), &str>> {
+    source.lines().map(str::trim_ascii).filter(|line| !line.is_empty() && !line.starts_with('#')).map(|line| {
+        let (id, text) = line.split_once('=').ok_or(line)?;
+        let (id, text) = (id.trim_ascii(), text.trim_ascii());
+        if id.is_empty() || id.contains(' ') {
+            return Err(line);
+        }
+        Ok((id, text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(text)))
+    })
+}
+
+/// Skips malformed and empty entries, so that they fall back to English. The tests report them.
+pub(super) fn load(sources: &[&'static str]) -> Catalog {
+    sources.iter().flat_map(|source| parse_catalog(source)).flatten().filter(|(_, text)| !text.is_empty()).collect()
+}

@@ -1,0 +1,5 @@
+//! Messages of the command line.
+
+use super::Phrase;
+
+phrases! {}

@@ -1,0 +1,131 @@
+//! Binds values to the placeholders of a phrase and renders it.
+
+use super::{Lang, Phrase};
+
+/// A phrase with its values. It has no language until it is rendered, so errors and findings can store it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Said {
+    phrase: Phrase,
+    values: Vec<(&'static str, Arg)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Arg {
+    /// What is the same in every language: a number, a name, a word of a format.
+    Text(String),
+    Said(Said),
+}
+
+impl Said {
+    /// Binds a value to the placeholder `{name}`.
+    pub fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
+        self.values.push((name, value.into()));
+        self
+    }
+
+    /// Renders plain text. Style marks and placeholders without a value are left out.
+    pub fn text(&self, lang: Lang) -> String {
+        let mut text = String::new();
+        self.render(lang, &mut |piece| {
+            if let Piece::Text(part) = piece {
+                text.push_str(part);
+            }
+        });
+        text
+    }
+
+    /// Renders the text before and after the unbound placeholder `slot`, where the caller shows something else.
+    pub(crate) fn text_around(&self, slot: &str, lang: Lang) -> (String, String) {
+        let (mut before, mut after) = (String::new(), None);
+        self.render(lang, &mut |piece| match piece {
+            Piece::Text(part) => after.as_mut().unwrap_or(&mut before).push_str(part),
+            Piece::Name(name) if name == slot => after = Some(String::new()),
+            Piece::Name(_) => {}
+        });
+        (before, after.unwrap_or_default())
+    }
+
+    pub(crate) fn value(&self, name: &str) -> Option<&Arg> {
+        self.values.iter().find_map(|(known, value)| (*known == name).then_some(value))
+    }
+
+    /// Emits the text with its values substituted. Style marks and unbound placeholders are passed on as names.
+    pub(crate) fn render(&self, lang: Lang, emit: &mut dyn FnMut(Piece<'_>)) {
+        self.substitute(lang.template(self.phrase), lang, emit);
+    }
+
+    pub(crate) fn substitute(&self, template: &str, lang: Lang, emit: &mut dyn FnMut(Piece<'_>)) {
+        pieces(template, &mut |piece| match piece {
+            Piece::Text(_) => emit(piece),
+            Piece::Name(name) => match self.value(name) {
+                Some(Arg::Text(value)) => emit(Piece::Text(value)),
+                Some(Arg::Said(nested)) => nested.render(lang, emit),
+                None => emit(piece),
+            },
+        });
+    }
+}
+
+impl From<Phrase> for Said {
+    fn from(phrase: Phrase) -> Self {
+        Self { phrase, values: Vec::new() }
+    }
+}
+
+macro_rules! args {
+    ($($of:ty: $value:ident => $arg:expr;)*) => {
+        $(impl From<$of> for Arg {
+            fn from($value: $of) -> Self {
+                $arg
+            }
+        })*
+    };
+}
+
+args! {
+    Phrase: phrase => Self::Said(phrase.into());
+    Said: said => Self::Said(said);
+    &str: text => Self::Text(text.to_owned());
+    &String: text => Self::Text(text.clone());
+    String: text => Self::Text(text);
+    u64: n => Self::Text(n.to_string());
+}
+
+pub fn push_decimal(out: &mut String, n: u64) {
+    out.push_str(&n.to_string());
+}
+
+pub fn decimal(n: u64) -> String {
+    n.to_string()
+}
+
+pub(crate) enum Piece<'a> {
+    Text(&'a str),
+    Name(&'a str),
+}
+
+pub(crate) fn pieces<'a>(template: &'a str, each: &mut dyn FnMut(Piece<'a>)) {
+    let mut rest = template;
+    while let Some((words, after)) = rest.split_once('{') {
+        each(Piece::Text(words));
+        rest = after;
+        if let Some((name, after)) = after.split_once('}') {
+            each(Piece::Name(name));
+            rest = after;
+        }
+    }
+    each(Piece::Text(rest));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_phrase_can_be_a_value_of_another() {
+        let said = Phrase::DocExpected
+            .with("expected", Phrase::DocCommaOrBrace)
+            .with("found", Phrase::DocWord.with("word", "{found}"));
+        assert_eq!(said.text(Lang::En), "expected `,` or `}`, found `{found}`");
+    }
+}

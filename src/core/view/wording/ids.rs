@@ -1,0 +1,34 @@
+//! Lists everything that can be translated.
+
+use super::branches::ENGLISH;
+use crate::mon::Branch;
+use crate::mon::branches::BRANCHES;
+use crate::scenario::StateName;
+use crate::scenario::gallery::{Entry, GALLERY};
+use crate::text::glossary::TERMS;
+use crate::text::{PHRASES, Phrase, parse_catalog};
+
+pub(super) fn state_id(state: StateName) -> String {
+    format!("state.{}", state.name())
+}
+
+pub(super) fn outcome_id(branch: Branch) -> String {
+    format!("{}.outcome", branch.id())
+}
+
+/// The name of each catalog, with its ids and their English texts. Translations are checked against this list.
+pub fn english_catalogs() -> Vec<(&'static str, Vec<(String, &'static str)>)> {
+    let entry = |phrase: &Phrase| (phrase.id.to_owned(), phrase.english);
+    let phrases = PHRASES.iter().map(|(name, table)| (*name, table.iter().map(entry).collect()));
+    let branches = parse_catalog(ENGLISH).flatten().map(|(id, text)| (id.to_owned(), text));
+    let terms = TERMS.iter().flat_map(|term| [(term.id(), term.name), (term.meaning_id(), term.meaning)]);
+    let states = StateName::ALL.into_iter().map(|state| (state_id(state), state.name()));
+    let outcomes = BRANCHES.iter().map(|branch| (outcome_id(*branch), branch.outcome()));
+    let others = [
+        ("branches", branches.collect()),
+        ("gallery", GALLERY.iter().flat_map(Entry::texts).collect()),
+        ("glossary", terms.collect()),
+        ("outcomes", states.chain(outcomes.filter(|(_, text)| !text.is_empty())).collect()),
+    ];
+    phrases.chain(others).collect()
+}
