@@ -13,8 +13,6 @@ wasm := --package monscope-page --target wasm32-unknown-unknown --features web
 # The program, without the page inside: building that takes minutes.
 program := --package monscope --no-default-features
 
-# What takes minutes, by the names of the tests' modules.
-long := exhaustive:: liveness:: soak::
 # Those of the page's tests that find most mistakes; the others take long together.
 quick_page := $(patsubst %,./%.test.mjs,address cluster keyboard page story weight why)
 long_page = $(filter-out $(quick_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
@@ -33,7 +31,7 @@ test: setup lint doc test-core test-wasm build test-page ## install what is miss
 
 test-long: setup examples release try test-sphinx test-released test-page-long test-browsers
 test-long: ## what takes minutes: older documents, other browsers, all states of small clusters
-	$(env) cargo test --locked --profile test-fast --test core -- $(long)
+	$(env) cargo test --locked --profile test-fast --test core -- --ignored --skip find_a_branch
 
 setup: ## install what is missing for the tests
 	@.ci/setup test
@@ -79,7 +77,7 @@ doc: ## the documentation, without a warning
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --package monscope-core --no-deps --lib $(wasm)
 
 test-core: ## native tests: the core, conformance, the repository's own order
-	$(env) cargo test --locked --workspace --profile test-fast -- $(long:%=--skip %)
+	$(env) cargo test --locked --workspace --profile test-fast
 
 test-wasm: ## tests of the page's code in headless Chromium
 	$(env) cargo test --locked $(wasm) --test web

@@ -5,13 +5,8 @@ use std::path::Path as FsPath;
 
 use divan::Bencher;
 use divan::counter::ItemsCount;
+use monscope_test_support::conformance::{Recording, luminous, modern, tracker};
 use serde_json::Value;
-
-#[path = "../tests/conformance/replay.rs"]
-#[allow(dead_code, reason = "what the conformance test compares with stays unused here")]
-mod replay;
-
-use replay::{Recording, luminous, modern, tracker};
 
 fn main() {
     divan::main();

@@ -14,14 +14,8 @@ use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
 use monscope_core::mon::Branch;
-
-#[path = "../tests/branches/ledger.rs"]
-mod ledger;
-#[path = "../tests/branches/sources.rs"]
-mod sources;
-
-use ledger::Row;
-use sources::Way;
+use monscope_test_support::branches::ledger::{self, Row};
+use monscope_test_support::branches::sources::{self, Way};
 
 /// How the list is printed.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -7,13 +7,8 @@ use std::collections::BTreeSet;
 use std::process::ExitCode;
 
 use monscope_core::mon::Branch;
-
-#[path = "branches/ledger.rs"]
-mod ledger;
-#[path = "branches/sources.rs"]
-mod sources;
-
-use sources::Way;
+use monscope_test_support::branches::ledger;
+use monscope_test_support::branches::sources::{self, Way};
 
 fn main() -> ExitCode {
     let sources = match sources::all() {

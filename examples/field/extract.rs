@@ -8,7 +8,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::{Map, Value};
 
-use crate::recording;
+use monscope_test_support::field::recording;
 
 /// What is kept of a timeline.
 const KEPT: &[&str] = &[

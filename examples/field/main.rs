@@ -17,29 +17,9 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-#[path = "../../tests/core/field/compare.rs"]
-mod compare;
-#[path = "../../tests/core/field/deed.rs"]
-mod deed;
-#[path = "../../tests/core/field/expected.rs"]
-mod expected;
+use monscope_test_support::field::{compare, expected, play, recording, script, summary, table};
+
 mod extract;
-#[path = "../../tests/core/field/measure.rs"]
-mod measure;
-#[path = "../../tests/core/field/outcome.rs"]
-mod outcome;
-#[path = "../../tests/core/field/play.rs"]
-mod play;
-#[path = "../../tests/core/field/reasons.rs"]
-mod reasons;
-#[path = "../../tests/core/field/recording.rs"]
-mod recording;
-#[path = "../../tests/core/field/script.rs"]
-mod script;
-#[path = "../../tests/core/field/summary.rs"]
-mod summary;
-#[path = "../../tests/core/field/table.rs"]
-mod table;
 
 const USAGE: &str = "usage: field [--seeds N] [--only SCENARIO]... [--quiet] [FOLDER]
        field --document NAME --seed N [FOLDER]

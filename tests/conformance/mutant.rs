@@ -4,8 +4,8 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use super::replay::tally::Tally;
-use super::replay::{Kind, Recording, name_of, recordings, replay_scenario};
+use monscope_test_support::conformance::tally::Tally;
+use monscope_test_support::conformance::{Kind, Recording, name_of, recordings, replay_scenario};
 
 /// Every change of every scenario is noticed, those of a folder's recordings.
 pub(crate) fn all_are_noticed(folder: &Path) -> bool {

@@ -8,11 +8,11 @@
 
 use std::collections::BTreeMap;
 
-use super::common::dice::Dice;
-use super::world::{Plan, World};
 use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::tracker::Real;
 use monscope_core::mon::{Rank, RankSet};
+use monscope_test_support::conformance::world::{Plan, World};
+use monscope_test_support::dice::Dice;
 
 const RUNS: u64 = 3_000;
 const STEPS: u32 = 30;

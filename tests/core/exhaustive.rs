@@ -6,7 +6,8 @@
 //!
 //! The search is our own, and small, because monitors have so few states of their own: what one of them makes of an
 //! input is worked out once and looked up from then on, which makes each step some 20 times cheaper than calling the
-//! code again. `cargo test --profile test-fast --test core exhaustive -- --nocapture` prints counts and shortest ways.
+//! code again. `cargo test --profile test-fast --test core exhaustive -- --ignored --nocapture`
+//! prints counts and shortest ways.
 
 mod brain;
 mod cluster;
@@ -81,6 +82,7 @@ fn count(name: &str, plan: Plan, states: usize) -> Found {
 
 /// FAIL-2 is found, and the gallery shows the way that was found: message by message.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn three_luminous() {
     let found = count("luminous, three", three(Rules::new(LUMINOUS, 3, &[], &[])), 740_493);
     let [_, _, two_victories] = found.sights;
@@ -117,39 +119,46 @@ fn sent_in(slug: &str, count: usize) -> Vec<Sent> {
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn three_classic() {
     count("classic, three", three(Rules::new(CLASSIC, 3, &[], &[])), 1_158_702);
 }
 
 /// Who may not lead comes last in the order, and nothing else: as many states as in classic.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn three_disallow() {
     count("disallow, three", three(Rules::new(DISALLOW, 3, &[0], &[])), 1_158_702);
 }
 
 /// The link between mon.a and mon.b scores 0, so mon.c is the best, and the other two are as good as each other.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn three_connectivity() {
     let rules = Rules::new(CONNECTIVITY, 3, &[], &[(0, 1)]);
     count("connectivity, three", three(rules), 1_043_423);
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn five_luminous() {
     count("luminous, five", five(Rules::new(LUMINOUS, 5, &[], &[])), 1_898_948);
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn five_classic() {
     count("classic, five", five(Rules::new(CLASSIC, 5, &[], &[])), 3_206_299);
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn five_disallow() {
     count("disallow, five", five(Rules::new(DISALLOW, 5, &[0, 1], &[])), 2_957_872);
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn five_connectivity() {
     let rules = Rules::new(CONNECTIVITY, 5, &[4], &[(0, 1)]);
     count("connectivity, five", five(rules), 3_449_105);
@@ -158,6 +167,7 @@ fn five_connectivity() {
 /// What the search would say if something did not hold: here the electors are classic, and the properties are told that
 /// mon.a may not lead.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn what_does_not_hold_is_told_with_the_shortest_way_to_it() {
     let plan = three(Rules::new(CLASSIC, 3, &[0], &[]));
     let said = std::panic::catch_unwind(|| search(plan)).expect_err("votes go to mon.a");
@@ -179,6 +189,7 @@ fn what_does_not_hold_is_told_with_the_shortest_way_to_it() {
 /// Messages that nobody will ever care for are taken off their links. That saves states of the cluster, and loses none
 /// of a monitor.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn dead_messages_make_no_difference() {
     let disallowed: [&[u8]; 4] = [&[], &[], &[0], &[0]];
     let strategies = [LUMINOUS, CLASSIC, DISALLOW, CONNECTIVITY];

@@ -7,26 +7,14 @@
 
 use std::path::PathBuf;
 
-mod compare;
-mod deed;
-mod expected;
-mod measure;
-mod outcome;
-mod play;
-mod reasons;
-mod recording;
-mod script;
-mod summary;
-mod table;
-
 use monscope_core::player::Player;
 use monscope_core::scenario::read;
-
-use compare::{Compared, compare};
-use outcome::{COUNTED, COUNTS};
-use recording::Run;
-use summary::Summary;
-use table::{Row, heading};
+use monscope_test_support::field::compare::{Compared, compare};
+use monscope_test_support::field::outcome::{COUNTED, COUNTS};
+use monscope_test_support::field::recording::Run;
+use monscope_test_support::field::summary::Summary;
+use monscope_test_support::field::table::{Row, heading};
+use monscope_test_support::field::{expected, measure, play, reasons, recording, script, table};
 
 /// Seeds for each run; most rows have three or four runs.
 const SEEDS: u64 = 12;

@@ -6,12 +6,12 @@ mod patterns;
 
 use std::collections::BTreeSet;
 
-use super::common::{self, dice::Dice};
-use super::world;
 use monscope_core::mon::{Branch, MonId, RankSet, Span, State, Time, Timer};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, By, Edition, HealLink, How, Scenario, Scripted, Strategy};
 use monscope_core::sim::{Event, EventKind};
+use monscope_test_support::cluster;
+use monscope_test_support::dice::Dice;
 
 type Kind = (Edition, Strategy);
 
@@ -31,7 +31,7 @@ const MESSAGES: Span = Span::from_ms(600);
 
 /// `n` monitors that boot at 0 s.
 fn cluster((edition, strategy): Kind, n: usize, seed: u64) -> Scenario {
-    let mut scenario = common::scenario(n, seed);
+    let mut scenario = cluster::scenario(n, seed);
     scenario.edition = edition;
     scenario.strategy = strategy;
     scenario.rank_order = scenario.usual_rank_order();

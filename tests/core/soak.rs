@@ -64,26 +64,31 @@ fn told(scenario: &Scenario, broken: Verdict) -> String {
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn luminous() {
     soaked(Edition::Luminous, Strategy::Classic);
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn modern_classic() {
     soaked(Edition::Modern, Strategy::Classic);
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn modern_disallow() {
     soaked(Edition::Modern, Strategy::Disallow);
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn modern_connectivity() {
     soaked(Edition::Modern, Strategy::Connectivity);
 }
 
-/// `BRANCH=GET-CHUNK-2 cargo test --profile test-fast --test core soak -- --ignored --nocapture` prints a short
+/// `BRANCH=GET-CHUNK-2 cargo test --profile test-fast --test core find_a_branch -- --ignored --nocapture`
+/// prints a short
 /// scenario that takes this branch.
 #[test]
 #[ignore = "prints a scenario for the branch that somebody asks for, and tests nothing"]
@@ -104,6 +109,7 @@ fn find_a_branch() {
 
 /// What is printed of a failure is the failure.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn random_scenarios_can_be_read_back() {
     for flavour in flavours() {
         for seed in 0..20 {
@@ -117,6 +123,7 @@ fn random_scenarios_can_be_read_back() {
 /// A violation is planted: that two win the same epoch, which does happen. It is told with its seed and a scenario that
 /// is short, that can be pasted, and in which it still happens.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn a_failure_is_told_by_a_short_scenario() {
     let planted = |run: &Run| {
         let victories = run.player.events().iter().filter(|e| e.kind == EventKind::Victory);
@@ -156,6 +163,7 @@ fn kind_of(action: &Action) -> String {
 
 /// Everything that can be done is done, in every edition and strategy, often.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn every_fault_is_among_them() {
     let mut seen: BTreeMap<(String, bool), BTreeMap<String, u32>> = BTreeMap::new();
     for flavour in flavours() {
@@ -203,6 +211,7 @@ fn real(seed: u64, session: Session) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn whatever_happens_a_messenger_keeps_the_order_and_the_cluster_its_promises() {
     for seed in 0..240 {
         let scenario = real(seed, Session::Messenger);
@@ -222,6 +231,7 @@ fn whatever_happens_a_messenger_keeps_the_order_and_the_cluster_its_promises() {
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn runs_repeat_themselves_forwards_and_back() {
     for session in [Session::Messenger, Session::Lossy] {
         for seed in 0..40 {

@@ -1,19 +1,15 @@
 //! Stories of whole clusters, with everything that must come of them.
 
-mod joining;
-mod modern;
-mod script;
-
 use std::fs;
 
-use super::taken;
+use monscope_test_support::transcript;
 
 #[test]
 fn every_script_has_its_transcript() {
     let mut wrong = Vec::new();
-    for file in script::files() {
-        let stories = script::read(&file);
-        let told = stories.iter().map(script::Story::told);
+    for file in transcript::files() {
+        let stories = transcript::read(&file);
+        let told = stories.iter().map(transcript::Story::told);
         let told = told.collect::<Vec<_>>().join("\n");
         if std::env::var_os("UPDATE").is_some() {
             fs::write(&file, &told).expect("the file can be written");

@@ -4,10 +4,10 @@
 //! goes up. `start`: proposals are sent. `ack w e`: defers to w. `victory`: wins. `peon l e`: follows l. `reject l e`:
 //! refuses l's claim and starts anew. `quorum`: everybody accepted.
 
-use super::world::{Plan, World};
 use monscope_core::mon::Rank;
 use monscope_core::mon::elector::modern::Strategy;
 use monscope_core::mon::tracker::Real;
+use monscope_test_support::conformance::world::{Plan, World};
 
 fn world(monitors: usize, strategy: Strategy) -> World {
     World::new(Plan { monitors, strategy, ping_interval: 1, half_life: Real::of(5.0) })

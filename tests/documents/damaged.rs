@@ -5,7 +5,7 @@ use std::fs;
 use monscope_core::paste;
 use monscope_core::text::Lang;
 
-use crate::dice::Dice;
+use monscope_test_support::dice::Dice;
 
 const ROUNDS: usize = 4_000;
 

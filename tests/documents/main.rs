@@ -5,9 +5,6 @@ mod advice;
 mod claims;
 mod clinic;
 mod damaged;
-#[allow(dead_code, reason = "not every test needs all of its kinds of chance")]
-#[path = "../common/dice.rs"]
-mod dice;
 mod glossary;
 mod limits;
 mod links;

@@ -7,8 +7,8 @@ use flate2::write::GzEncoder;
 use monscope_core::logs::{Reader, Trouble, is_log, json_lines, like_this};
 use monscope_core::text::Lang;
 
-use super::dice::Dice;
 use super::{all, load, read};
+use monscope_test_support::dice::Dice;
 
 const ROUNDS: u64 = 3_000;
 

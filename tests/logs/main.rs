@@ -1,9 +1,6 @@
 //! Logs of monitors: what they tell, whatever form they have, and that nothing else is told.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../common/dice.rs"]
-mod dice;
-
 mod advice;
 mod damage;
 mod field;

@@ -1,11 +1,6 @@
 //! Runs of the simulated cluster: what they keep, how they travel in time, and what programs do to them.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../common/mod.rs"]
-mod common;
-#[path = "../common/golden.rs"]
-mod golden;
-
 mod headless;
 mod long;
 mod program;

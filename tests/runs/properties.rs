@@ -1,8 +1,8 @@
 //! What must hold whatever is done to a cluster: random faults, with shrinking.
 
-use crate::common;
+use monscope_test_support::cluster;
 
-use common::scenario;
+use cluster::scenario;
 use monscope_core::mon::elector::modern::Strategy as Elects;
 use monscope_core::mon::{Branch, MonId, RankSet, Span, State, Time};
 use monscope_core::player::Player;

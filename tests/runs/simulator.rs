@@ -1,9 +1,9 @@
 //! The simulated cluster as a whole: it elects, notices deaths, explains itself, and repeats itself to the bit.
 
-use crate::common;
-use crate::golden;
+use monscope_test_support::cluster;
+use monscope_test_support::golden;
 
-use common::scenario;
+use cluster::scenario;
 use monscope_core::mon::{Branch, Kind, MonId, Rank, RankSet, Span, State, Time, Timer};
 use monscope_core::player::{Clock, FLIGHTS_MAX, Met, Player, Target};
 use monscope_core::scenario::{Action, HealLink, How, read};

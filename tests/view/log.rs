@@ -1,8 +1,8 @@
 //! The log and the verdict of a whole run, in words.
 
-use crate::common;
+use monscope_test_support::cluster;
 
-use common::scenario;
+use cluster::scenario;
 use monscope_core::mon::{MonId, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, Edition, Scenario, Strategy};

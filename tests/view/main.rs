@@ -1,9 +1,6 @@
 //! What eyes and ears get of a run.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../common/mod.rs"]
-mod common;
-
 mod announcements;
 mod answers;
 mod contrast;

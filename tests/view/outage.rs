@@ -1,8 +1,8 @@
 //! For how long no map can be updated: one rule for a death, a cut and a pause, which scenarios can expect.
 
-use crate::common;
+use monscope_test_support::cluster;
 
-use common::scenario;
+use cluster::scenario;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{Clock, Met, Player};
 use monscope_core::scenario::gallery::GALLERY;

@@ -11,7 +11,7 @@ pub use crate::sim::{Action, Address, BadAction, Deed, HealLink, How, Network, S
 use crate::text::{Lang, Phrase, Said};
 
 /// The number of the rules that runs follow. It is raised whenever the same document plays differently: when a hash in
-/// `tests/common/golden.rs` changes. A saved run names it.
+/// `tests/support/golden.rs` changes. A saved run names it.
 pub const ENGINE: u32 = 1;
 
 /// A whole scenario: the cluster, the network, what is done to it, and what is expected of it.

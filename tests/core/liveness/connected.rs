@@ -3,8 +3,8 @@
 use monscope_core::mon::Rank;
 use monscope_core::mon::tracker::Real;
 
-use super::world::{Plan, World};
 use super::*;
+use monscope_test_support::conformance::world::{Plan, World};
 
 /// Does something to the cluster.
 fn disturb(player: &mut Player, n: usize, dice: &mut Dice) {
@@ -80,6 +80,7 @@ fn best_leads(player: &mut Player, n: usize, dice: &mut Dice) {
 /// LIVE-1. After whatever happened, everybody follows the one that must lead, once they have waited for what was under
 /// way, and 13 s longer for each round that was spoilt.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn live_1_all_follow_the_first_soon_after_the_last_disturbance() {
     for kind in KINDS {
         for seed in 0..250 {
@@ -123,6 +124,7 @@ fn live_1_all_follow_the_first_soon_after_the_last_disturbance() {
 
 /// LIVE-1 where there are only electors, and every message takes one step: one round, and no timer has to fire.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn live_1_one_round_is_enough() {
     for strategy in Strategy::ALL {
         for n in 2..=7_usize {
@@ -155,6 +157,7 @@ fn one_round(strategy: Strategy, n: usize, barred: usize) {
 
 /// LIVE-4. Whatever epoch is on its disk, a monitor that comes back makes the others elect, and is taken in.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn live_4_who_comes_back_is_taken_in() {
     let joins =
         [[Branch::Propose4, Branch::APrefix1, Branch::AConn3], [Branch::Propose5a, Branch::APrefix2a, Branch::AConn4a]];

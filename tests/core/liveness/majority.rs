@@ -43,6 +43,7 @@ fn notices(event: &Event) -> bool {
 /// LIVE-2. The rest notices in time, and leads itself a probe and a candidate's wait later; 5 s more where a proposal
 /// was thrown away, or a vote stands for somebody who is gone.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn live_2_a_majority_soon_has_a_leader() {
     for kind in KINDS {
         let mut noticed = [Span(u64::MAX), Span::ZERO, Span(u64::MAX), Span::ZERO];
@@ -86,6 +87,7 @@ fn live_2_a_majority_soon_has_a_leader() {
 
 /// LIVE-3. Nobody leads; each of the rest probes every 2 s, or starts a round every 5 or 6 s, two epochs higher.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn live_3_without_a_majority_nobody_leads() {
     for kind in KINDS {
         let mut tried = [0_u32; 2];

@@ -3,8 +3,8 @@
 use monscope_core::mon::Rank;
 use monscope_core::mon::tracker::Real;
 
-use super::world::{Plan, World};
 use super::*;
+use monscope_test_support::conformance::world::{Plan, World};
 
 const CONNECTIVITY: Kind = (Edition::Modern, Strategy::Connectivity);
 
@@ -42,6 +42,7 @@ fn settles(n: usize, cut: &[(u8, u8)]) -> bool {
 /// Where somebody reaches a majority, a quorum settles: so the claim. It holds in all patterns of three and four. Of
 /// five there is one shape in which it depends on the ranks: a ring of four with the fifth tied to one of them.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn live_5_electors_alone_settle_round_nearly_any_broken_links() {
     for (n, settled, not) in [(3, 7, 0), (4, 54, 0), (5, 983, 15)] {
         let mut count = [0; 2];
@@ -75,6 +76,7 @@ fn broken_while_settled(n: usize, cut: &[(u8, u8)]) -> ([u32; 2], Option<(MonId,
 /// Whole monitors can do less than their electors: who does not reach a majority itself gets no further than probing,
 /// and has no vote. Where all reach one, they settle.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn live_5_whole_monitors_settle_where_all_reach_a_majority() {
     for n in 3..=5 {
         for (cut, reaches) in patterns(n) {
@@ -89,6 +91,7 @@ fn live_5_whole_monitors_settle_where_all_reach_a_majority() {
 
 /// The patterns of Ceph's own tests.
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn live_5_whole_monitors_settle_in_the_patterns_that_ceph_tests() {
     let from_0 = |to: &[u8]| to.iter().map(|to| (0, *to)).collect::<Vec<_>>();
     let split = vec![(0, 2), (0, 3), (1, 2), (1, 3)];

@@ -11,8 +11,8 @@ use monscope_core::sim::EventKind;
 use monscope_core::sim::invariants::Property;
 use monscope_core::view::wording::Lang;
 
-use crate::common;
-use crate::common::dice::Dice;
+use monscope_test_support::cluster;
+use monscope_test_support::dice::Dice;
 
 /// What kind of cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +48,7 @@ const NEWCOMERS: usize = 2;
 pub(crate) fn scenario(flavour: Flavour, seed: u64) -> Scenario {
     let mut dice = Dice::new(seed);
     let seats = dice.one(&[2, 3, 3, 4, 5, 5, 6, 7]);
-    let mut scenario = common::scenario(seats, seed);
+    let mut scenario = cluster::scenario(seats, seed);
     scenario.edition = flavour.edition;
     scenario.strategy = flavour.strategy;
     if flavour.strategy != Strategy::Classic && dice.once_in(2) {

@@ -1,0 +1,9 @@
+//! Coverage of the specification's branches.
+//!
+//! The tests in `monitor` and `stories` live here because the coverage report runs them too.
+
+pub mod ledger;
+mod monitor;
+pub mod sources;
+mod stories;
+mod taken;
