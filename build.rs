@@ -3,5 +3,4 @@
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::metadata=root={}", env!("CARGO_MANIFEST_DIR"));
-    println!("cargo::rustc-env=MONSCOPE_ROOT={}", env!("CARGO_MANIFEST_DIR"));
 }

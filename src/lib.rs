@@ -8,3 +8,7 @@ mod page;
 
 #[cfg(feature = "web")]
 pub use page::{Kit, Mounted, Run, mount};
+
+/// The style sheet that defines the themes. The CLI takes the colours of its pictures from it.
+#[doc(hidden)]
+pub const THEME_CSS: &str = include_str!("../www/styles/monscope.css");

@@ -200,15 +200,14 @@ fn command(place: &str, line: &str) {
     }
 }
 
-/// The command that the program is told, and its options.
+/// The CLI's own parser accepts the arguments.
 fn program(place: &str, words: &[&str]) {
-    let files = [("run", "run/mod.rs"), ("picture", "picture/mod.rs"), ("embed", "page/embed.rs"), ("why", "why.rs")];
-    let Some((command, own)) = words.split_first() else { return };
-    let file = files.iter().find(|(known, _)| known == command);
-    let (_, file) = file.unwrap_or_else(|| panic!("{place}: monscope has no command {command}"));
-    let text = source(&format!("src/app/{file}"));
-    for flag in own.iter().filter(|word| word.starts_with("--")) {
-        assert!(text.contains(&format!("\"{flag}\"")), "{place}: monscope {command} has no {flag}");
+    let matches = monscope_cli::command().no_binary_name(true).try_get_matches_from(words);
+    let matches = matches.unwrap_or_else(|error| panic!("{place}: {error}"));
+    // A misspelled command would parse as an input.
+    for input in matches.get_raw("inputs").into_iter().flatten().map(|input| input.to_string_lossy()) {
+        let is_built_in = gallery::find(&input).is_some();
+        assert!(is_built_in || input.contains(['.', '/']), "{place}: monscope has no command {input}");
     }
 }
 

@@ -1,7 +1,6 @@
 //! Runs of the simulated cluster: what they keep, how they travel in time, and what programs do to them.
 #![cfg(not(target_arch = "wasm32"))]
 
-mod headless;
 mod long;
 mod program;
 mod properties;

@@ -1,8 +1,6 @@
 //! The ring at every size: nothing is cut off, no words meet, no link crosses a word.
 
-#[path = "../../src/app/picture/scenes.rs"]
-pub mod scenes;
-
+pub use monscope_cli::scenes;
 use monscope_core::view::draw::Anchor;
 use monscope_core::view::stage::label::Detail;
 use monscope_core::view::wording::Lang;

@@ -1,8 +1,6 @@
 //! Still pictures, as books and readers without scripts get them.
 
-#[path = "../../src/app/picture/theme.rs"]
-pub mod theme;
-
+pub use monscope_cli::theme;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::{self, gallery};

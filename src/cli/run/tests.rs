@@ -1,13 +1,14 @@
-//! What the headless example prints: all of a run, each event as it happens.
-
-#[path = "../../src/app/run/print.rs"]
-mod print;
+//! JSON output is streamed, and is complete even when the player discards old events.
 
 use std::io::{self, Write};
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario;
+use monscope_core::text::Lang;
+
+use super::json;
+use crate::progress::Progress;
 
 /// Five monitors that elect again and again: more events than are kept.
 const LONG: &str = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s\nexpect at 9s leader 1";
@@ -36,7 +37,7 @@ impl Write for Reader {
 fn a_run_is_printed_while_it_happens() {
     let mut player = player();
     let until = Time::from_ms(30_000_000);
-    let printed = print::run(&mut player, until, &mut Reader { left: 100_000 });
+    let printed = json::write(&mut player, until, Lang::En, &Progress::hidden(), &mut Reader { left: 100_000 });
     assert!(printed.is_err(), "it ends with its reader");
     assert!(player.now() < Time::from_ms(100_000), "{}", player.now());
 }
@@ -45,8 +46,8 @@ fn a_run_is_printed_while_it_happens() {
 fn every_event_has_its_line() {
     let (mut player, mut out) = (player(), Vec::new());
     let until = Time::from_ms(30_000_000);
-    let met = print::run(&mut player, until, &mut out).expect("memory takes all");
-    assert!(!met, "mon.b never leads");
+    let outcome = json::write(&mut player, until, Lang::En, &Progress::hidden(), &mut out).expect("memory takes all");
+    assert!(!outcome.passed(), "mon.b never leads");
     let text = String::from_utf8(out).expect("JSON is UTF-8");
     let events = player.world().last_event() as usize;
     assert!(player.events().len() < events, "not all are kept");

@@ -1,17 +1,16 @@
 //! The colours of the page, for pictures that are made without a browser.
 
 use monscope_core::view::draw::{HUES, Palette};
+use monscope_page::THEME_CSS;
 
-const SHEET: &str = include_str!(concat!(env!("MONSCOPE_ROOT"), "/www/styles/monscope.css"));
-
-/// The value of a custom property when nobody themes the page.
+/// The default value of a custom property.
 fn value(name: &str) -> &'static str {
     let start = format!("--{name}: var(--monscope-{name},");
-    let declared = SHEET.split_once(&start).and_then(|(_, rest)| rest.split_once(");"));
-    declared.unwrap_or_else(|| panic!("nothing says --{name}")).0.trim()
+    let declared = THEME_CSS.split_once(&start).and_then(|(_, rest)| rest.split_once(");"));
+    declared.unwrap_or_else(|| panic!("the style sheet does not define --{name}")).0.trim()
 }
 
-pub(crate) fn colour(name: &str, dark: bool) -> &'static str {
+pub fn colour(name: &str, dark: bool) -> &'static str {
     let value = value(name);
     let Some(pair) = value.strip_prefix("light-dark(") else {
         let other = value.trim_start_matches("var(--").trim_end_matches(')');
@@ -21,7 +20,7 @@ pub(crate) fn colour(name: &str, dark: bool) -> &'static str {
     if dark { other.trim_end_matches(')').trim() } else { light }
 }
 
-pub(crate) fn palette(dark: bool) -> Palette {
+pub fn palette(dark: bool) -> Palette {
     Palette {
         colours: HUES.map(|hue| colour(hue, dark).to_owned()).to_vec(),
         font: value("font").split_whitespace().collect::<Vec<_>>().join(" "),

@@ -72,7 +72,7 @@ fn fly(scene: &mut Scene, kind: Kind, from: u8, to: u8, permille: u64, epoch: u3
     });
 }
 
-pub(crate) fn scene(kind: &str, n: u8) -> Scene {
+pub fn scene(kind: &str, n: u8) -> Scene {
     let mut scene = Scene { now: NOW, ..Scene::default() };
     scene.monitors = (0..n).map(|i| monitor(i, StateName::Probing, 4)).collect();
     match kind {

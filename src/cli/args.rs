@@ -1,0 +1,148 @@
+//! The top-level arguments, and the reporting of usage errors.
+
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use clap::builder::Styles;
+use clap::error::ErrorKind;
+use clap::{ArgGroup, Parser, Subcommand, ValueHint};
+use monscope_core::text::Lang;
+
+use crate::error::{Error, Result};
+use crate::{input, output, picture, run, site, values, why};
+
+const STYLES: Styles = Styles::styled().header(output::GOOD).usage(output::GOOD).literal(output::LITERAL);
+
+const ABOUT: &str = "\
+See how a cluster of Ceph monitors elects its leader.
+
+Without a command, monscope opens the page in your browser. To diagnose a cluster, run this on the host of mon.X:
+
+  ceph daemon mon.X mon_status | monscope why";
+
+const EXAMPLES: &str = "\
+Examples:
+  monscope leader-dies                       Open a built-in scenario
+  monscope mon.a.log mon.b.log.gz            Open monitor logs
+  monscope run leader-dies --format text     Simulate a scenario in the terminal
+  monscope picture leader-dies -o out.svg    Draw it
+
+See `monscope help COMMAND` for the options of a command.";
+
+#[derive(Parser)]
+#[command(name = "monscope", version, about = ABOUT, after_help = EXAMPLES)]
+#[command(override_usage = "monscope [OPTIONS] [INPUT]...\n       monscope <COMMAND> [ARGS]...")]
+pub(crate) struct Cli {
+    #[command(subcommand)]
+    pub command: Option<Command>,
+    #[command(flatten)]
+    pub open: site::open::Args,
+    #[command(flatten)]
+    pub global: Global,
+}
+
+#[derive(clap::Args)]
+pub(crate) struct Global {
+    /// Language of results, pictures and the page: en or zh
+    #[arg(long, global = true, value_parser = values::parse_lang, display_order = 100)]
+    pub lang: Option<Lang>,
+}
+
+#[derive(Subcommand)]
+pub(crate) enum Command {
+    /// Explain why monitors are out of quorum, and what to check next
+    Why(why::Args),
+    /// Simulate a scenario, or analyze monitor logs
+    Run(run::Args),
+    /// Draw a scenario as an SVG image, an animation or slides
+    Picture(picture::Args),
+    /// List the built-in scenarios
+    #[command(after_help = "Examples:\n  monscope list\n  monscope list --lang zh")]
+    List,
+    /// Write the files needed to embed a cluster in your own pages
+    #[command(after_help = "Examples:\n  monscope embed docs/static")]
+    Embed {
+        /// Where to create the folder monscope-VERSION
+        #[arg(value_hint = ValueHint::DirPath)]
+        folder: PathBuf,
+    },
+    /// Print a shell completion script
+    #[command(after_help = "Examples:
+  monscope completions bash > ~/.local/share/bash-completion/completions/monscope
+  monscope completions fish > ~/.config/fish/completions/monscope.fish")]
+    Completions {
+        /// The shell to generate the script for
+        shell: clap_complete::Shell,
+    },
+    /// Write the previews of the built-in scenarios (part of building the site)
+    #[command(hide = true)]
+    WritePreviews { folder: PathBuf },
+}
+
+/// `monscope run` with a mandatory end time
+#[derive(Parser)]
+#[command(name = "headless")]
+#[command(group = ArgGroup::new("end").args(["until", "until_ms", "log"]).multiple(true).required(true))]
+pub(crate) struct Headless {
+    #[command(flatten)]
+    pub args: run::Args,
+    #[command(flatten)]
+    pub global: Global,
+}
+
+/// The same as `monscope picture`
+#[derive(Parser)]
+#[command(name = "still")]
+pub(crate) struct Still {
+    #[command(flatten)]
+    pub args: picture::Args,
+    #[command(flatten)]
+    pub global: Global,
+}
+
+/// Parses the arguments of this process, passes them to `execute` and reports any error.
+pub(crate) fn run<T: Parser>(execute: impl FnOnce(T) -> Result<ExitCode>) -> ExitCode {
+    let command = T::command().styles(STYLES).args_override_self(true);
+    let name = command.get_name().to_owned();
+    let command = command.bin_name(name);
+    let result = match command.clone().try_get_matches().and_then(|matches| T::from_arg_matches(&matches)) {
+        Ok(args) => execute(args),
+        Err(error) => print_usage(command, &error),
+    };
+    result.unwrap_or_else(|error| error.report())
+}
+
+fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCode> {
+    if !error.use_stderr() {
+        return output::check(error.print()).map(|()| ExitCode::SUCCESS);
+    }
+    let args: Vec<String> = env::args_os().map(|arg| output::escape(&arg.to_string_lossy())).collect();
+    if let Some(first) = args.get(1).filter(|first| command.has_subcommands() && !first.starts_with('-')) {
+        // `help` has always succeeded, whatever follows it.
+        if first == "help" {
+            output::warn(format!("no help topic named `{}`", args[2..].join(" ")));
+            return output::check(command.print_help()).map(|()| ExitCode::SUCCESS);
+        }
+        // In `monscope rnu x --until 5s`, the mistake is `rnu` rather than `--until`.
+        if error.kind() == ErrorKind::UnknownArgument && command.find_subcommand(first).is_none() {
+            require_known(Path::new(first))?;
+        }
+    }
+    // clap quotes arguments verbatim, so report the error that their escaped form produces.
+    let error = command.try_get_matches_from(args).err().unwrap_or_else(|| clap::Error::new(error.kind()));
+    let _ = error.print();
+    Ok(ExitCode::from(Error::STATUS))
+}
+
+/// Rejects a first argument that names no input, and so may be a misspelled command.
+pub(crate) fn require_known(name: &Path) -> Result<()> {
+    if !input::is_missing(name) {
+        return Ok(());
+    }
+    let command = crate::command();
+    let commands = command.get_subcommands().filter(|it| !it.is_hide_set()).map(clap::Command::get_name);
+    Err(Error::new(format!("no command, file or built-in scenario named `{}`", name.display()))
+        .suggest(name, commands.chain(["help"]).chain(input::built_in_names()))
+        .help("`monscope --help` lists the commands, and `monscope list` the scenarios"))
+}

@@ -1,0 +1,122 @@
+//! Reads inputs: a built-in scenario by name, a file, or `-` for standard input.
+
+use std::borrow::Cow;
+use std::fs::{self, File};
+use std::io::{self, IsTerminal, Read};
+use std::path::{Path, PathBuf};
+
+use monscope_core::logs;
+use monscope_core::paste::{self, FILE_MAX, Opened};
+use monscope_core::scenario::Scenario;
+use monscope_core::scenario::gallery::{self, Entry, GALLERY};
+use monscope_core::text::{Lang, Phrase};
+
+use crate::error::{Error, Result};
+use crate::output;
+
+/// How much of a file is examined to recognize a log. The page uses the same amount.
+const SNIFF_BYTES: u64 = 64 << 10;
+
+pub(crate) fn is_stdin(path: &Path) -> bool {
+    path.as_os_str() == "-"
+}
+
+pub(crate) fn built_in(path: &Path) -> Option<&'static Entry> {
+    gallery::find(path.to_str()?)
+}
+
+pub(crate) fn built_in_names<'a>() -> impl Iterator<Item = &'a str> {
+    GALLERY.iter().map(|entry| entry.slug)
+}
+
+pub(crate) fn is_missing(path: &Path) -> bool {
+    !is_stdin(path) && built_in(path).is_none() && matches!(path.try_exists(), Ok(false))
+}
+
+/// The name of an input in messages.
+pub(crate) fn label(path: &Path) -> Cow<'_, str> {
+    if is_stdin(path) { "standard input".into() } else { path.to_string_lossy() }
+}
+
+/// Says what to paste if reading `path` would wait for the keyboard, and returns whether it would.
+pub(crate) fn prompt(path: &Path, expected: &str) -> bool {
+    let is_interactive = is_stdin(path) && io::stdin().is_terminal();
+    if is_interactive {
+        let keys = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" };
+        output::note(format!("paste {expected}, then press {keys} on an empty line"));
+    }
+    is_interactive
+}
+
+/// Loads a scenario, and warns about anything in it that its author may not intend.
+pub(crate) fn load_scenario(path: &Path, lang: Lang) -> Result<Scenario> {
+    if is_missing(path) {
+        return Err(Error::new(format!("no file or built-in scenario named `{}`", path.display()))
+            .suggest(path, built_in_names())
+            .help("`monscope list` shows the built-in scenarios"));
+    }
+    prompt(path, "a scenario");
+    let scenario = parse(&read(path, lang)?, &label(path), lang)?.scenario;
+    for remark in scenario.remarks() {
+        output::warn(format!("{}: {}", label(path), remark.text(lang)));
+    }
+    Ok(scenario)
+}
+
+pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Opened> {
+    paste::open(bytes).map_err(|error| Error::new(format!("{label}: {}", error.text(lang))))
+}
+
+/// Reads a whole input of at most [`FILE_MAX`] bytes.
+pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
+    if let Some(entry) = built_in(path) {
+        return Ok(entry.text.into());
+    }
+    // A pipe has no size, so the read is bounded too.
+    if file_size(path).is_none_or(|size| size <= FILE_MAX as u64) {
+        let bytes = read_prefix(path, FILE_MAX as u64 + 1)?;
+        if bytes.len() <= FILE_MAX {
+            return Ok(bytes);
+        }
+    }
+    Err(Error::new(format!("{}: {}", label(path), lang.say(Phrase::GivenLong)))
+        .help("if it is a log, use `monscope run --log`, which has no size limit"))
+}
+
+/// The size of a regular file.
+pub(crate) fn file_size(path: &Path) -> Option<u64> {
+    fs::metadata(path).ok().filter(|metadata| metadata.is_file() && !is_stdin(path)).map(|metadata| metadata.len())
+}
+
+pub(crate) fn open(path: &Path) -> io::Result<Box<dyn Read>> {
+    Ok(if is_stdin(path) { Box::new(io::stdin().lock()) } else { Box::new(File::open(path)?) })
+}
+
+fn read_prefix(path: &Path, limit: u64) -> Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes)).map_err(|error| Error::read(path, error))?;
+    Ok(bytes)
+}
+
+pub(crate) fn is_log(path: &Path) -> Result<bool> {
+    read_prefix(path, SNIFF_BYTES).map(|bytes| !bytes.is_empty() && logs::is_log(&bytes))
+}
+
+/// The files directly inside a folder, sorted by name. Any other path expands to itself.
+pub(crate) fn expand_folder(path: &Path) -> Result<Vec<PathBuf>> {
+    if is_stdin(path) || !path.is_dir() {
+        return Ok(vec![path.to_owned()]);
+    }
+    let entries = fs::read_dir(path).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut entries: Vec<PathBuf> = entries.map_err(|error| Error::read(path, error))?;
+    entries.sort();
+    // Subfolders may belong to different clusters, as in cephadm's /var/log/ceph/FSID.
+    let (files, others): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| entry.is_file());
+    for other in others {
+        output::warn(format!("skipping `{}`: not a regular file", other.display()));
+    }
+    if files.is_empty() {
+        return Err(Error::new(format!("the folder `{}` contains no files", path.display())));
+    }
+    Ok(files)
+}

@@ -1,0 +1,73 @@
+//! The `monscope` command line. The executable supplies the page as a [`Site`] and calls [`main`].
+
+mod args;
+mod error;
+mod input;
+mod list;
+mod output;
+mod picture;
+mod progress;
+mod run;
+mod site;
+mod values;
+mod why;
+
+use std::process::ExitCode;
+
+use clap::CommandFactory;
+
+use args::{Cli, Command, Headless, Still};
+use error::{Error, Result};
+#[doc(hidden)]
+pub use picture::{scenes, theme};
+pub use site::Site;
+
+/// Runs the command given in the arguments of this process.
+pub fn main(site: Site) -> ExitCode {
+    args::run(|cli| dispatch(cli, site))
+}
+
+/// The entry point of the `headless` example: `monscope run` with a mandatory end time.
+pub fn headless() -> ExitCode {
+    args::run(|cli: Headless| run::execute(&cli.args, cli.global.lang.unwrap_or_default()))
+}
+
+/// The entry point of the `still` example: `monscope picture`.
+pub fn still() -> ExitCode {
+    args::run(|cli: Still| picture::execute(&cli.args, cli.global.lang.unwrap_or_default()))
+}
+
+/// The argument parser, for checking the examples in the manual.
+#[doc(hidden)]
+pub fn command() -> clap::Command {
+    Cli::command()
+}
+
+fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
+    let Some(subcommand) = cli.command else {
+        return site::open::execute(&cli.open, site, cli.global.lang);
+    };
+    if cli.open != site::open::Args::default() {
+        return Err(Error::new("`--port`, `--no-browser` and inputs for the page cannot be combined with a command"));
+    }
+    let is_translated = matches!(subcommand, Command::Why(_) | Command::Run(_) | Command::Picture(_) | Command::List);
+    if cli.global.lang.is_some() && !is_translated {
+        output::warn("`--lang` has no effect on this command");
+    }
+    let lang = cli.global.lang.unwrap_or_default();
+    match subcommand {
+        Command::Why(args) => return why::execute(&args, lang),
+        Command::Run(args) => return run::execute(&args, lang),
+        Command::Picture(args) => return picture::execute(&args, lang),
+        Command::List => list::execute(lang)?,
+        Command::Embed { folder } => site::embed::execute(&folder, site)?,
+        Command::WritePreviews { folder } => site::previews::write_all(&folder)?,
+        Command::Completions { shell } => {
+            // Buffered, because the generator panics on a broken pipe.
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut command(), "monscope", &mut script);
+            output::print_raw(&script)?;
+        }
+    }
+    Ok(ExitCode::SUCCESS)
+}

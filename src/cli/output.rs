@@ -1,0 +1,107 @@
+//! Terminal and file output. Input may contain escape sequences, so everything that quotes it is escaped here.
+
+use std::fs;
+use std::io::{self, ErrorKind, Write};
+use std::path::Path;
+
+use clap::builder::styling::{AnsiColor, Style};
+
+use crate::error::{Error, Result};
+
+pub(crate) const PLAIN: Style = Style::new();
+pub(crate) const BOLD: Style = Style::new().bold();
+pub(crate) const GOOD: Style = AnsiColor::Green.on_default().bold();
+pub(crate) const BAD: Style = AnsiColor::Red.on_default().bold();
+pub(crate) const WARNING: Style = AnsiColor::Yellow.on_default().bold();
+pub(crate) const LITERAL: Style = AnsiColor::Cyan.on_default().bold();
+
+/// Escapes all control characters, including line breaks, so that input cannot forge a line of output.
+///
+/// The `\u001b` form keeps JSON valid and its values unchanged.
+pub(crate) fn escape(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for c in text.chars() {
+        if c.is_control() {
+            escaped.push_str(&format!("\\u{:04x}", u32::from(c)));
+        } else {
+            escaped.push(c);
+        }
+    }
+    escaped
+}
+
+/// Escapes control characters other than line breaks.
+pub(crate) fn escape_lines(text: &str) -> String {
+    text.split('\n').map(escape).collect::<Vec<_>>().join("\n")
+}
+
+/// Styled lines for standard output. Styles are dropped outside a terminal and under `NO_COLOR`.
+#[derive(Default)]
+pub(crate) struct Report(String);
+
+impl Report {
+    pub fn span(&mut self, style: Style, text: impl AsRef<str>) -> &mut Self {
+        self.0.push_str(&format!("{style}{}{style:#}", escape(text.as_ref())));
+        self
+    }
+
+    /// Appends `text` and ends the line.
+    pub fn line(&mut self, style: Style, text: impl AsRef<str>) -> &mut Self {
+        self.span(style, text).newline()
+    }
+
+    pub fn newline(&mut self) -> &mut Self {
+        self.0.push('\n');
+        self
+    }
+
+    pub fn print(&self) -> Result<()> {
+        check(anstream::stdout().write_all(self.0.as_bytes()))
+    }
+}
+
+pub(crate) fn print_line(text: impl AsRef<str>) -> Result<()> {
+    Report::default().line(PLAIN, text).print()
+}
+
+/// Prints bytes that are already escaped, or do not come from the input.
+pub(crate) fn print_raw(bytes: &[u8]) -> Result<()> {
+    check(io::stdout().write_all(bytes))
+}
+
+/// Checks a write to standard output. A reader that stops early (`| head`) is not an error.
+pub(crate) fn check(written: io::Result<()>) -> Result<()> {
+    match written {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => {
+            Err(Error::new(format!("cannot write to standard output: {error}")))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Writes a file, creating its parent folders.
+pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<()> {
+    let created = path.parent().map_or(Ok(()), fs::create_dir_all);
+    created.and_then(|()| fs::write(path, contents)).map_err(|error| Error::write(path, error))
+}
+
+pub(crate) fn error(message: impl AsRef<str>) {
+    diagnostic(BAD, "error", message.as_ref());
+}
+
+pub(crate) fn warn(message: impl AsRef<str>) {
+    diagnostic(WARNING, "warning", message.as_ref());
+}
+
+pub(crate) fn note(message: impl AsRef<str>) {
+    diagnostic(LITERAL, "note", message.as_ref());
+}
+
+pub(crate) fn help(message: impl AsRef<str>) {
+    diagnostic(LITERAL, "help", message.as_ref());
+}
+
+fn diagnostic(style: Style, label: &str, message: &str) {
+    // There is nowhere left to report a failure.
+    let _ = writeln!(anstream::stderr(), "{style}{label}:{style:#} {}", escape(message));
+}

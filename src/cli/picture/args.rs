@@ -1,0 +1,146 @@
+//! The options of `monscope picture`, and which of them apply to each kind of picture.
+
+use std::path::PathBuf;
+
+use clap::{ValueHint, value_parser};
+use monscope_core::mon::Time;
+
+use crate::values::{parse_size, parse_time};
+
+const AFTER_HELP: &str = "\
+Examples:
+  monscope picture leader-dies --at 25s -o election.svg
+  monscope picture leader-dies --moving --notes -o story.svg
+  monscope picture scenario.txt --steps slides --theme dark";
+
+#[derive(Default, clap::Args)]
+#[command(after_help = AFTER_HELP)]
+pub(crate) struct Args {
+    /// A built-in scenario, a file, or - for standard input
+    pub(super) scenario: PathBuf,
+    /// Write the SVG to this file instead of standard output
+    #[arg(short, long, value_name = "FILE", conflicts_with = "steps")]
+    pub(super) output: Option<PathBuf>,
+    /// The time to draw, or an animation's fallback frame [default: during an election]
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    pub(super) at: Option<Time>,
+    /// Size in pixels [default: 864x564 for an image]
+    #[arg(long, value_name = "WxH", value_parser = parse_size)]
+    pub(super) size: Option<(u16, u16)>,
+    /// Width in pixels, with a height to match [default: 680 for an animation]
+    #[arg(long, value_name = "N", value_parser = value_parser!(u16).range(160..=4096))]
+    pub(super) width: Option<u16>,
+    /// Colours [default: auto for an animation, otherwise light]
+    #[arg(long, value_enum, overrides_with = "dark")]
+    pub(super) theme: Option<Theme>,
+    /// The same as --theme dark
+    #[arg(long)]
+    pub(super) dark: bool,
+    /// Show the scenario's notes below the cluster
+    #[arg(long)]
+    pub(super) notes: bool,
+    /// Add the legend and the timeline
+    #[arg(long, help_heading = "Images")]
+    pub(super) whole: bool,
+    /// Draw only the timeline
+    #[arg(long, help_heading = "Images")]
+    pub(super) strip: bool,
+    /// Draw an animation
+    #[arg(long, help_heading = "Animations and slides")]
+    pub(super) moving: bool,
+    /// Write one slide for each step to this folder
+    #[arg(long, value_name = "FOLDER", help_heading = "Animations and slides")]
+    #[arg(value_hint = ValueHint::DirPath, allow_hyphen_values = true)]
+    pub(super) steps: Option<PathBuf>,
+    /// Start time [default: the first note or action]
+    #[arg(long, value_name = "TIME", value_parser = parse_time, help_heading = "Animations and slides")]
+    pub(super) from: Option<Time>,
+    /// End time [default: when the cluster has settled]
+    #[arg(long, value_name = "TIME", value_parser = parse_time, help_heading = "Animations and slides")]
+    pub(super) to: Option<Time>,
+    /// Draw the preview that the page plays while it loads
+    #[arg(long, hide = true)]
+    pub(super) for_page: bool,
+    /// The number of monitors in a `made-up:NAME` layout sample
+    #[arg(long, hide = true, value_parser = value_parser!(u8).range(1..=31))]
+    pub(super) monitors: Option<u8>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+pub(super) enum Theme {
+    Auto,
+    Light,
+    Dark,
+}
+
+/// In order of precedence when options ask for several.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Animation,
+    Slides,
+    Sample,
+    Whole,
+    Timeline,
+    Cluster,
+}
+
+impl Args {
+    pub(super) fn kind(&self) -> Kind {
+        match self {
+            Self { moving: true, .. } | Self { for_page: true, .. } => Kind::Animation,
+            Self { steps: Some(_), .. } => Kind::Slides,
+            _ if self.sample().is_some() => Kind::Sample,
+            Self { whole: true, .. } => Kind::Whole,
+            Self { strip: true, .. } => Kind::Timeline,
+            _ => Kind::Cluster,
+        }
+    }
+
+    pub(super) fn sample(&self) -> Option<&str> {
+        self.scenario.to_str()?.strip_prefix("made-up:")
+    }
+
+    pub(super) fn is_dark(&self) -> bool {
+        self.dark || self.theme == Some(Theme::Dark)
+    }
+
+    /// Released versions accepted any combination of options, so those that do not apply get a warning, not an error.
+    pub(super) fn unused_options(&self) -> Vec<String> {
+        use Kind::{Animation, Cluster, Sample, Slides, Timeline, Whole};
+        let kind = self.kind();
+        let context = match kind {
+            Animation if self.for_page => "with `--for-page`",
+            Animation => "with `--moving`",
+            Slides => "with `--steps`",
+            Sample => "on a layout sample",
+            Whole => "with `--whole`",
+            Timeline => "with `--strip`",
+            Cluster => "on a still image",
+        };
+        // Each option, whether it was given, and whether it applies.
+        let options = [
+            ("--at", self.at.is_some(), !matches!(kind, Slides | Sample)),
+            ("--size", self.size.is_some(), kind != Slides),
+            ("--width", self.width.is_some(), kind != Slides),
+            ("--theme", self.theme.is_some(), !self.for_page),
+            ("--theme auto", self.theme == Some(Theme::Auto), kind == Animation),
+            ("--dark", self.dark, !self.for_page),
+            ("--notes", self.notes, matches!(kind, Animation | Slides | Cluster)),
+            ("--whole", self.whole, kind == Whole),
+            ("--strip", self.strip, kind == Timeline),
+            ("--steps", self.steps.is_some(), kind == Slides),
+            ("--from", self.from.is_some(), matches!(kind, Animation | Slides)),
+            ("--to", self.to.is_some(), matches!(kind, Animation | Slides)),
+        ];
+        let unused = options.iter().filter(|(_, given, applies)| *given && !applies);
+        let mut warnings: Vec<_> = unused.map(|(name, ..)| format!("`{name}` has no effect {context}")).collect();
+        if self.monitors.is_some() && kind != Sample {
+            warnings.push("`--monitors` has no effect: the scenario sets the number of monitors".into());
+        }
+        if self.size.is_some() && self.width.is_some() && kind != Slides {
+            let (unused, used) = if kind == Animation { ("--size", "--width") } else { ("--width", "--size") };
+            warnings.push(format!("`{unused}` has no effect with `{used}`"));
+        }
+        warnings
+    }
+}

@@ -1,0 +1,170 @@
+//! Turns a scenario and picture options into SVG.
+
+use monscope_core::mon::{Span, Time};
+use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
+use monscope_core::text::Lang;
+use monscope_core::view::draw::film::Colours;
+use monscope_core::view::film::{self, Shot};
+use monscope_core::view::still::{self, Picture, Still, Window};
+use monscope_core::view::{draw, gather, timeline};
+
+use super::args::{Args, Kind, Theme};
+use super::{scenes, theme};
+use crate::error::{Error, Result};
+use crate::run::simulation::limit_warning;
+
+/// The assumed font width, relative to the widest common font.
+const FONT_SCALE: f32 = 0.9;
+const IMAGE_SIZE: (f32, f32) = (864.0, 564.0);
+/// Keeps the cluster legible when only a small width is given.
+const MIN_SCALED_HEIGHT: f32 = 280.0;
+const ANIMATION_WIDTH: u16 = 680;
+const PREVIEW_WIDTH: u16 = 760;
+
+/// The recorder keeps the position of every monitor's timer and every message at every step, so this bounds its memory.
+const MAX_KEYFRAMES: usize = 20_000_000;
+
+pub(super) struct Renderer<'a> {
+    scenario: &'a Scenario,
+    args: &'a Args,
+    lang: Lang,
+    pub warnings: Vec<String>,
+}
+
+impl<'a> Renderer<'a> {
+    pub fn new(scenario: &'a Scenario, args: &'a Args, lang: Lang) -> Self {
+        Self { scenario, args, lang, warnings: Vec::new() }
+    }
+
+    /// An animation or a still image.
+    pub fn picture(&mut self) -> Result<String> {
+        if self.args.kind() == Kind::Animation {
+            return self.animation();
+        }
+        let image = self.image();
+        Ok(self.to_svg(&image))
+    }
+
+    pub fn slides(&mut self) -> Result<Vec<String>> {
+        let shot = self.requested_shot()?;
+        let slides = film::slides(self.scenario, &shot);
+        if slides.is_empty() {
+            self.warnings.push(format!("there are no steps to draw from {} s to {} s", shot.from, shot.to));
+        }
+        Ok(slides.iter().map(|slide| self.to_svg(slide)).collect())
+    }
+
+    fn to_svg(&self, picture: &Picture) -> String {
+        draw::svg::file(&picture.shapes, picture.size, &picture.title, &theme::palette(self.args.is_dark()))
+    }
+
+    fn image(&mut self) -> Picture {
+        let (width, height) = match (self.args.size, self.args.width.map(f32::from)) {
+            (Some((width, height)), _) => (width.into(), height.into()),
+            (None, Some(width)) => (width, (width * IMAGE_SIZE.1 / IMAGE_SIZE.0).round().max(MIN_SCALED_HEIGHT)),
+            (None, None) => IMAGE_SIZE,
+        };
+        let frame = Still { width, height, text: FONT_SCALE, window: Window::default(), calm: false, lang: self.lang };
+        if let Some(name) = self.args.sample() {
+            return still::ring(&scenes::scene(name, self.args.monitors.unwrap_or(5)), &frame);
+        }
+        let at = self.args.at.unwrap_or_else(|| film::busiest(self.scenario));
+        let mut player = Player::new(self.scenario.clone());
+        while player.next_at().is_some_and(|next| next <= at) {
+            player.go_on();
+        }
+        self.warnings.extend(limit_warning(&player, self.lang));
+        player.advance_to(at);
+        match self.args.kind() {
+            Kind::Whole => still::picture(&player, &frame),
+            Kind::Timeline => draw_timeline(&player, &frame),
+            _ if self.args.notes && player.note().is_some() => {
+                let film = self.record(&Shot { width, height: Some(height), ..self.shot(at, at, at) });
+                Picture::new(film.size, film.title, film.still)
+            }
+            _ => {
+                if self.args.notes {
+                    self.warnings.push(format!("`--notes` has no effect: the scenario shows no note at {at} s"));
+                }
+                still::ring(&gather(&player), &frame)
+            }
+        }
+    }
+
+    fn animation(&mut self) -> Result<String> {
+        let shot = self.requested_shot()?;
+        if self.args.at.is_some_and(|at| at != shot.still) {
+            self.warnings.push(format!("`--at` is outside the animation; using {} s", shot.still));
+        }
+        self.check_length(&shot)?;
+        let (light, dark) = (theme::palette(false), theme::palette(true));
+        let colours = match self.args.theme {
+            _ if self.args.for_page => Colours::OfPage,
+            _ if self.args.is_dark() => Colours::Own(&dark, None),
+            Some(Theme::Light) => Colours::Own(&light, None),
+            _ => Colours::Own(&light, Some(&dark)),
+        };
+        Ok(draw::film::svg(&self.record(&shot), colours))
+    }
+
+    fn record(&mut self, shot: &Shot) -> draw::film::Film {
+        let film = film::film(self.scenario, shot);
+        if self.args.size.is_some() && shot.height.is_some_and(|height| film.size.1 > height) {
+            self.warnings.push(format!("`--size` is too small; using a height of {} pixels", film.size.1));
+        }
+        film
+    }
+
+    /// Simulating is far cheaper than recording, so an oversized animation is rejected before it uses any memory.
+    fn check_length(&mut self, shot: &Shot) -> Result<()> {
+        let mut player = Player::new(self.scenario.clone());
+        let mut keyframes = 0;
+        while let Some(next) = player.next_at().filter(|next| *next <= shot.to) {
+            player.advance_to(next);
+            if next >= shot.from {
+                keyframes += self.scenario.monitors.len() + player.world().wire().in_flight();
+            }
+            if keyframes > MAX_KEYFRAMES {
+                let (limit, last) = (MAX_KEYFRAMES / 1_000_000, next.0.saturating_sub(1) / 1_000);
+                return Err(Error::new(format!("the animation exceeds the limit of {limit} million keyframes"))
+                    .help(format!("end it by `--to {}s`, or start it later with `--from`", last as f64 / 1e3)));
+            }
+        }
+        self.warnings.extend(limit_warning(&player, self.lang));
+        Ok(())
+    }
+
+    fn requested_shot(&self) -> Result<Shot> {
+        let (start, end) = film::whole_story(self.scenario);
+        let (from, to) = (self.args.from.unwrap_or(start), self.args.to.unwrap_or(end));
+        if to <= from {
+            return Err(Error::new(format!("the end time ({to} s) is not after the start time ({from} s)"))
+                .help("set them with `--from` and `--to`"));
+        }
+        Ok(self.shot(from, to, self.args.at.unwrap_or_else(|| film::busiest(self.scenario)).clamp(from, to)))
+    }
+
+    fn shot(&self, from: Time, to: Time, still: Time) -> Shot {
+        let Args { notes, for_page, .. } = *self.args;
+        let (width, height) = match (self.args.width, self.args.size) {
+            (Some(width), _) => (width, None),
+            (None, Some((width, height))) => (width, Some(height.into())),
+            (None, None) => (if for_page { PREVIEW_WIDTH } else { ANIMATION_WIDTH }, None),
+        };
+        let width = width.into();
+        Shot { from, to, still, notes, as_on_page: for_page, width, height, text: FONT_SCALE, lang: self.lang }
+    }
+}
+
+/// The timeline up to one second after the player's current time.
+fn draw_timeline(player: &Player, frame: &Still) -> Picture {
+    let mut facts = timeline::facts_of(player);
+    facts.read(player);
+    let width = frame.width - timeline::picture::GUTTER;
+    let room = timeline::Room { width, height: frame.height, text: frame.text, bare: false };
+    let zoom = timeline::Scale::fitting(facts.folding(), true, width - 8.0, player.now() + Span::from_secs(1));
+    let scale = timeline::Scale::new(facts.folding(), true, zoom, player.now());
+    let strip = timeline::Strip::new(player, &facts, scale, 0, room, frame.lang);
+    Picture::new((frame.width, frame.height), String::new(), strip.shapes("bg"))
+}

@@ -1,0 +1,59 @@
+//! A progress line on standard error, shown only in a terminal and only for slow work.
+
+use std::io::{self, IsTerminal, Write};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::mpsc::{self, RecvTimeoutError, Sender};
+use std::thread::{self, JoinHandle};
+use std::time::Duration;
+
+const REDRAW_INTERVAL: Duration = Duration::from_millis(500);
+
+/// Dropping it erases the line, so drop it before printing anything else.
+pub(crate) struct Progress {
+    done: Arc<AtomicU64>,
+    painter: Option<(Sender<()>, JoinHandle<()>)>,
+}
+
+impl Progress {
+    pub fn hidden() -> Self {
+        Self { done: Arc::default(), painter: None }
+    }
+
+    /// Shows the elapsed time, and a percentage if the `total` amount of work is known.
+    pub fn start(label: &'static str, total: Option<u64>) -> Self {
+        if !io::stderr().is_terminal() || std::env::var_os("TERM").is_some_and(|term| term == "dumb") {
+            return Self::hidden();
+        }
+        let done = Arc::new(AtomicU64::new(0));
+        let counter = Arc::clone(&done);
+        let (stop, stopped) = mpsc::channel();
+        let painter = thread::spawn(move || {
+            let (mut elapsed, mut line) = (Duration::ZERO, String::new());
+            while stopped.recv_timeout(REDRAW_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                elapsed += REDRAW_INTERVAL;
+                let percent = counter.load(Ordering::Relaxed).saturating_mul(100).checked_div(total.unwrap_or(0));
+                let percent = percent.map(|percent| format!(" {}%", percent.min(100))).unwrap_or_default();
+                line = format!("{label}...{percent} ({} s)", elapsed.as_secs());
+                let _ = write!(io::stderr(), "\r{line}");
+            }
+            if !line.is_empty() {
+                let _ = write!(io::stderr(), "\r{}\r", " ".repeat(line.len()));
+            }
+        });
+        Self { done, painter: Some((stop, painter)) }
+    }
+
+    pub fn set(&self, done: u64) {
+        self.done.fetch_max(done, Ordering::Relaxed);
+    }
+}
+
+impl Drop for Progress {
+    fn drop(&mut self) {
+        if let Some((stop, painter)) = self.painter.take() {
+            drop(stop);
+            let _ = painter.join();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! A run as JSON lines: events, expectations, the diagnosis of an imported cluster, and the final snapshot.
+
+use std::io::{self, Write};
+
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::player::api::json_lines::line;
+use monscope_core::text::Lang;
+use monscope_core::view::diagnosis::diagnose;
+use serde_json::json;
+
+use super::simulation::{self, Outcome, Status};
+use crate::output::escape_lines;
+use crate::progress::Progress;
+
+pub(super) fn write(
+    player: &mut Player,
+    until: Time,
+    lang: Lang,
+    progress: &Progress,
+    out: &mut impl Write,
+) -> io::Result<Outcome> {
+    let mut emit = |line: String| out.write_all(escape_lines(&line).as_bytes());
+    let outcome = simulation::play(player, until, lang, progress, |player, events| {
+        events.iter().try_for_each(|event| emit(line(&player.event_view(event))))
+    })?;
+    for (expect, status) in &outcome.expectations {
+        let met = match status {
+            Status::Met => Some(true),
+            Status::Failed => Some(false),
+            Status::Void | Status::NotReached => None,
+            Status::NotDue => continue,
+        };
+        emit(line(&json!({ "expect": expect, "met": met })))?;
+    }
+    if let Some(diagnosis) = diagnose(player.scenario(), lang) {
+        emit(line(&json!({ "diagnosis": diagnosis })))?;
+    }
+    emit(line(&player.snapshot()))?;
+    out.flush()?;
+    Ok(outcome)
+}

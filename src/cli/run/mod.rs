@@ -1,0 +1,93 @@
+//! `monscope run`: simulates a scenario, or analyzes logs.
+
+mod json;
+mod logs;
+pub(crate) mod simulation;
+#[cfg(test)]
+mod tests;
+mod text;
+
+use std::io::{self, BufWriter, IsTerminal};
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::text::Lang;
+
+use crate::error::{Error, Result};
+use crate::progress::Progress;
+use crate::{input, output, values};
+
+const AFTER_HELP: &str = "\
+Examples:
+  monscope run leader-dies --format text
+  monscope run scenario.txt --until 2m | grep victory
+  monscope run --log mon.a.log mon.b.log.gz --zone +02:00
+
+Exit status: 0 on success, 1 if an expectation that was due was not met, 2 on an error.";
+
+#[derive(clap::Args)]
+#[command(after_help = AFTER_HELP)]
+pub(crate) struct Args {
+    /// A built-in scenario, a file, or - for standard input; with --log, any number of files and folders
+    #[arg(value_name = "INPUT", required = true)]
+    inputs: Vec<PathBuf>,
+    /// Stop at this simulated time, such as 45s or 2m [default: 30s after the last scripted time]
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time, overrides_with = "until_ms")]
+    until: Option<Time>,
+    /// The same as --until, in milliseconds
+    #[arg(long, value_name = "N", value_parser = values::parse_millis)]
+    until_ms: Option<Time>,
+    /// Print JSON lines or a readable summary
+    #[arg(long, value_enum, default_value = "json")]
+    format: Format,
+    /// Read monitor logs, plain or gzipped, instead of a scenario
+    #[arg(long, conflicts_with_all = ["until", "until_ms"])]
+    log: bool,
+    /// Time zone of log timestamps that have none, such as +02:00 [default: UTC]
+    #[arg(long, value_parser = values::parse_zone, allow_hyphen_values = true)]
+    zone: Option<i64>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+enum Format {
+    Json,
+    Text,
+}
+
+pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
+    if args.log {
+        return logs::execute(args, lang);
+    }
+    if args.zone.is_some() {
+        return Err(Error::new("`--zone` applies only to logs").help("add `--log` to read monitor logs"));
+    }
+    let [path] = &args.inputs[..] else {
+        return Err(Error::new(format!("expected one scenario, found {} inputs", args.inputs.len()))
+            .help("add `--log` to read monitor logs"));
+    };
+    let mut player = Player::new(input::load_scenario(path, lang)?);
+    let until = args.until.or(args.until_ms).unwrap_or_else(|| simulation::default_end(&player));
+    // A progress line would garble events that are streamed to the same terminal.
+    let streams = args.format == Format::Json && io::stdout().is_terminal();
+    let progress = if streams { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };
+    let outcome = match args.format {
+        Format::Json => {
+            let written = json::write(&mut player, until, lang, &progress, &mut BufWriter::new(io::stdout().lock()));
+            drop(progress);
+            match written {
+                Ok(outcome) => outcome,
+                Err(error) => return output::check(Err(error)).map(|()| ExitCode::SUCCESS),
+            }
+        }
+        Format::Text => {
+            let (outcome, report) = text::summarize(&mut player, until, lang, &progress);
+            drop(progress);
+            report.print()?;
+            outcome
+        }
+    };
+    outcome.report_problems(lang);
+    Ok(ExitCode::from(u8::from(!outcome.passed())))
+}

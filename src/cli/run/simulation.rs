@@ -1,0 +1,111 @@
+//! Plays a scenario to its end and checks its expectations.
+
+use monscope_core::mon::{Span, Time};
+use monscope_core::player::expectations::holds;
+use monscope_core::player::{FLIGHTS_MAX, Met, Player};
+use monscope_core::scenario::Expect;
+use monscope_core::sim::{Event, Trace};
+use monscope_core::text::{Lang, Phrase};
+
+use crate::output;
+use crate::progress::Progress;
+
+/// How long a run continues after its last scripted time by default.
+const SETTLE_TIME: Span = Span::from_secs(30);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Status {
+    Met,
+    Failed,
+    /// A recorded user action changed the run before the expectation was due.
+    Void,
+    /// It is due after the requested end.
+    NotDue,
+    /// It is due by the requested end, but a limit stopped the run earlier.
+    NotReached,
+}
+
+pub(super) struct Outcome {
+    /// Each expectation in scenario syntax, with its status.
+    pub expectations: Vec<(String, Status)>,
+    end: Time,
+    limit_warning: Option<String>,
+}
+
+pub(super) fn default_end(player: &Player) -> Time {
+    let scenario = player.scenario();
+    let actions = player.script().iter().map(|action| action.at);
+    let notes = scenario.notes.iter().map(|note| note.at);
+    let questions = scenario.asks.iter().map(|ask| ask.at);
+    let expectations = scenario.expects.iter().map(|expect| expect.when.time());
+    actions.chain(notes).chain(questions).chain(expectations).max().unwrap_or_default() + SETTLE_TIME
+}
+
+/// Passes the events of each step to `observe` at once, because the player discards old events in a long run.
+pub(super) fn play<E>(
+    player: &mut Player,
+    until: Time,
+    lang: Lang,
+    progress: &Progress,
+    mut observe: impl FnMut(&Player, &[Event]) -> Result<(), E>,
+) -> Result<Outcome, E> {
+    while player.next_at().is_some_and(|at| at <= until) {
+        let previous = player.world().last_event();
+        player.go_on();
+        observe(player, player.known_between(previous, player.world().last_event()))?;
+        progress.set(player.now().0);
+    }
+    // Advancing a stopped simulation would judge later expectations against a frozen cluster.
+    if !player.is_full() {
+        player.advance_to(until);
+    }
+    let rows = player.score().rows().iter();
+    let rows = rows.map(|(expect, met)| (player.scenario().expect_line(expect), status(player, expect, *met, until)));
+    Ok(Outcome { expectations: rows.collect(), end: player.now(), limit_warning: limit_warning(player, lang) })
+}
+
+fn status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
+    match met {
+        _ if expect.when.time() > until => Status::NotDue,
+        Met::Yes => Status::Met,
+        Met::No => Status::Failed,
+        Met::Void => Status::Void,
+        Met::Open if player.is_full() => Status::NotReached,
+        // The player decides when time moves on, which it does not if the last event is exactly at `until`.
+        Met::Open => {
+            let is_true = expect.what.iter().all(|condition| holds(condition, until, player.world(), &Trace::off()));
+            if is_true == expect.never { Status::Failed } else { Status::Met }
+        }
+    }
+}
+
+/// Names the limit that has just stopped the simulation, if any.
+pub(crate) fn limit_warning(player: &Player, lang: Lang) -> Option<String> {
+    let (phrase, limit) = if player.world().wire().in_flight() >= FLIGHTS_MAX {
+        (Phrase::CliMessageLimit, FLIGHTS_MAX as u64)
+    } else {
+        (Phrase::CliEventLimit, player.world().last_event().into())
+    };
+    player.is_full().then(|| phrase.with("at", player.now().to_string()).with("limit", limit).text(lang))
+}
+
+impl Outcome {
+    pub fn passed(&self) -> bool {
+        !self.expectations.iter().any(|(_, status)| matches!(status, Status::Failed | Status::NotReached))
+    }
+
+    pub fn report_problems(&self, lang: Lang) {
+        self.limit_warning.iter().for_each(output::warn);
+        for (expect, status) in &self.expectations {
+            let message = |phrase: Phrase| phrase.with("expect", expect.as_str());
+            let skipped = || message(Phrase::CliExpectSkipped).with("at", self.end.to_string()).text(lang);
+            match status {
+                Status::Met => {}
+                Status::Failed => output::error(message(Phrase::CliExpectFailed).text(lang)),
+                Status::Void => output::warn(message(Phrase::CliExpectVoid).text(lang)),
+                Status::NotDue => output::warn(skipped()),
+                Status::NotReached => output::error(skipped()),
+            }
+        }
+    }
+}

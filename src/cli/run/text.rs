@@ -1,0 +1,88 @@
+//! A run as a short readable account: actions, changes of leadership and the result.
+
+use std::collections::VecDeque;
+use std::convert::Infallible;
+
+use clap::builder::styling::Style;
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::scenario::Origin;
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::inspect::fields::Names;
+use monscope_core::view::verdict::verdict;
+use monscope_core::view::{gather, still};
+
+use super::simulation::{self, Outcome, Status};
+use crate::output::{BAD, BOLD, GOOD, PLAIN, Report};
+use crate::progress::Progress;
+
+/// A longer timeline loses its middle.
+const MAX_ROWS: usize = 40;
+
+#[derive(Default)]
+struct Timeline {
+    rows: VecDeque<(Time, Style, String)>,
+    omitted: u64,
+}
+
+impl Timeline {
+    fn push(&mut self, at: Time, style: Style, text: String) {
+        if self.rows.len() == MAX_ROWS {
+            self.rows.remove(MAX_ROWS / 2);
+            self.omitted += 1;
+        }
+        self.rows.push_back((at, style, text));
+    }
+
+    fn write(&self, report: &mut Report, lang: Lang) {
+        for (index, (at, style, text)) in self.rows.iter().enumerate() {
+            if index == MAX_ROWS / 2 && self.omitted > 0 {
+                report.line(PLAIN, format!("{:>12}  {}", "...", Phrase::CliOmitted.with("n", self.omitted).text(lang)));
+            }
+            report.span(PLAIN, format!("{:10.3} s  ", at.0 as f64 / 1e6)).line(*style, text);
+        }
+    }
+}
+
+pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: &Progress) -> (Outcome, Report) {
+    let mut timeline = Timeline::default();
+    let mut leader = None;
+    let Ok(outcome) = simulation::play(player, until, lang, progress, |player, events| {
+        for action in events.iter().filter_map(|event| player.action(event)) {
+            timeline.push(action.at, PLAIN, Names { player, lang }.did(action));
+        }
+        if leader != player.world().serving() {
+            leader = player.world().serving();
+            timeline.push(player.now(), if leader.is_some() { GOOD } else { BAD }, describe(player, lang));
+        }
+        Ok::<(), Infallible>(())
+    });
+
+    let mut report = Report::default();
+    report.line(BOLD, still::title(player.scenario(), lang));
+    report.line(PLAIN, still::facts(player.scenario(), lang).join(" · "));
+    if player.scenario().origin != Origin::Written {
+        report.line(PLAIN, lang.say(Phrase::CliSimulated));
+    }
+    timeline.write(report.newline(), lang);
+    let end = Phrase::CliEnd.with("at", player.now().to_string()).with("state", describe(player, lang));
+    report.newline().line(BOLD, end.text(lang));
+    let world = player.world();
+    let totals = Phrase::CliTotals.with("n", u64::from(world.victories())).with("span", lang.span(world.unwritable()));
+    report.line(PLAIN, totals.text(lang));
+    if !outcome.expectations.is_empty() {
+        let count = |wanted| outcome.expectations.iter().filter(|(_, status)| *status == wanted).count() as u64;
+        let (met, failed) = (count(Status::Met), count(Status::Failed));
+        let skipped = outcome.expectations.len() as u64 - met - failed;
+        let tally = Phrase::CliExpectations.with("met", met).with("failed", failed).with("skipped", skipped);
+        report.line(if outcome.passed() { PLAIN } else { BAD }, tally.text(lang));
+    }
+    (outcome, report)
+}
+
+fn describe(player: &Player, lang: Lang) -> String {
+    let verdict = verdict(&gather(player), player.now(), lang);
+    let state =
+        Phrase::CliState.with("headline", verdict.headline.text().trim_end()).with("detail", verdict.line.text());
+    state.text(lang).trim_end().to_owned()
+}

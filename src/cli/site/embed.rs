@@ -1,0 +1,49 @@
+//! `monscope embed`: writes the site to a folder, for use in other pages.
+
+use std::io::{self, Write};
+use std::path::Path;
+use std::process::Command;
+
+use monscope_core::scenario::links::embed::{Host, snippet};
+use monscope_core::scenario::links::page_options::PageOptions;
+
+use super::previews::{self, Preview};
+use super::{Files, Site};
+use crate::error::Result;
+use crate::output;
+use crate::progress::Progress;
+
+const FOLDER_NAME: &str = concat!("monscope-", env!("CARGO_PKG_VERSION"));
+
+pub(crate) fn execute(parent: &Path, site: Site) -> Result<()> {
+    let files = site.files()?;
+    let folder = parent.join(FOLDER_NAME);
+    for (name, contents) in files {
+        output::write_file(&folder.join(name), contents)?;
+    }
+    let missing = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
+    previews::write(&folder, &missing.collect::<Vec<_>>())?;
+    output::print_line(folder.to_string_lossy())?;
+    if !site.optimized
+        && let Err(error) = optimize(&folder, files)
+    {
+        output::warn(format!("the page works, but is larger than necessary: cannot run `wasm-opt`: {error}"));
+        output::help("install it with `npm install --global binaryen`, then run this command again");
+    }
+    output::note("publish this folder next to your pages, and add this to one of them:");
+    let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
+    let _ = write!(io::stderr(), "\n{}", snippet(Host::Html, &format!("{FOLDER_NAME}/"), "", &options));
+    Ok(())
+}
+
+fn optimize(folder: &Path, files: Files) -> io::Result<()> {
+    let _progress = Progress::start("Running wasm-opt", None);
+    for (name, _) in files.iter().filter(|(name, _)| name.ends_with(".wasm")) {
+        let args = ["-Oz", "--low-memory-unused", name, "-o", name];
+        let status = Command::new("wasm-opt").current_dir(folder).args(args).status()?;
+        if !status.success() {
+            return Err(io::Error::other(status.to_string()));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,40 @@
+//! The page's files, and the commands that need them.
+
+pub(crate) mod embed;
+pub(crate) mod open;
+pub(crate) mod previews;
+mod routes;
+mod server;
+
+use crate::error::{Error, Result};
+
+type Files = &'static [(&'static str, &'static [u8])];
+
+/// The built page inside the executable, or the reason why it is missing.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct Site {
+    files: std::result::Result<Files, &'static str>,
+    optimized: bool,
+}
+
+impl Site {
+    /// `files` holds relative paths and their contents. `optimized` says whether `wasm-opt` has processed the wasm.
+    ///
+    /// Previews of the built-in scenarios that are not among the files are drawn on demand.
+    pub const fn embedded(files: &'static [(&'static str, &'static [u8])], optimized: bool) -> Self {
+        Self { files: Ok(files), optimized }
+    }
+
+    /// Commands that need the page fail with this message. Lines after the first are printed as advice.
+    pub const fn omitted(reason_and_fix: &'static str) -> Self {
+        Self { files: Err(reason_and_fix), optimized: false }
+    }
+
+    fn files(self) -> Result<Files> {
+        self.files.map_err(|message| {
+            let (reason, fix) = message.split_once('\n').unwrap_or((message, ""));
+            fix.lines().fold(Error::new(reason), Error::help)
+        })
+    }
+}

@@ -1,0 +1,114 @@
+//! `monscope [INPUT]...`: serves the page and opens it in the browser.
+
+use std::net::{Ipv4Addr, TcpListener};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use monscope_core::logs;
+use monscope_core::text::Lang;
+
+use super::routes::{Routes, UserFile};
+use super::{Site, server};
+use crate::error::{Error, Result};
+use crate::{args, input, output};
+
+const DEFAULT_PORT: u16 = 8080;
+
+#[derive(Default, PartialEq, Eq, clap::Args)]
+pub(crate) struct Args {
+    /// What to open: a built-in scenario, a scenario or lesson file, status output, or logs
+    #[arg(value_name = "INPUT")]
+    inputs: Vec<PathBuf>,
+    /// Serve the page on this port of 127.0.0.1 [default: 8080, or any free port]
+    #[arg(long)]
+    port: Option<u16>,
+    /// Print the URL without opening a browser
+    #[arg(long)]
+    no_browser: bool,
+}
+
+/// Without `lang`, the page follows the browser's language.
+pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<ExitCode> {
+    if let Some(first) = args.inputs.first() {
+        args::require_known(first)?;
+    }
+    let site = site.files()?;
+    let mut query = Vec::new();
+    let files = match args.inputs.iter().find_map(|path| input::built_in(path)) {
+        Some(entry) if args.inputs.len() > 1 => {
+            return Err(Error::new(format!("the scenario `{}` cannot be opened with other inputs", entry.slug)));
+        }
+        Some(entry) => {
+            query.push(format!("scenario={}", entry.slug));
+            Vec::new()
+        }
+        None => load(&args.inputs, lang.unwrap_or_default())?,
+    };
+    query.extend(lang.map(|lang| format!("lang={}", lang.tag())));
+    let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
+    let token = random_token()?;
+    // Browsers leave the fragment out of Referer headers.
+    let fragment = if files.is_empty() { String::new() } else { format!("#open={token}") };
+
+    let listener = listen(args.port)?;
+    let failed = |error| Error::new(format!("cannot start the server: {error}"));
+    let url = format!("http://{}/{query}{fragment}", listener.local_addr().map_err(failed)?);
+    output::print_line(format!("monscope is at {url} until you press Ctrl-C."))?;
+    if !args.no_browser
+        && let Err(error) = open::that_detached(&url)
+    {
+        output::warn(format!("cannot start a browser: {error}"));
+        output::help("open the URL above in your browser");
+    }
+    let Err(error) = server::serve(listener, Routes { site, token, files });
+    Err(failed(error))
+}
+
+/// Checks the inputs as the page will, so that mistakes are reported in the terminal.
+fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
+    let mut files = Vec::new();
+    let mut has_logs = false;
+    for path in inputs.iter().map(|path| input::expand_folder(path)).collect::<Result<Vec<_>>>()?.concat() {
+        let buffered = buffer_pipe(&path, lang)?;
+        has_logs |= match &buffered {
+            Some(bytes) => logs::is_log(bytes),
+            None => input::is_log(&path)?,
+        };
+        files.push(UserFile { path, buffered: buffered.map(Into::into) });
+    }
+    if let Some(first) = files.first().filter(|_| !has_logs) {
+        let label = input::label(&first.path);
+        match &first.buffered {
+            Some(bytes) => input::parse(bytes, &label, lang)?,
+            None => input::parse(&input::read(&first.path, lang)?, &label, lang)?,
+        };
+        if files.len() > 1 {
+            output::warn(format!("opening only `{label}`: the page combines several files only if they are logs"));
+            output::help("to combine status output, use `cat FILE... | monscope -`");
+        }
+    }
+    Ok(files)
+}
+
+fn buffer_pipe(path: &Path, lang: Lang) -> Result<Option<Vec<u8>>> {
+    input::prompt(path, "a scenario, status output or a log");
+    input::file_size(path).is_none().then(|| input::read(path, lang)).transpose()
+}
+
+fn random_token() -> Result<String> {
+    let mut bytes = [0; 16];
+    getrandom::fill(&mut bytes).map_err(|error| Error::new(format!("cannot generate a random URL: {error}")))?;
+    Ok(format!("{:032x}", u128::from_le_bytes(bytes)))
+}
+
+fn listen(port: Option<u16>) -> Result<TcpListener> {
+    let bind = |port| {
+        TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| {
+            Error::new(format!("cannot listen on port {port}: {error}")).help("`--port 0` picks a free port")
+        })
+    };
+    match port {
+        Some(port) => bind(port),
+        None => bind(DEFAULT_PORT).or_else(|_| bind(0)),
+    }
+}

@@ -1,0 +1,61 @@
+//! The site's generated files: an animation, an image and the text of each built-in scenario.
+
+use std::path::Path;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::{panic, thread};
+
+use monscope_core::scenario::gallery::{Entry, GALLERY};
+
+use crate::error::Result;
+use crate::progress::Progress;
+use crate::{output, picture};
+
+#[derive(Clone, Copy)]
+pub(super) enum Preview {
+    Animation(&'static Entry),
+    Image(&'static Entry),
+    Text(&'static Entry),
+}
+
+impl Preview {
+    pub fn all() -> impl Iterator<Item = Self> {
+        [Self::Animation, Self::Image, Self::Text].into_iter().flat_map(|kind| GALLERY.iter().map(kind))
+    }
+
+    pub fn path(self) -> String {
+        match self {
+            Self::Animation(entry) => format!("films/{}.svg", entry.slug),
+            Self::Image(entry) => format!("stills/{}.svg", entry.slug),
+            Self::Text(entry) => format!("stills/{}.txt", entry.slug),
+        }
+    }
+
+    pub fn render(self) -> Result<String> {
+        match self {
+            Self::Animation(entry) => picture::preview(&entry.scenario(), true),
+            Self::Image(entry) => picture::preview(&entry.scenario(), false),
+            Self::Text(entry) => Ok(entry.text.to_owned()),
+        }
+    }
+}
+
+pub(crate) fn write_all(folder: &Path) -> Result<()> {
+    write(folder, &Preview::all().collect::<Vec<_>>())
+}
+
+/// Renders on all cores. The workers share a queue, because a few animations take most of the time.
+pub(super) fn write(folder: &Path, previews: &[Preview]) -> Result<()> {
+    let progress = Progress::start("Drawing previews", Some(previews.len() as u64));
+    let next = AtomicUsize::new(0);
+    let work = || loop {
+        let index = next.fetch_add(1, Ordering::Relaxed);
+        let Some(preview) = previews.get(index) else { return Ok(()) };
+        output::write_file(&folder.join(preview.path()), preview.render()?)?;
+        progress.set(index as u64);
+    };
+    thread::scope(|scope| {
+        let cores = thread::available_parallelism().map_or(1, usize::from);
+        let workers: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
+        workers.into_iter().try_for_each(|worker| worker.join().unwrap_or_else(|cause| panic::resume_unwind(cause)))
+    })
+}

@@ -1,0 +1,144 @@
+//! Maps requests to responses.
+//!
+//! The site is at `/`. `/open/TOKEN/` lists the names of the user's files as JSON, and `/open/TOKEN/N` is the file at
+//! index N. No part of a request is ever used as a file system path.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use http_body_util::{Channel, Either, Full};
+use hyper::body::{Bytes, Incoming};
+use hyper::header::{self, HeaderValue};
+use hyper::http::uri::Authority;
+use hyper::{Method, Request, StatusCode};
+use tokio::io::AsyncReadExt;
+
+use super::Files;
+use super::previews::Preview;
+use crate::input;
+
+type Body = Either<Full<Bytes>, Channel<Bytes, io::Error>>;
+type Response = hyper::Response<Body>;
+
+const CHUNK_BYTES: usize = 256 << 10;
+const BINARY: &str = "application/octet-stream";
+const JSON: &str = "application/json";
+const TEXT: &str = "text/plain; charset=utf-8";
+
+/// An input named on the command line.
+pub(super) struct UserFile {
+    pub path: PathBuf,
+    /// The contents of a pipe. A regular file is read on each request instead, so reloading the page shows edits.
+    pub buffered: Option<Bytes>,
+}
+
+pub(super) struct Routes {
+    pub site: Files,
+    pub token: String,
+    pub files: Vec<UserFile>,
+}
+
+impl Routes {
+    pub async fn respond(&self, request: &Request<Incoming>) -> Response {
+        if !has_local_host(request) {
+            return failure(StatusCode::FORBIDDEN, "the Host header must be 127.0.0.1 or localhost");
+        }
+        if !matches!(*request.method(), Method::GET | Method::HEAD) {
+            let mut response = failure(StatusCode::METHOD_NOT_ALLOWED, "method not allowed");
+            response.headers_mut().insert(header::ALLOW, HeaderValue::from_static("GET, HEAD"));
+            return response;
+        }
+        let path = request.uri().path().trim_start_matches('/');
+        let response = match path.strip_prefix("open/").and_then(|rest| rest.split_once('/')) {
+            Some((token, index)) if token == self.token => self.user_file(index).await,
+            _ => self.site_file(if path.is_empty() { "index.html" } else { path }).await,
+        };
+        response.unwrap_or_else(|| failure(StatusCode::NOT_FOUND, "not found"))
+    }
+
+    async fn site_file(&self, path: &str) -> Option<Response> {
+        if let Some((_, contents)) = self.site.iter().find(|(name, _)| *name == path) {
+            return Some(success(content_type(path), full(*contents)));
+        }
+        let preview = Preview::all().find(|preview| preview.path() == path)?;
+        Some(match tokio::task::spawn_blocking(move || preview.render()).await {
+            Ok(Ok(contents)) => success(content_type(path), full(contents)),
+            _ => failure(StatusCode::INTERNAL_SERVER_ERROR, "cannot draw this preview"),
+        })
+    }
+
+    async fn user_file(&self, index: &str) -> Option<Response> {
+        let mut response = if index.is_empty() {
+            success(JSON, full(serde_json::Value::from(self.file_names()).to_string()))
+        } else {
+            let file = self.files.get(index.parse::<usize>().ok()?)?;
+            match &file.buffered {
+                Some(bytes) => success(BINARY, full(bytes.clone())),
+                None => success(BINARY, stream(tokio::fs::File::open(&file.path).await.ok()?)),
+            }
+        };
+        response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        Some(response)
+    }
+
+    /// Paths without the folders that all of them share, so that `a/mon.log` and `b/mon.log` stay distinct.
+    fn file_names(&self) -> Vec<String> {
+        let paths = || self.files.iter().map(|file| file.path.as_path());
+        let mut folders = paths().take(1).flat_map(|first| first.ancestors().skip(1));
+        let common = folders.find(|folder| paths().all(|path| path.starts_with(folder))).unwrap_or(Path::new(""));
+        paths().map(|path| input::label(path.strip_prefix(common).unwrap_or(path)).into_owned()).collect()
+    }
+}
+
+/// Guards against DNS rebinding. Any port is accepted, because an SSH tunnel may change it.
+fn has_local_host(request: &Request<Incoming>) -> bool {
+    let authority = request.headers().get(header::HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
+    authority.is_some_and(|it| matches!(it.host().to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost" | "[::1]"))
+}
+
+fn content_type(path: &str) -> &'static str {
+    match path.rsplit('.').next() {
+        Some("css") => "text/css; charset=utf-8",
+        Some("html") => "text/html; charset=utf-8",
+        Some("js") => "text/javascript; charset=utf-8",
+        Some("json") => JSON,
+        Some("md" | "txt") => TEXT,
+        Some("svg") => "image/svg+xml",
+        Some("wasm") => "application/wasm",
+        _ => BINARY,
+    }
+}
+
+fn full(contents: impl Into<Bytes>) -> Body {
+    Either::Left(Full::new(contents.into()))
+}
+
+/// Logs can be larger than memory.
+fn stream(mut file: tokio::fs::File) -> Body {
+    let (mut sender, body) = Channel::new(1);
+    tokio::spawn(async move {
+        loop {
+            let mut chunk = Vec::with_capacity(CHUNK_BYTES);
+            if let Err(error) = file.read_buf(&mut chunk).await {
+                return sender.abort(error);
+            }
+            if chunk.is_empty() || sender.send_data(chunk.into()).await.is_err() {
+                return;
+            }
+        }
+    });
+    Either::Right(body)
+}
+
+fn success(content_type: &'static str, body: Body) -> Response {
+    let mut response = Response::new(body);
+    response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(content_type));
+    response.headers_mut().insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
+    response
+}
+
+fn failure(status: StatusCode, message: &str) -> Response {
+    let mut response = success(TEXT, full(format!("{message}\n")));
+    *response.status_mut() = status;
+    response
+}

@@ -1,0 +1,66 @@
+//! Accepts HTTP connections and closes idle ones.
+
+use std::convert::Infallible;
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use hyper::server::conn::http1;
+use hyper::service::service_fn;
+use hyper_util::rt::{TokioIo, TokioTimer};
+use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::net::TcpListener;
+
+use super::routes::Routes;
+
+const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
+const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
+
+/// Serves until the process ends.
+pub(super) fn serve(listener: std::net::TcpListener, routes: Routes) -> io::Result<Infallible> {
+    let routes = Arc::new(routes);
+    listener.set_nonblocking(true)?;
+    tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
+        let listener = TcpListener::from_std(listener)?;
+        loop {
+            match listener.accept().await {
+                Ok((stream, _)) => drop(tokio::spawn(serve_connection(stream, Arc::clone(&routes), IDLE_TIMEOUT))),
+                // Out of file descriptors, `accept` fails immediately until a connection closes.
+                Err(_) => tokio::time::sleep(ACCEPT_RETRY_DELAY).await,
+            }
+        }
+    })
+}
+
+async fn serve_connection(stream: impl AsyncRead + AsyncWrite + Unpin, routes: Arc<Routes>, idle_timeout: Duration) {
+    let routes = &routes;
+    let service = service_fn(|request| async move { Ok::<_, Infallible>(routes.respond(&request).await) });
+    let mut builder = http1::Builder::new();
+    builder.timer(TokioTimer::new()).header_read_timeout(idle_timeout).half_close(true);
+    // Timeouts and clients that disconnect are routine.
+    let _ = builder.serve_connection(TokioIo::new(stream), service).await;
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+
+    use super::*;
+
+    #[test]
+    fn idle_connections_are_closed_before_during_and_after_a_request() -> io::Result<()> {
+        let routes = Arc::new(Routes { site: &[("index.html", b"page")], token: "token".into(), files: Vec::new() });
+        tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
+            for request in ["", "GET / HT", "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"] {
+                let (mut client, server) = tokio::io::duplex(4096);
+                client.write_all(request.as_bytes()).await?;
+                // The client stays connected, so only the timeout can end this.
+                serve_connection(server, Arc::clone(&routes), Duration::from_millis(1)).await;
+                let mut response = String::new();
+                client.read_to_string(&mut response).await?;
+                assert_eq!(response.ends_with("page"), request.ends_with('\n'), "{response}");
+            }
+            Ok(())
+        })
+    }
+}

@@ -1,0 +1,92 @@
+//! Parsers for option values.
+
+use monscope_core::mon::Time;
+use monscope_core::scenario::{self, limits};
+use monscope_core::text::Lang;
+
+type Parsed<T> = Result<T, &'static str>;
+
+/// A time as scenarios write it, or with larger units: `2m`, `1h30m`.
+pub(crate) fn parse_time(text: &str) -> Parsed<Time> {
+    let micros = scenario_time(text).or_else(|| compound_time(text)).filter(|micros| *micros <= limits::TIME_MAX);
+    micros.map(Time).ok_or("expected a time such as `500ms`, `12s`, `2m` or `1h30m`, up to 10 days")
+}
+
+/// Uses the scenario parser, so that options accept exactly what documents do.
+fn scenario_time(text: &str) -> Option<u64> {
+    let scenario = scenario::read(&format!("monitors 1\nnote {text} \"\"")).ok()?;
+    Some(scenario.notes.first()?.at.0)
+}
+
+fn compound_time(mut text: &str) -> Option<u64> {
+    let mut total = 0_u64;
+    loop {
+        let (number, rest) = text.split_at(text.find(char::is_alphabetic)?);
+        let (unit, rest) = rest.split_at(rest.find(|c: char| !c.is_alphabetic()).unwrap_or(rest.len()));
+        let (unit, factor) = match unit {
+            "m" | "min" => ("s", 60),
+            "h" => ("s", 3_600),
+            "d" => ("s", 86_400),
+            _ => (unit, 1),
+        };
+        total = total.checked_add(scenario_time(&format!("{number}{unit}"))?.checked_mul(factor)?)?;
+        if rest.is_empty() {
+            return Some(total);
+        }
+        text = rest;
+    }
+}
+
+pub(crate) fn parse_millis(text: &str) -> Parsed<Time> {
+    let micros = text.parse::<u64>().ok().and_then(|millis| millis.checked_mul(1_000));
+    micros.map(Time).ok_or("expected a whole number of milliseconds")
+}
+
+/// An offset in minutes east of UTC.
+pub(crate) fn parse_zone(text: &str) -> Parsed<i64> {
+    const EXPECTED: &str = "expected `UTC` or an offset from -23:59 to +23:59, such as `+02:00`";
+    if ["Z", "UTC", "GMT"].iter().any(|name| text.eq_ignore_ascii_case(name)) {
+        return Ok(0);
+    }
+    let digits = text.strip_prefix(['+', '-']).ok_or(EXPECTED)?.replace(':', "");
+    let is_valid = digits.len() == 4 && digits.bytes().all(|byte| byte.is_ascii_digit());
+    let number: i64 = digits.parse().ok().filter(|n| is_valid && n / 100 < 24 && n % 100 < 60).ok_or(EXPECTED)?;
+    let minutes = number / 100 * 60 + number % 100;
+    Ok(if text.starts_with('-') { -minutes } else { minutes })
+}
+
+pub(crate) fn parse_size(text: &str) -> Parsed<(u16, u16)> {
+    let size = text.split_once('x').and_then(|(width, height)| Some((width.parse().ok()?, height.parse().ok()?)));
+    size.filter(|(width, height)| (160..=4096).contains(width) && (120..=4096).contains(height))
+        .ok_or("expected a size in pixels from `160x120` to `4096x4096`")
+}
+
+pub(crate) fn parse_lang(tag: &str) -> Parsed<Lang> {
+    Lang::from_tag(tag).ok_or("expected `en` or `zh`")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times() {
+        for (text, millis) in [("12.5s", 12_500), ("20ms", 20), ("2m", 120_000), ("1.5min", 90_000)] {
+            assert_eq!(parse_time(text), Ok(Time::from_ms(millis)), "{text}");
+        }
+        assert_eq!(parse_time("1d1h1m1s1ms"), Ok(Time::from_ms(90_061_001)));
+        for text in ["", "m", "soon", "-1m", "1m30", "1m-5s", "11d", "2分", "99999999999999999999h"] {
+            assert!(parse_time(text).is_err(), "{text}");
+        }
+    }
+
+    #[test]
+    fn zones() {
+        for (text, minutes) in [("UTC", 0), ("utc", 0), ("Z", 0), ("+05:45", 345), ("-0330", -210)] {
+            assert_eq!(parse_zone(text), Ok(minutes), "{text}");
+        }
+        for text in ["", "+99:99", "+24:00", "+02:60", "+-100", "0200", "Europe/Paris", "东八区"] {
+            assert!(parse_zone(text).is_err(), "{text}");
+        }
+    }
+}
