@@ -1,8 +1,9 @@
-# `make serve` and `make test` install what is missing first.
+# `make run`, `make serve` and `make test` install what is missing first.
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help serve test setup build dist release try examples fmt lint doc test-core test-long test-wasm \
-	test-sphinx test-released test-page test-page-long test-browsers examples-all branches bench bench-page shots clean
+.PHONY: help run serve test setup build dist release try examples fmt lint doc test-core test-long test-wasm \
+	test-sphinx test-released test-page test-page-long test-browsers examples-all branches bench bench-page \
+	bench-smoke shots clean
 
 # Every recipe that needs tools starts with this: one place says which they are.
 env := . .ci/env &&
@@ -10,8 +11,7 @@ env := . .ci/env &&
 scripts := www .ci benches examples/embed tests/e2e tests/released/run
 python := www/sphinx/backend.py www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx
 wasm := --package monscope-page --target wasm32-unknown-unknown --features web
-# The program, without the page inside: building that takes minutes.
-program := --package monscope --no-default-features
+native_benches := --bench core --bench calls --bench logs
 
 # Those of the page's tests that find most mistakes; the others take long together.
 quick_page := $(patsubst %,./%.test.mjs,address cluster keyboard page story weight why)
@@ -21,7 +21,11 @@ page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=sp
 help: ## print this
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1	\2/p' Makefile | expand -t 18
 
-serve: ## install what is missing, then serve the page at http://127.0.0.1:8080/
+run: ## install what is missing, build the page and open it in the browser
+	@.ci/setup run
+	$(env) cargo run --locked
+
+serve: ## install what is missing, then serve the page with live reload at http://127.0.0.1:8080/
 	@.ci/setup serve
 	@echo 'The page will be at http://127.0.0.1:8080/ once it is built; Ctrl-C ends it.'
 	@$(env) trunk serve
@@ -29,9 +33,10 @@ serve: ## install what is missing, then serve the page at http://127.0.0.1:8080/
 test: setup lint doc test-core test-wasm build test-page ## install what is missing, then run the tests
 	@echo 'All tests passed.'
 
-test-long: setup examples release try test-sphinx test-released test-page-long test-browsers
+test-long: setup examples release try test-sphinx test-released test-page-long test-browsers bench-smoke
 test-long: ## what takes minutes: older documents, other browsers, all states of small clusters
-	$(env) cargo test --locked --profile test-fast --test core -- --ignored --skip find_a_branch
+	$(env) cargo test --locked --profile test-fast --package monscope-page --test core \
+		-- --ignored --skip find_a_branch
 
 setup: ## install what is missing for the tests
 	@.ci/setup test
@@ -62,9 +67,7 @@ fmt: ## format the Rust code
 
 lint: tests/e2e/node_modules/.complete ## formatting, lints and types, of Rust, JavaScript and Python
 	$(env) cargo fmt --all --check
-	$(env) cargo clippy --locked --workspace --exclude monscope --all-targets -- -D warnings
-	$(env) cargo clippy --locked $(program) -- -D warnings
-	$(env) MONSCOPE_PAGE=www cargo clippy --locked $(program) --features page -- -D warnings
+	$(env) cargo clippy --locked --all-targets -- -D warnings
 	$(env) cargo clippy --locked $(wasm) --lib --bins --test web -- -D warnings
 	$(env) node tests/e2e/node_modules/eslint/bin/eslint.js --config tests/e2e/eslint.config.mjs \
 		--no-error-on-unmatched-pattern $(scripts)
@@ -77,7 +80,7 @@ doc: ## the documentation, without a warning
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --package monscope-core --no-deps --lib $(wasm)
 
 test-core: ## native tests: the core, conformance, the repository's own order
-	$(env) cargo test --locked --workspace --profile test-fast
+	$(env) cargo test --locked
 
 test-wasm: ## tests of the page's code in headless Chromium
 	$(env) cargo test --locked $(wasm) --test web
@@ -95,14 +98,19 @@ test-browsers: tests/e2e/node_modules/.complete ## the page in Chromium, Firefox
 	$(env) cd tests/e2e && node --test --test-reporter=spec browsers/*.test.mjs
 
 branches: ## every branch of the specification, and which tests take it
-	$(env) cargo run --locked --quiet --profile test-fast --example branches
+	$(env) cargo run --locked --quiet --example branches
 
 bench: setup ## how fast the core is, natively and in headless Chromium
-	$(env) cargo bench --locked --bench core --bench calls --bench logs
-	$(env) WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --target wasm32-unknown-unknown --profile release --bench web
+	$(env) cargo bench --locked $(native_benches)
+	$(env) WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile release $(wasm) --bench web
 
 bench-page: tests/e2e/node_modules/.complete ## what the built page costs: until it moves, and a frame
 	$(env) node benches/page.mjs $(if $(PEER),--peer "$(PEER)")
+
+bench-smoke: tests/e2e/node_modules/.complete ## run each benchmark once at a tiny size; needs `make dist`
+	$(env) BENCH_SMOKE=1 cargo test --locked $(native_benches)
+	$(env) BENCH_SMOKE=1 WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile dev $(wasm) --bench web
+	$(env) node benches/page.mjs --smoke
 
 shots: tests/e2e/node_modules/.complete ## screenshots of the built page into target/shots
 	$(env) node tests/e2e/shots.mjs target/shots

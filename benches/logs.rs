@@ -12,7 +12,7 @@ use flate2::read::GzDecoder;
 use monscope_core::logs::{Instant, Reader};
 
 /// Megabytes: ten times the length takes ten times as long.
-const SIZES: [u64; 2] = [30, 300];
+const SIZES: &[u64] = if option_env!("BENCH_SMOKE").is_some() { &[1] } else { &[30, 300] };
 /// How much is read at once.
 const PIECE: usize = 256 << 10;
 /// How long the recording is, and when it begins: a multiple of an hour, so that only the hours change.

@@ -9,16 +9,18 @@ use wasm_bindgen_test::{Criterion, console_log, wasm_bindgen_bench, wasm_bindgen
 
 mod work;
 
-use work::{ENTRIES, Seeks, by_scores, elections, luminous};
+use work::{ENTRIES, SMOKE, Seeks, by_scores, elections, luminous};
 
 wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
 /// Enough samples to see the spread, few enough to wait for.
 fn patience(criterion: &mut Criterion) -> Criterion {
-    std::mem::take(criterion)
-        .warm_up_time(Duration::from_millis(500))
-        .measurement_time(Duration::from_secs(2))
-        .sample_size(10)
+    let criterion = std::mem::take(criterion).sample_size(10);
+    if SMOKE {
+        let shortest = Duration::from_millis(1);
+        return criterion.warm_up_time(shortest).measurement_time(shortest).nresamples(1_001);
+    }
+    criterion.warm_up_time(Duration::from_millis(500)).measurement_time(Duration::from_secs(2))
 }
 
 /// A kind of cluster of so many monitors.

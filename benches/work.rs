@@ -5,8 +5,11 @@ use monscope_core::player::Player;
 use monscope_core::scenario::{Action, Edition, Scenario, Strategy};
 use monscope_core::sim::{Trace, World};
 
+/// Set by `make bench-smoke`. Read at compile time, because the browser has no environment.
+pub(crate) const SMOKE: bool = option_env!("BENCH_SMOKE").is_some();
+
 /// Entries taken in one run.
-pub(crate) const ENTRIES: u64 = 100_000;
+pub(crate) const ENTRIES: u64 = if SMOKE { 1_000 } else { 100_000 };
 
 /// So many entries after a monitor called the last election, the next one calls another.
 const BETWEEN_ELECTIONS: u64 = 500;

@@ -17,7 +17,7 @@ new_enough() {
 }
 
 lints_ready() {
-  [ "$purpose" = serve ] || { cargo fmt --version && cargo clippy --version; } >/dev/null 2>&1
+  [ "$purpose" != test ] || { cargo fmt --version && cargo clippy --version; } >/dev/null 2>&1
 }
 
 ensure_rust() {

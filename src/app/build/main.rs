@@ -1,18 +1,80 @@
-//! Says where the files of the page are, and builds the page where it is wanted.
+//! Builds the page and generates `site.rs`: an expression that embeds its files, or says why they are missing.
 
-#[cfg(feature = "page")]
-mod files;
 #[cfg(feature = "build-page")]
-mod page;
+mod wasm;
 
 use std::env;
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
 
-fn main() {
-    println!("cargo::rerun-if-changed=build");
-    let root = env::var("DEP_MONSCOPE_PAGE_ROOT").expect("the package monscope-page tells it");
-    println!("cargo::rustc-env=MONSCOPE_ROOT={root}");
-    #[cfg(feature = "page")]
-    if let Err(why) = files::gather(root.as_ref()) {
-        println!("cargo::error={why}");
+use anyhow::Result;
+use fs_err as fs;
+use monscope_site::{Sources, add_package_files, copy_dir, list_files};
+
+fn main() -> Result<()> {
+    println!("cargo::rerun-if-env-changed=MONSCOPE_PAGE");
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    Ok(fs::write(out.join("site.rs"), site_expression(&out)?)?)
+}
+
+fn site_expression(out: &Path) -> Result<String> {
+    if !cfg!(feature = "page") {
+        return Ok(omit("build or install it again without `--no-default-features`"));
     }
+    let sources = Sources::new(env::var("DEP_MONSCOPE_PAGE_ROOT")?, env::var("DEP_MONSCOPE_CORE_ROOT")?);
+    let site = out.join("site");
+    if site.exists() {
+        fs::remove_dir_all(&site)?;
+    }
+    let Some(prebuilt) = env::var_os("MONSCOPE_PAGE") else {
+        return build(&sources, &site, out);
+    };
+    let prebuilt = sources.page.join(prebuilt);
+    watch(&prebuilt);
+    copy_dir(&prebuilt, &site)?;
+    embed(&sources, &site, true)
+}
+
+#[cfg(feature = "build-page")]
+fn build(sources: &Sources, site: &Path, out: &Path) -> Result<String> {
+    if cfg!(feature = "dev-targets") && env::var("PROFILE")? == "debug" {
+        return Ok(omit("it was built together with tests or examples; run `cargo build` or `cargo run`"));
+    }
+    if !wasm::is_target_installed()? {
+        let fix = format!("run `rustup target add {}`, then build or install monscope again", wasm::TARGET);
+        println!("cargo::warning=omitting the page because the WebAssembly target is not installed; {fix}");
+        return Ok(omit(&fix));
+    }
+    for input in ["Cargo.toml", "index.html", "docs", "src/files", "src/lib.rs", "src/main.rs", "src/page"] {
+        watch(&sources.page.join(input));
+    }
+    watch(&sources.core);
+    wasm::build(sources, site, out)?;
+    fs::write(site.join("index.html"), fs::read(sources.page.join("index.html"))?)?;
+    monscope_site::assemble(sources, site, monscope_site::Profile::Release)?;
+    embed(sources, site, false)
+}
+
+#[cfg(not(feature = "build-page"))]
+fn build(_: &Sources, _: &Path, _: &Path) -> Result<String> {
+    anyhow::bail!("enable the feature `build-page`, or set MONSCOPE_PAGE to the output of `trunk build --release`")
+}
+
+fn embed(sources: &Sources, site: &Path, optimized: bool) -> Result<String> {
+    watch(&sources.page.join("www"));
+    add_package_files(sources, site)?;
+    let mut files = String::new();
+    for (name, path) in list_files(site)? {
+        writeln!(files, "({name:?}, include_bytes!({path:?})),")?;
+    }
+    Ok(format!("monscope_cli::Site::embedded(&[\n{files}], {optimized})"))
+}
+
+fn omit(fix: &str) -> String {
+    let message = format!("this build of monscope does not include the page\n{fix}");
+    format!("monscope_cli::Site::omitted({message:?})")
+}
+
+fn watch(path: &Path) {
+    println!("cargo::rerun-if-changed={}", path.display());
 }

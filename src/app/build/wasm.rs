@@ -1,0 +1,74 @@
+//! Compiles the page to WebAssembly and generates its JavaScript bindings.
+
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+use fs_err as fs;
+use monscope_site::{Sources, copy_dir};
+use wasm_bindgen_cli_support::Bindgen;
+
+pub const TARGET: &str = "wasm32-unknown-unknown";
+
+const BINARIES: [&str; 2] = ["monscope-page", "monscope-files"];
+
+/// Flags and wrappers of the native build, which must not reach the wasm build.
+const HOST_VARIABLES: [&str; 5] =
+    ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "RUSTC_WORKSPACE_WRAPPER", "RUSTC_WRAPPER", "CLIPPY_ARGS"];
+
+pub fn is_target_installed() -> Result<bool> {
+    let output = Command::new(env::var("RUSTC")?).args(["--print", "target-libdir", "--target", TARGET]).output()?;
+    let libdir = PathBuf::from(String::from_utf8(output.stdout)?.trim());
+    if libdir.exists() {
+        return Ok(true);
+    }
+    // Run again once the target is installed.
+    if let Some(rustlib) = libdir.ancestors().nth(2) {
+        crate::watch(rustlib);
+    }
+    Ok(false)
+}
+
+pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
+    // The outer build holds the lock on its own target directory.
+    let target_dir = out.join("target");
+    let status = cargo_build(sources, out)?
+        .args(["--release", "--quiet", "--package", "monscope-page", "--bins", "--features", "web"])
+        .args(["--target", TARGET, "--target-dir"])
+        .arg(&target_dir)
+        .status()
+        .context("cannot run cargo")?;
+    ensure!(status.success(), "cannot compile the page");
+    for name in BINARIES {
+        Bindgen::new()
+            .input_path(target_dir.join(TARGET).join("release").join(name).with_extension("wasm"))
+            .web(true)?
+            .typescript(false)
+            .omit_default_module_path(false)
+            .remove_name_section(true)
+            .remove_producers_section(true)
+            .generate(site)?;
+    }
+    Ok(())
+}
+
+fn cargo_build(sources: &Sources, out: &Path) -> Result<Command> {
+    let mut cargo = Command::new(env::var("CARGO")?);
+    cargo.arg("build");
+    for name in HOST_VARIABLES {
+        cargo.env_remove(name);
+    }
+    if sources.core.starts_with(&sources.page) {
+        cargo.current_dir(&sources.page).arg("--locked");
+        return Ok(cargo);
+    }
+    // Sources from a registry must stay unchanged, so build a copy. It becomes its own workspace because the target
+    // directory may be inside another one.
+    let copy = out.join("page");
+    copy_dir(&sources.page, &copy)?;
+    let manifest = copy.join("Cargo.toml");
+    fs::write(&manifest, fs::read_to_string(&manifest)? + "\n[workspace]\n")?;
+    cargo.current_dir(copy).arg("--config").arg(format!("patch.crates-io.monscope-core.path={:?}", sources.core));
+    Ok(cargo)
+}

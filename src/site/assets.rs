@@ -1,0 +1,83 @@
+//! Writes the site's scripts, style sheets and texts.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::path::Path;
+
+use anyhow::Result;
+use fs_err as fs;
+
+use crate::Sources;
+use crate::files::{copy_dir, copy_file, list_files};
+
+/// Their files end up side by side, because the released URLs are flat.
+const FLATTENED_DIRS: [&str; 4] = ["element", "page", "panels", "workers"];
+
+/// The parts of `monscope.css`, in cascade order.
+const ELEMENT_STYLES: [&str; 5] = ["monscope", "controls", "panels", "story", "print"];
+
+/// Each is fetched by the panel of the same name.
+const PANEL_STYLES: [&str; 3] = ["diagnosis", "questions", "recording"];
+
+pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
+    let www = sources.page.join("www");
+    for dir in FLATTENED_DIRS {
+        copy_dir(&www.join(dir), site)?;
+    }
+    copy_dir(&www.join("course"), &site.join("course"))?;
+    write_styles(&www.join("styles"), site)?;
+    write_gallery(&sources.core.join("scenario/gallery"), site)?;
+    write_languages(sources, site)
+}
+
+/// Adds the files that turn the site into the package that `monscope embed` writes.
+pub fn add_package_files(sources: &Sources, site: &Path) -> Result<()> {
+    let files = [
+        // MkDocs would treat a README.md as a page that conflicts with index.html.
+        ("www/README.md", "README.txt"),
+        ("www/package.json", "package.json"),
+        ("LICENSE-APACHE", "LICENSE-APACHE"),
+        ("LICENSE-MIT", "LICENSE-MIT"),
+    ];
+    files.iter().try_for_each(|(from, to)| copy_file(&sources.page.join(from), &site.join(to)))
+}
+
+fn write_styles(styles: &Path, site: &Path) -> Result<()> {
+    let read = |name: &str| fs::read_to_string(styles.join(format!("{name}.css")));
+    fs::write(site.join("monscope.css"), ELEMENT_STYLES.into_iter().map(read).collect::<Result<String, _>>()?)?;
+    for name in PANEL_STYLES {
+        fs::write(site.join(format!("{name}.sheet.txt")), read(name)?)?;
+    }
+    Ok(())
+}
+
+/// Writes the built-in scenarios as text, for browsers that cannot start the wasm.
+fn write_gallery(gallery: &Path, site: &Path) -> Result<()> {
+    let mut text = String::new();
+    for (name, path) in list_files(gallery)? {
+        if let Some(id) = name.strip_suffix(".txt") {
+            write!(text, "==== {id}\n{}", fs::read_to_string(path)?)?;
+        }
+    }
+    Ok(fs::write(site.join("gallery.txt"), text)?)
+}
+
+fn write_languages(sources: &Sources, site: &Path) -> Result<()> {
+    for (dir, name) in [("text", "questions.en.txt"), ("text", "questions.zh.txt"), ("view/wording", "branches.en.txt")]
+    {
+        copy_file(&sources.core.join(dir).join(name), &site.join(name))?;
+    }
+    let mut languages = BTreeMap::<String, String>::new();
+    for (name, path) in list_files(&sources.page.join("www/languages"))? {
+        if let Some((tag, _)) = name.split_once('/') {
+            languages.entry(tag.to_owned()).or_default().push_str(&fs::read_to_string(path)?);
+        }
+    }
+    for (tag, mut text) in languages {
+        let branches = |tag: &str| fs::read_to_string(sources.core.join(format!("view/wording/branches.{tag}.txt")));
+        text += &branches(&tag).or_else(|_| branches("en"))?;
+        text += &fs::read_to_string(sources.page.join(format!("docs/clinic.{tag}.md"))).unwrap_or_default();
+        fs::write(site.join(format!("words.{tag}.txt")), text)?;
+    }
+    Ok(())
+}

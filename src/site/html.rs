@@ -1,0 +1,45 @@
+//! Finishes `index.html`.
+
+use anyhow::{Result, ensure};
+
+use crate::Profile;
+
+const CHARSET: &str = r#"<meta charset="utf-8">"#;
+const SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
+
+/// Removes Trunk's directives, which take one line each, and adds the security policy to a release.
+pub(crate) fn finish(html: &str, profile: Profile) -> Result<String> {
+    let is_content = |line: &&str| !line.trim().is_empty() && !line.contains("<link data-trunk");
+    let html: String = html.split_inclusive('\n').filter(is_content).collect();
+    if profile == Profile::Debug {
+        return Ok(html);
+    }
+    ensure!(html.contains(CHARSET), "index.html has no `{CHARSET}` to put the security policy after");
+    let policy = format!(r#"<meta http-equiv="Content-Security-Policy" content="{SECURITY_POLICY}">"#);
+    Ok(html.replacen(CHARSET, &format!("{CHARSET}\n    {policy}"), 1))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SOURCE: &str = "<meta charset=\"utf-8\">\n  <link data-trunk rel=\"rust\">\n<script src=\"page.js\">\n";
+
+    #[test]
+    fn a_debug_build_has_no_policy_and_no_directives() -> Result<()> {
+        assert_eq!(finish(SOURCE, Profile::Debug)?, "<meta charset=\"utf-8\">\n<script src=\"page.js\">\n");
+        Ok(())
+    }
+
+    #[test]
+    fn a_release_has_its_policy_before_any_script() -> Result<()> {
+        let html = finish(SOURCE, Profile::Release)?;
+        assert!(html.split_once("<script").is_some_and(|(head, _)| head.contains(SECURITY_POLICY)));
+        Ok(())
+    }
+
+    #[test]
+    fn a_release_fails_rather_than_omit_the_policy() {
+        assert!(finish("<head>", Profile::Release).is_err());
+    }
+}

@@ -1,0 +1,52 @@
+//! Assembles the site around the compiled wasm. Trunk's hook and the CLI's build script both call [`assemble`].
+//!
+//! This crate is internal to monscope's build and has no stable API.
+
+mod assets;
+mod files;
+mod html;
+mod minify;
+
+use std::path::{Path, PathBuf};
+
+use anyhow::Result;
+use fs_err as fs;
+
+pub use assets::add_package_files;
+pub use files::{copy_dir, list_files};
+
+/// The directories of the two source packages. The core is inside the page's directory only in a checkout.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Sources {
+    pub page: PathBuf,
+    pub core: PathBuf,
+}
+
+impl Sources {
+    pub fn new(page: impl Into<PathBuf>, core: impl Into<PathBuf>) -> Self {
+        Self { page: page.into(), core: core.into() }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Profile {
+    /// Has no security policy, which would block Trunk's inline reload script.
+    Debug,
+    /// Has a security policy, and is minified if esbuild is installed.
+    Release,
+}
+
+/// Completes `site`, which must already contain `index.html` and the output of wasm-bindgen.
+pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> {
+    assets::write(sources, site)?;
+    let index = site.join("index.html");
+    fs::write(&index, html::finish(&fs::read_to_string(&index)?, profile)?)?;
+    if profile == Profile::Release {
+        minify::run(site)?;
+    }
+    // The element fetches this copy, because bundlers and their servers transform files named *.css.
+    fs::copy(site.join("monscope.css"), site.join("monscope.sheet.txt"))?;
+    Ok(())
+}

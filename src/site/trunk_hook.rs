@@ -1,0 +1,32 @@
+//! Trunk's post-build hook: completes the site in Trunk's staging directory.
+
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+use monscope_site::{Profile, Sources, assemble};
+
+fn main() -> Result<()> {
+    let var = |name| env::var_os(name).with_context(|| format!("{name} is not set; run `trunk build` instead"));
+    let root = PathBuf::from(var("TRUNK_SOURCE_DIR")?);
+    let site = PathBuf::from(var("TRUNK_STAGING_DIR")?);
+    let profile = if var("TRUNK_PROFILE")? == "release" { Profile::Release } else { Profile::Debug };
+    assemble(&Sources::new(&root, root.join("src/core")), &site, profile)?;
+    if profile == Profile::Release {
+        write_previews(&root, &site)?;
+    }
+    Ok(())
+}
+
+/// Runs the CLI instead of linking it, so that `trunk serve` does not also compile the core natively on every change.
+fn write_previews(root: &Path, site: &Path) -> Result<()> {
+    let status = Command::new(env!("CARGO"))
+        .current_dir(root)
+        .args(["run", "--quiet", "--package", "monscope", "--no-default-features", "--", "write-previews"])
+        .arg(site)
+        .status()
+        .context("cannot run cargo")?;
+    ensure!(status.success(), "cannot draw the previews of the built-in scenarios");
+    Ok(())
+}
