@@ -26,3 +26,7 @@ mod shell;
 pub mod sim;
 pub mod text;
 pub mod view;
+
+#[doc(hidden)]
+#[allow(deprecated, reason = "released paths")]
+pub use compat::{frame, order, phrase, play, words};

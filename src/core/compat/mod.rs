@@ -1,3 +1,27 @@
 //! Paths and signatures of earlier releases, as re-exports and thin adapters. New code must not use them.
+//!
+//! `#[deprecated]` on a module applies to the module and the items defined in it, but not to its re-exports.
+//! `tests/released/rust` pins the paths, and `docs/api.md` lists what could not be restored.
+#![allow(deprecated, reason = "the adapters use each other")]
 
+#[doc(hidden)]
+#[deprecated(note = "use `monscope_core::view`")]
+pub mod frame;
+#[doc(hidden)]
+#[deprecated(note = "use the sort methods of slices")]
+pub mod order;
+#[doc(hidden)]
+#[deprecated(note = "use `monscope_core::text`")]
+pub mod phrase;
+#[doc(hidden)]
+#[deprecated(note = "use `monscope_core::player`")]
+pub mod play;
+#[doc(hidden)]
+#[deprecated(note = "use `monscope_core::view::wording`")]
+pub mod words;
+
+// The modules that these items belonged to still exist, and re-export them.
+pub(crate) mod mon;
+pub(crate) mod scenario;
+pub(crate) mod sim;
 pub(crate) mod text;

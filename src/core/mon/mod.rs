@@ -15,6 +15,7 @@ pub mod state;
 pub mod time;
 pub mod tracker;
 
+pub use crate::compat::mon::*;
 pub use branches::Branch;
 pub use elector::modern::Strategy;
 pub use message::Features;

@@ -6,9 +6,9 @@ use crate::scenario::{By, Scenario, Scripted};
 /// Every action of a run, in the order carried out.
 #[derive(Clone, Debug)]
 pub struct Timeline {
-    pub(super) entries: Vec<Scripted>,
+    pub(crate) entries: Vec<Scripted>,
     /// How many of them have been carried out.
-    pub(super) done: usize,
+    pub(crate) done: usize,
 }
 
 impl Timeline {

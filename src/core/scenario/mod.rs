@@ -22,6 +22,7 @@ mod remarks;
 pub mod settings;
 pub mod syntax;
 
+pub use crate::compat::scenario::*;
 pub use format::read::read_action;
 pub use model::*;
 pub use rank_order::*;

@@ -95,6 +95,8 @@ impl std::fmt::Display for BadAction {
     }
 }
 
+impl std::error::Error for BadAction {}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scripted {
     pub at: Time,

@@ -244,7 +244,7 @@ pub fn sign(entry: &Entry) -> String {
 }
 
 /// Who leads, or why nobody does. What is wider than `room` is broken.
-fn words_of(verdict: &Verdict, room: f32, text: f32) -> impl Iterator<Item = Shape> {
+pub(crate) fn words_of(verdict: &Verdict, room: f32, text: f32) -> impl Iterator<Item = Shape> {
     let mut headline = verdict.headline.clone();
     headline.append(&verdict.count);
     let below = [&verdict.line, &verdict.since].into_iter();
@@ -255,7 +255,7 @@ fn words_of(verdict: &Verdict, room: f32, text: f32) -> impl Iterator<Item = Sha
 }
 
 /// The room that a text takes.
-pub(in crate::view) fn room_of(words: &Shape, text: f32) -> Rect {
+pub(crate) fn room_of(words: &Shape, text: f32) -> Rect {
     let [left, base, size, _] = words.at[0];
     let wide = match &words.form {
         Form::Text(line, weight, _) => text_width(&line.text(), size, *weight > 400, text),

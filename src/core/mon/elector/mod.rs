@@ -21,6 +21,7 @@ mod any;
 pub mod luminous;
 pub mod modern;
 
+pub use crate::compat::mon::in_elector::*;
 pub use any::AnyElector;
 pub(in crate::mon) use any::Call;
 

@@ -29,6 +29,7 @@ use super::monmap::{AddrSet, DeadSites, Member, NameSet, Protocols, Site};
 use super::paxos::sync::{Client, Requester, SyncStore};
 use super::paxos::{Paxos, PaxosStore, Value};
 use super::tracker::{ConnectionTracker, Netsplits, Pair};
+pub use crate::compat::mon::in_monitor::*;
 use crate::mon::{
     Addr, Branch, Edition, Features, MonId, MonMap, Name, Options, Rank, RankSet, Release, Span, State, Strategy, Time,
     Timer,

@@ -15,7 +15,7 @@ pub struct ConnectionReport {
     pub version: u64,
     /// The peers with an entry in `current`.
     current: RankSet,
-    pub(super) alive: RankSet,
+    pub(crate) alive: RankSet,
     /// The peers with an entry in `history`.
     history: RankSet,
     /// The scores by rank: 0 where there is no entry, and nothing beyond the last entry.

@@ -8,7 +8,7 @@ use crate::mon::{Kind, MonId, Monitor, Span, State, Time};
 use crate::sim::World;
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Outages {
+pub(crate) struct Outages {
     pub(super) since: Option<Time>,
     longest: Span,
     /// All of them together, the running one left out.
@@ -40,7 +40,7 @@ impl Outages {
         self.longest.max(self.running(at))
     }
 
-    pub(super) fn all(&self, at: Time) -> Span {
+    pub(crate) fn all(&self, at: Time) -> Span {
         self.before + self.running(at)
     }
 }

@@ -5,7 +5,7 @@ mod effects;
 mod lead;
 mod look;
 mod record;
-mod start;
+pub(crate) mod start;
 
 pub use record::Stretch;
 
@@ -90,7 +90,7 @@ pub struct World {
     /// Room for what the checker finds, reused.
     broken: Vec<Broken>,
     leader: Option<MonId>,
-    leaderless: Outages,
+    pub(crate) leaderless: Outages,
     serving: Option<MonId>,
     unwritable: Outages,
     /// The place of the last action in the run's list, and the time in which no map could be updated before it.

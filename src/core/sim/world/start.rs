@@ -1,5 +1,7 @@
 //! The world at 0 s: what is on everybody's disk.
 
+use std::borrow::Cow;
+use std::ops::Deref;
 use std::sync::Arc;
 
 use super::Process;
@@ -18,9 +20,31 @@ const STORED_EPOCH: u32 = 2;
 /// The cluster's id; those of others come after it.
 pub(super) const FSID: u32 = 1;
 
+/// The argument of [`World::new`]: a cluster, or a scenario as in release `432a30c`.
+pub trait ToCluster {
+    fn to_cluster(&self) -> Cow<'_, Cluster>;
+}
+
+impl ToCluster for Cluster {
+    fn to_cluster(&self) -> Cow<'_, Cluster> {
+        Cow::Borrowed(self)
+    }
+}
+
+/// Generic arguments get no deref coercion, which callers may rely on.
+impl<T: Deref<Target: ToCluster>> ToCluster for T {
+    fn to_cluster(&self) -> Cow<'_, Cluster> {
+        (**self).to_cluster()
+    }
+}
+
 impl World {
     /// This cluster at 0 s: nobody runs, nothing is on its way.
-    pub fn new(cluster: &Cluster) -> Self {
+    pub fn new(cluster: &impl ToCluster) -> Self {
+        Self::from_cluster(&cluster.to_cluster())
+    }
+
+    fn from_cluster(cluster: &Cluster) -> Self {
         let n = cluster.monitors.len();
         let disks = Disks::of(cluster);
         let monitors: Vec<Monitor> = (0..n).map(|i| disks.monitor(MonId(i as u8))).collect();

@@ -339,6 +339,6 @@ impl Facts {
 }
 
 /// Does a flight of this kind open the squeezed scale? Leases and pings come and go all the time.
-const fn opens(kind: Kind) -> bool {
+pub(crate) const fn opens(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }

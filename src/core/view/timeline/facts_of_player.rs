@@ -29,18 +29,22 @@ pub fn facts_of(player: &Player) -> Facts {
 impl Facts {
     /// Reads what is new since the last time. When events that were read are no more, begin with new facts.
     pub fn read(&mut self, player: &Player) {
+        self.read_events(player.known(), player.known_marks(), Some(player));
+    }
+
+    /// Outages, waits and the current time need the player, which callers of release `432a30c` do not pass.
+    pub(crate) fn read_events(&mut self, known: &[Event], marks: &[Event], player: Option<&Player>) {
         if self.lasting() > self.most {
             // What the run itself does not keep any more goes here, too.
             self.clear();
         }
-        let reigns = player.reigns();
+        let reigns = player.map(Player::reigns).unwrap_or_default();
         let begins = |reign: &crate::player::Reign| (reign.at, reign.leader.is_some());
         let writable = self.writable();
         let changed = writable.len() != reigns.len() || writable.last() != reigns.last().map(begins).as_ref();
         if changed {
             self.set_writable(reigns.iter().map(begins).collect());
         }
-        let (known, marks) = (player.known(), player.known_marks());
         let before = self.read;
         let begin = known.first().map_or(1, |first| first.id.get());
         if begin < self.begin || begin > self.read + 1 {
@@ -61,14 +65,15 @@ impl Facts {
             }
         }
         self.tell(marks, u32::MAX);
-        for flight in player.world().wire().flying() {
+        for flight in player.iter().flat_map(|player| player.world().wire().flying()) {
             if let Some(due) = flight.due {
                 self.expect(flight.sent_by, due);
             }
         }
         self.settle();
-        (self.now, self.until) = (player.now(), player.known_until());
-        if changed || self.read != before {
+        self.now = player.map_or(self.latest, Player::now);
+        self.until = player.map_or(self.latest, Player::known_until);
+        if let Some(player) = player.filter(|_| changed || self.read != before) {
             self.find_waits(player);
         }
         if self.most == usize::MAX {

@@ -105,7 +105,7 @@ pub struct Strip<'a> {
     scale: Scale<'a>,
     /// What stands at its left edge, in 256ths of a pixel from 0 s.
     left: i64,
-    room: Room,
+    pub(crate) room: Room,
     heights: Heights,
     lang: Lang,
 }

@@ -13,7 +13,7 @@
 //! owner of another kind.
 //! The owner turns each of these effects into effects of [`super::ElectorEffect`].
 
-mod actions;
+pub(crate) mod actions;
 mod classic;
 mod connectivity;
 mod disallow;
@@ -22,6 +22,7 @@ mod ping;
 #[cfg(test)]
 mod unreachable_test;
 
+pub use crate::compat::mon::in_modern::*;
 pub use actions::Owner;
 pub use logic::{ElectionLogic, Store};
 pub use ping::{PingCall, Pings, Watch};

@@ -1,0 +1,9 @@
+//! `order` of release `432a30c`: stable sorts.
+
+pub fn by_key<T>(items: &mut [T], key: impl Fn(&T) -> u64) {
+    items.sort_by_cached_key(key);
+}
+
+pub fn few<T>(items: &mut [T], less: impl Fn(&T, &T) -> bool) {
+    items.sort_by(|a, b| less(b, a).cmp(&less(a, b)));
+}
