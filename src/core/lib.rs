@@ -1,32 +1,92 @@
-//! The pure core of monscope.
+//! A deterministic simulator of Ceph's monitor election.
 //!
-//! It contains no networking, reads no clock, draws no random number of its own and names no web crate: inputs go
-//! in, effects and the *decision* that was taken come out. Arrows point one way:
+//! Parse a [`Scenario`], run it with a [`Player`], inject faults as [`Action`]s and read the result from a
+//! [`Snapshot`]. The simulator uses virtual time and a seeded random generator, and does no I/O, so the same scenario
+//! always gives the same run.
 //!
-//! ```text
-//! mon  <-  sim  <-  scenario  <-  player  <-  view          (and the page, outside this crate)
+//! The items documented here are the recommended API. Other public items are hidden: they exist for monscope's page
+//! and CLI, and for code written against earlier releases.
+//!
+//! # Parse a scenario
+//!
+//! `docs/scenarios.md` in the repository describes the format. Errors give the line and column.
+//!
+//! ```
+//! use monscope_core::parse_scenario;
+//!
+//! let scenario = parse_scenario("monitors 3\nat 12s kill 0")?;
+//! assert!(scenario.to_text().contains("kill 0"));
+//!
+//! let error = parse_scenario("monitors 3\nat 12s kil 0").unwrap_err();
+//! assert_eq!((error.line, error.column), (2, 8));
+//! assert!(error.to_string().contains("did you mean `kill`?"));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! * [`mon`]: one monitor, readable beside Ceph's `src/mon`.
-//! * [`sim`]: virtual time, the network between monitors, faults, the trace, invariants.
-//! * [`scenario`]: the documents people write or paste, as text, JSON or what Ceph printed.
-//! * [`paste`]: whatever people bring along: the same documents, with other things around them.
-//! * [`logs`]: what monitors wrote into their logs, as the run that it was.
-//! * [`player`]: plays a scenario without a page: steps, goes back, keeps score.
-//! * [`view`]: what eyes and ears get at an instant.
-//! * [`text`]: every sentence for people, in tables.
+//! # Run it and read a snapshot
+//!
+//! ```
+//! use monscope_core::{Player, Time, parse_scenario};
+//!
+//! let mut player = Player::new(parse_scenario("monitors 3")?);
+//! player.advance_to(Time::from_ms(10_000));
+//!
+//! let snapshot = player.snapshot();
+//! assert_eq!(snapshot.leader, Some(0));
+//! assert_eq!(snapshot.quorum, [0, 1, 2]);
+//! assert_eq!(snapshot.monitors[1].name, "b");
+//! assert_eq!(snapshot.monitors[1].state, "peon");
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! # Inject a fault
+//!
+//! ```
+//! use monscope_core::{Action, MonId, Player, Span, Time, parse_scenario};
+//!
+//! let mut player = Player::new(parse_scenario("monitors 3")?);
+//! player.advance_to(Time::from_ms(10_000));
+//! player.apply(Action::Kill(vec![MonId(0)]))?;
+//! assert_eq!(player.snapshot().leader, None);
+//!
+//! // The peons' lease timeout fires, and they elect mon.b.
+//! player.advance_to(player.now() + Span::from_secs(30));
+//! assert_eq!(player.snapshot().leader, Some(1));
+//! assert_eq!(player.snapshot().quorum, [1, 2]);
+//!
+//! // The fault is recorded, so you can replay the run or open it in the page.
+//! assert!(player.document().to_text().contains("kill 0"));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
+// Dependencies point one way: mon <- sim <- scenario <- player <- view. See docs/architecture.md.
 mod compat;
+#[doc(hidden)]
 pub mod logs;
+#[doc(hidden)]
 pub mod mon;
+#[doc(hidden)]
 pub mod paste;
+#[doc(hidden)]
 pub mod player;
+#[doc(hidden)]
 pub mod scenario;
 mod shell;
+#[doc(hidden)]
 pub mod sim;
+#[doc(hidden)]
 pub mod text;
+#[doc(hidden)]
 pub mod view;
 
 #[doc(hidden)]
 #[allow(deprecated, reason = "released paths")]
 pub use compat::{frame, order, phrase, play, words};
+#[doc(inline)]
+pub use {
+    mon::{MonId, Span, Time},
+    player::Player,
+    player::api::snapshot::{LinkView, MessageView, MonitorView, Snapshot, TimerView, ViolationView},
+    scenario::{DocError, Mistake, Scenario, read as parse_scenario},
+    sim::{Action, BadAction, HealLink, How},
+};

@@ -14,6 +14,7 @@ macro_rules! named {
         $( #[$meta] )*
         pub enum $type { $( $( #[$about] )* $variant $( = $number )?, )+ }
 
+        #[doc(hidden)]
         impl $type {
             pub const NAMES: [$names; [ $( stringify!($variant) ),+ ].len()] = [ $( $name ),+ ];
             pub const ALL: [Self; Self::NAMES.len()] = [ $( Self::$variant ),+ ];

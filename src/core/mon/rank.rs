@@ -5,10 +5,11 @@ use std::fmt;
 /// The most monitors a cluster may have here; ranks and identities fit a set of 64 bits with room to spare.
 pub const MONITORS_MAX: usize = 31;
 
-/// A monitor's identity: its place in the scenario document. It never changes, unlike rank and address.
+/// A monitor's index in the scenario, from 0. Unlike its rank, it never changes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MonId(pub u8);
 
+#[doc(hidden)]
 impl MonId {
     pub const fn index(self) -> usize {
         self.0 as usize

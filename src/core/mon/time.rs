@@ -12,30 +12,36 @@ pub struct Time(pub u64);
 pub struct Span(pub u64);
 
 impl Time {
+    /// The start of the scenario.
     pub const ZERO: Self = Self(0);
 
+    /// Returns the time `ms` milliseconds after the start.
     pub const fn from_ms(ms: u64) -> Self {
         Self(ms.saturating_mul(1_000))
     }
 
-    /// How long after `earlier` this is; zero when it is not after it.
+    /// Returns the time elapsed since `earlier`, or zero if `earlier` is later.
     pub const fn since(self, earlier: Self) -> Span {
         Span(self.0.saturating_sub(earlier.0))
     }
 }
 
 impl Span {
+    /// A span of zero length.
     pub const ZERO: Self = Self(0);
 
+    /// Creates a span from milliseconds.
     pub const fn from_ms(ms: u64) -> Self {
         Self(ms.saturating_mul(1_000))
     }
 
+    /// Creates a span from seconds.
     pub const fn from_secs(s: u64) -> Self {
         Self(s.saturating_mul(1_000_000))
     }
 
     /// This span times a factor given in thousandths, rounded down (Ceph's factors are decimals such as 0.6).
+    #[doc(hidden)]
     pub const fn times_milli(self, milli: u64) -> Self {
         Self(self.0.saturating_mul(milli) / 1_000)
     }

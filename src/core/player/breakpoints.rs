@@ -132,6 +132,7 @@ const fn passes(condition: &Condition) -> bool {
     matches!(condition, Condition::BranchTaken(..) | Condition::Violation(_))
 }
 
+#[doc(hidden)]
 impl Player {
     /// Stops the run whenever this becomes so.
     ///

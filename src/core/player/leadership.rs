@@ -91,6 +91,7 @@ fn deed_behind(event: EventId, trace: &Trace) -> Option<u32> {
     None
 }
 
+#[doc(hidden)]
 impl Player {
     /// Why no map can be updated now, if that is somebody's doing: what was done, and for how long nothing could be
     /// written since then.

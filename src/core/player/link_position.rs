@@ -8,6 +8,7 @@ use crate::scenario::gallery::{Entry, GALLERY};
 use crate::scenario::{Scenario, read};
 use crate::sim::EventId;
 
+#[doc(hidden)]
 impl Player {
     /// The instant; and how many events have happened, where more are to come in that same instant.
     pub fn moment(&self) -> (Time, Option<u32>) {

@@ -49,6 +49,7 @@ const EVENTS_MAX: u32 = u32::MAX - (1 << 20);
 /// So long the last of several notes is said: the next one ends each of the others.
 const LAST_NOTE: crate::mon::Span = crate::mon::Span(30_000_000);
 
+/// Runs a [`Scenario`] in virtual time. Clone it to try different faults from the same state.
 #[derive(Clone, Debug)]
 pub struct Player {
     scenario: Scenario,
@@ -67,6 +68,7 @@ pub struct Player {
 }
 
 impl Player {
+    /// Creates a player at time zero. No monitor has booted yet.
     pub fn new(scenario: Scenario) -> Self {
         let mut world = World::new(&scenario.cluster());
         let expected = scenario.expects.iter().flat_map(|expect| &expect.what);
@@ -77,11 +79,59 @@ impl Player {
         Self { trace: Trace::default(), history, score, ..Self::bare(scenario, world, timeline) }
     }
 
-    // -- looking
-
+    /// Returns the current virtual time.
     pub const fn now(&self) -> Time {
         self.world.now()
     }
+
+    /// Runs the simulation up to and including `until`. Use [`Self::seek`] to go back.
+    pub fn advance_to(&mut self, until: Time) {
+        while self.next_at().is_some_and(|at| at <= until) {
+            self.go_on();
+        }
+        self.pass_time(until);
+    }
+
+    /// Returns whether the simulation has stopped at its limit on events or on messages in flight.
+    pub fn is_full(&self) -> bool {
+        self.world.wire().in_flight() >= FLIGHTS_MAX || self.world.last_event() >= EVENTS_MAX
+    }
+
+    /// Performs an action now, after any events due at this time, and returns the id of its event.
+    ///
+    /// After a backward [`Self::seek`], this discards the actions that you applied at later times.
+    ///
+    /// # Errors
+    /// Fails without changing the run if the action is invalid, for example if it names an unknown monitor.
+    pub fn apply(&mut self, action: Action) -> Result<EventId, BadAction> {
+        action.check(self.scenario.monitors.len(), self.scenario.network.session)?;
+        let now = self.now();
+        self.advance_to(now);
+        self.fork();
+        self.score.void_from(now);
+        let index = self.timeline.insert(Scripted { at: now, action, by: By::User });
+        let event = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
+        self.version += 1;
+        self.score.look(&self.world, &self.trace);
+        self.reigns.look(&self.world, &self.trace);
+        self.history.keep(&self.world, self.timeline.done, &self.score);
+        Ok(event)
+    }
+
+    /// Returns a scenario that replays this run, including the actions passed to [`Self::apply`].
+    pub fn document(&self) -> Scenario {
+        Scenario {
+            script: self.timeline.entries.to_vec(),
+            every: Vec::new(),
+            engine: Some(ENGINE),
+            ..self.scenario.clone()
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Player {
+    // -- looking
 
     pub const fn world(&self) -> &World {
         &self.world
@@ -102,16 +152,6 @@ impl Player {
 
     pub fn starting_rank(&self, mon: MonId) -> Rank {
         self.world.starting_rank(mon)
-    }
-
-    /// The scenario that replays this run: what people did stands in its script.
-    pub fn document(&self) -> Scenario {
-        Scenario {
-            script: self.timeline.entries.to_vec(),
-            every: Vec::new(),
-            engine: Some(ENGINE),
-            ..self.scenario.clone()
-        }
     }
 
     /// Everything that is done in this run, in order: the author's script and what people did.
@@ -184,11 +224,6 @@ impl Player {
         self.version
     }
 
-    /// Does nothing more happen in this run, as too much is on its way ([`FLIGHTS_MAX`])?
-    pub fn is_full(&self) -> bool {
-        self.world.wire().in_flight() >= FLIGHTS_MAX || self.world.last_event() >= EVENTS_MAX
-    }
-
     /// When something happens next by itself or by the script; `None`: never.
     pub fn next_at(&self) -> Option<Time> {
         if self.is_full() {
@@ -247,14 +282,6 @@ impl Player {
         self.world.act(&scripted.action, index, &mut self.trace).ok()
     }
 
-    /// Lets everything happen that falls due up to `until`, which is then the present. Earlier instants are ignored.
-    pub fn advance_to(&mut self, until: Time) {
-        while self.next_at().is_some_and(|at| at <= until) {
-            self.go_on();
-        }
-        self.pass_time(until);
-    }
-
     /// Nothing falls due until then: time goes on.
     fn pass_time(&mut self, until: Time) {
         let until = self.stops.question.map_or(until, |asked| until.min(asked));
@@ -265,26 +292,6 @@ impl Player {
     }
 
     // -- acting
-
-    /// Does something now, as a person at the page: first what is left to happen at this very microsecond, then the
-    /// action. It is written into the script. After a step back in time, what people did later is dropped.
-    ///
-    /// # Errors
-    /// When the action can't be meant, whatever the moment; then nothing was changed.
-    pub fn apply(&mut self, action: Action) -> Result<EventId, BadAction> {
-        action.check(self.scenario.monitors.len(), self.scenario.network.session)?;
-        let now = self.now();
-        self.advance_to(now);
-        self.fork();
-        self.score.void_from(now);
-        let index = self.timeline.insert(Scripted { at: now, action, by: By::User });
-        let event = self.world.act(&self.timeline.entries[index].action, index as u32, &mut self.trace)?;
-        self.version += 1;
-        self.score.look(&self.world, &self.trace);
-        self.reigns.look(&self.world, &self.trace);
-        self.history.keep(&self.world, self.timeline.done, &self.score);
-        Ok(event)
-    }
 
     /// The last thing a person did, that [`Self::undo`] would take back.
     pub fn last_by_user(&self) -> Option<&Scripted> {

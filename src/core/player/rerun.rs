@@ -7,6 +7,7 @@ use crate::scenario::{Action, By, Scenario, Scripted};
 /// How many events are played to see whether the story still holds; the longest of the gallery has a tenth of them.
 const EVENTS_MOST: u32 = 200_000;
 
+#[doc(hidden)]
 impl Player {
     pub fn by_hand(&self) -> usize {
         self.script().iter().filter(is_by_hand).count()

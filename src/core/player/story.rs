@@ -3,6 +3,7 @@
 use super::Player;
 use crate::mon::Time;
 
+#[doc(hidden)]
 impl Player {
     /// The instants of the notes, which are the steps of the story.
     pub fn steps(&self) -> impl ExactSizeIterator<Item = Time> + '_ {

@@ -40,8 +40,10 @@ pub const SAVED_MAX: usize = 32 << 20;
 /// The latest instant in it, in microseconds: a run goes on as long as people let it.
 const SAVED_TIME_MAX: u64 = 10_000 * limits::TIME_MAX;
 
-/// Reads a document as programs and people write it: a scenario as text or JSON, or what Ceph printed. What has other
-/// things around it is for the module `paste`.
+/// Parses a scenario in the text or JSON format, or the output of a Ceph command such as `ceph mon dump`.
+///
+/// # Errors
+/// Fails if the document is empty, too large or invalid.
 pub fn read(document: &str) -> Result<Scenario, DocError> {
     let is_saved = || ["\nengine ", "\"engine\""].iter().any(|word| document.contains(word));
     if document.len() > SAVED_MAX || document.len() > limits::DOCUMENT_MAX && !is_saved() {

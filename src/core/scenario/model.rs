@@ -14,43 +14,66 @@ use crate::text::{Lang, Phrase, Said};
 /// `tests/support/golden.rs` changes. A saved run names it.
 pub const ENGINE: u32 = 1;
 
-/// A whole scenario: the cluster, the network, what is done to it, and what is expected of it.
+/// A cluster, its network and a script of actions. Create one with [`parse_scenario`](crate::parse_scenario).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scenario {
+    /// The title; may be empty.
     pub title: String,
     /// The monitors, in the order of the document: a monitor's index here is its [`MonId`]. Those without a seat in the
     /// first map come last.
+    #[doc(hidden)]
     pub monitors: Vec<MonSpec>,
+    #[doc(hidden)]
     pub rank_order: RankOrder,
     /// The epoch of the monmap they all hold (1 unless imported); 0: a cluster that doesn't exist yet.
+    #[doc(hidden)]
     pub monmap_epoch: u32,
+    #[doc(hidden)]
     pub fsid: Option<String>,
+    #[doc(hidden)]
     pub edition: Edition,
+    #[doc(hidden)]
     pub strategy: Strategy,
+    #[doc(hidden)]
     pub disallowed: Vec<MonId>,
+    #[doc(hidden)]
     pub tiebreaker: Option<MonId>,
     /// The monitors that stretch mode has marked down, ascending: nor may they.
+    #[doc(hidden)]
     pub marked_down: Vec<MonId>,
     /// What release a monitor must be of at least (`min_mon_release`); `None`: the edition's.
+    #[doc(hidden)]
     pub min_release: Option<Release>,
+    /// The seed for random latencies and losses. Change it to get another run of the same script.
     pub seed: u64,
+    #[doc(hidden)]
     pub network: Network,
+    #[doc(hidden)]
     pub options: Options,
     /// What is done and when, in order of time (equal times: in order of the document).
+    #[doc(hidden)]
     pub script: Vec<Scripted>,
     /// What is done again and again; kept as written, [`Scenario::timeline`] has it expanded.
+    #[doc(hidden)]
     pub every: Vec<Every>,
+    #[doc(hidden)]
     pub notes: Vec<Note>,
     /// What the author expects, in the order in which it falls due.
+    #[doc(hidden)]
     pub expects: Vec<Expect>,
     /// Questions to a reader; on the page, time stops at each until it was answered.
+    #[doc(hidden)]
     pub asks: Vec<Ask>,
     /// Sections to repeat; kept and printed back, not shown yet.
+    #[doc(hidden)]
     pub loops: Vec<Loop>,
+    #[doc(hidden)]
     pub origin: Origin,
     /// What of a printed cluster was not understood, or guessed; for whoever opens it, and no part of the document.
+    #[doc(hidden)]
     pub import_remarks: Vec<Said>,
     /// The [`ENGINE`] that played it when it was saved; `None`: no run was saved, somebody wrote it.
+    #[doc(hidden)]
     pub engine: Option<u32>,
 }
 
@@ -257,6 +280,7 @@ pub enum Led {
     Unnamed,
 }
 
+#[doc(hidden)]
 impl Scenario {
     /// An existing cluster of `n` monitors, with every default; nothing is done to it.
     pub fn of(n: usize) -> Self {

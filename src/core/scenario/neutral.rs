@@ -3,6 +3,7 @@
 use super::{MonSpec, Scenario, addr_key};
 use crate::sim::Action;
 
+#[doc(hidden)]
 impl Scenario {
     /// The same run with neutral names, addresses and sites, and without an fsid. What people wrote is kept, but for
     /// those words in it.

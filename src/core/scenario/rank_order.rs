@@ -3,6 +3,7 @@
 use crate::mon::{MonId, Rank};
 use crate::scenario::{MonSpec, RankOrder, Scenario};
 
+#[doc(hidden)]
 impl Scenario {
     /// The monitors in order of starting rank: those with a seat, index = rank, then the others, numbered on.
     pub fn by_rank(&self) -> Vec<MonId> {

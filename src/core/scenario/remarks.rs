@@ -6,6 +6,7 @@ use crate::mon::{MonId, Options};
 use crate::scenario::{Action, Edition, Scenario, Scripted, Starts, Strategy};
 use crate::text::{Phrase, Said};
 
+#[doc(hidden)]
 impl Scenario {
     /// What there is to say about this document before it runs, a sentence each; most have nothing.
     pub fn remarks(&self) -> Vec<Said> {

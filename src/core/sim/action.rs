@@ -3,34 +3,35 @@
 use crate::mon::{Kind, MonId, Span, Strategy};
 use crate::sim::{How, Session, Share};
 
+/// A fault or an operator command, for [`Player::apply`](crate::Player::apply).
+///
+/// Scenario scripts support more actions, such as dropping a single message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Start these daemons; an empty list starts every monitor that [`Starts::Up`](super::Starts::Up).
+    /// Start these daemons. An empty list starts every monitor that the scenario does not mark as down.
     Boot(Vec<MonId>),
-    /// End these processes at once: what was in memory is lost, the store stays.
+    /// Kill these daemons. Their memory is lost; their stores remain.
     Kill(Vec<MonId>),
-    /// Start these daemons again (ending them first when they still run).
+    /// Restart these daemons, whether or not they are running.
     Restart(Vec<MonId>),
-    /// Stop these processes without ending them: clocks and sessions run on, nothing is handled.
+    /// Pause these daemons, as SIGSTOP does. Their connections stay open.
     Pause(Vec<MonId>),
-    /// Let paused processes go on: what waited is handled now, in the order it fell due.
+    /// Resume paused daemons. They handle pending messages and timers in order.
     Resume(Vec<MonId>),
-    /// A restart with an empty store.
+    /// Restart these daemons with empty stores.
     Wipe(Vec<MonId>),
     /// Cut a link, one way (`from` to `to`) or both.
     Cut {
         from: MonId,
         to: MonId,
         both: bool,
-        /// Silently, or so that both ends know. (Only a messenger's sessions tell it apart.)
+        /// Matters only in a scenario with `session messenger`.
         how: How,
     },
     /// Cut every link between monitors of different groups; a monitor in no group keeps its links.
-    Partition {
-        groups: Vec<Vec<MonId>>,
-        how: How,
-    },
+    Partition { groups: Vec<Vec<MonId>>, how: How },
     /// Lose all messages of some kinds on a link, one way (`from` to `to`) or both, until it is healed.
+    #[doc(hidden)]
     Filter {
         from: MonId,
         to: MonId,
@@ -38,6 +39,7 @@ pub enum Action {
         /// What is lost; it takes the place of what the link lost before.
         kinds: Vec<Kind>,
     },
+    /// Restore one link, or all links if `None`.
     Heal(Option<HealLink>),
     /// Change how long messages take, everywhere or on the links between two monitors.
     Latency {
@@ -46,34 +48,32 @@ pub enum Action {
         range: (Span, Span),
     },
     /// Change how much of what is sent is lost, everywhere or on the links between two monitors.
-    Loss {
-        link: Option<(MonId, MonId)>,
-        share: Share,
-    },
+    #[doc(hidden)]
+    Loss { link: Option<(MonId, MonId)>, share: Share },
     /// Do something to one message. One that is still to be sent is waited for; one that has arrived or is lost is left
     /// alone.
-    Message {
-        message: Address,
-        deed: Deed,
-    },
+    #[doc(hidden)]
+    Message { message: Address, deed: Deed },
     /// `ceph daemon mon.X quorum exit`.
     QuorumExit(MonId),
     /// `ceph daemon mon.X quorum enter`.
     QuorumEnter(MonId),
-    /// End these processes by SIGTERM: they shut down in order.
+    /// Shut these daemons down cleanly, as SIGTERM does.
     Terminate(Vec<MonId>),
-    /// The hosts of these processes die: nobody is told that a connection ended.
+    /// Crash these daemons' hosts. Peers are not notified that the connections ended.
     KillHost(Vec<MonId>),
+    /// Request `count` Paxos commits.
     Commit {
         count: u32,
-        /// Who is asked; `None`: the leader, or whoever is there.
+        /// The monitor that receives the request; `None` picks one, preferring the leader.
         mon: Option<MonId>,
     },
-    /// `ceph mon add`: a seat in the map, no daemon.
+    /// `ceph mon add`: add a monmap entry without starting the daemon.
     Add(MonId),
-    /// `ceph mon remove`: the seat goes, the daemon isn't asked.
+    /// `ceph mon remove`: remove a monmap entry.
     Remove(MonId),
     /// `ceph mon set election_strategy`
+    #[doc(hidden)]
     SetStrategy(Strategy),
     /// `ceph mon add disallowed_leader`: it may not lead.
     Disallow(MonId),
@@ -81,19 +81,20 @@ pub enum Action {
     Allow(MonId),
     /// `ceph mon set_new_tiebreaker`
     SetTiebreaker(MonId),
-    /// `ceph mon set_location`: it stands at another site.
-    SetLocation {
-        mon: MonId,
-        location: String,
-    },
+    /// `ceph mon set_location`
+    SetLocation { mon: MonId, location: String },
     /// `ceph mon disable_stretch_mode`
     DisableStretch,
 }
 
+/// The link that [`Action::Heal`] restores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HealLink {
+    /// The sender.
     pub from: MonId,
+    /// The receiver.
     pub to: MonId,
+    /// Whether to restore the reverse direction too.
     pub both: bool,
 }
 
@@ -129,20 +130,24 @@ impl Deed {
     }
 }
 
-/// An action that can't be meant, whatever the moment.
+/// The reason why an [`Action`] is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadAction {
+    /// The scenario has no such monitor.
     Unknown(MonId),
+    /// Both ends of a link are the same monitor.
     SelfLink(MonId),
-    /// It puts a monitor into two groups of a partition.
+    /// A monitor appears twice in a partition.
     Twice(MonId),
-    /// Its range of latencies ends before it begins.
+    /// The minimum latency exceeds the maximum.
     Range,
+    /// Packet loss was requested, but the scenario uses lossless sessions.
     Lossless,
-    /// It counts a message from 0, or speaks of a share above the whole.
+    /// A message ordinal is 0, or a loss rate exceeds 100%.
     Number,
 }
 
+#[doc(hidden)]
 impl Action {
     /// Can it be meant in a cluster of this many monitors, with these sessions?
     ///

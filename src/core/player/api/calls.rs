@@ -147,6 +147,7 @@ impl News {
     }
 }
 
+#[doc(hidden)]
 impl Player {
     /// Answers a call.
     ///

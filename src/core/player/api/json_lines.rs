@@ -16,6 +16,7 @@ pub struct Lines {
     until: u32,
 }
 
+#[doc(hidden)]
 impl Player {
     /// Every event up to the present, a line each, in pieces: a long run is longer than anybody wants to hold at once.
     pub fn lines(&self) -> Lines {

@@ -10,101 +10,134 @@ use crate::sim::network::{Flight, LinkState, all_links};
 use crate::sim::{Event, EventId, EventKind, Property};
 use crate::text::Lang;
 
+/// The state of the cluster at one time. It serializes to the same JSON as the JavaScript API's snapshot.
+///
+/// Ranks can change with the monmap. A *starting rank* is a monitor's rank at time zero, and never changes.
 #[derive(Clone, Debug, Serialize)]
 pub struct Snapshot {
+    /// Virtual time in milliseconds.
     pub at_ms: f64,
-    /// The monitor in state leader whose whole quorum follows it in its epoch, by its rank in the map of this instant.
+    /// The current rank of the leader, if its whole quorum follows it in the same epoch.
     pub leader: Option<u8>,
-    /// The same monitor by its starting rank, as documents, actions and expectations name it.
+    /// The starting rank of that leader.
     pub leader_mon: Option<u8>,
+    /// The current ranks of all monitors in state `leader`, including any that lost their quorum.
     pub leaders: Vec<u8>,
-    /// That leader's quorum; empty when there is none.
+    /// The current ranks in the leader's quorum; empty if there is no leader.
     pub quorum: Vec<u8>,
-    /// The same by starting ranks.
+    /// The starting ranks of the same monitors.
     pub quorum_mons: Vec<u8>,
-    /// The highest election epoch among the living.
+    /// The highest election epoch among running monitors.
     pub epoch: u32,
-    /// The monitors, by identity.
+    /// All monitors, indexed by [`MonId`].
     pub monitors: Vec<MonitorView>,
-    /// The messages on their way, oldest first.
+    /// Messages in flight, oldest first.
     pub messages: Vec<MessageView>,
-    /// The directions that are cut, or wait for something.
+    /// Link directions that are cut or are not delivering messages.
     pub links: Vec<LinkView>,
+    /// Invariant violations so far.
     pub violations: Vec<ViolationView>,
 }
 
+/// A monitor in a [`Snapshot`].
 #[derive(Clone, Debug, Serialize)]
 pub struct MonitorView {
+    /// Its starting rank.
     pub mon: u8,
-    /// Its rank in the map of this instant; null outside the map.
+    /// Its current rank; `None` if it is not in the monmap.
     pub rank: Option<u8>,
+    /// Its name, without `mon.`.
     pub name: String,
-    /// `down probing synchronizing electing leader peon`
+    /// `down`, `probing`, `synchronizing`, `electing`, `leader` or `peon`.
     pub state: &'static str,
+    /// Its election epoch.
     pub epoch: u32,
+    /// The rank that it considers the leader.
     pub leader: Option<u8>,
+    /// The ranks that it considers the quorum.
     pub quorum: Vec<u8>,
+    /// Whether it is a candidate in an election.
     pub electing_me: bool,
+    /// The rank that it voted for.
     pub leader_acked: Option<u8>,
+    /// The ranks that voted for it.
     pub acked_me: Vec<u8>,
     /// False after `quorum exit`.
     pub participating: bool,
-    /// Was it once in a quorum with a committed monmap?
+    /// Whether it has ever been in a quorum with a committed monmap.
     pub has_ever_joined: bool,
+    /// The epoch of its monmap.
     pub monmap_epoch: u32,
+    /// Its last committed Paxos version.
     pub last_committed: u64,
-    /// Names known alive outside any quorum.
+    /// The names of the monitors that it knows to be running and out of quorum.
     pub outside_quorum: Vec<String>,
+    /// Its pending timers.
     pub timers: Vec<TimerView>,
+    /// Whether its process exists.
     pub up: bool,
+    /// Whether its process is paused.
     pub paused: bool,
 }
 
+/// A pending timer of a monitor.
 #[derive(Clone, Debug, Serialize)]
 pub struct TimerView {
+    /// Its name.
     pub timer: &'static str,
+    /// When it fires, in milliseconds of virtual time.
     pub at_ms: f64,
 }
 
+/// A message in flight.
 #[derive(Clone, Debug, Serialize)]
 pub struct MessageView {
-    /// The event of its send.
+    /// The id of the event that sent it.
     pub id: u32,
+    /// Its type, such as `propose`.
     pub kind: &'static str,
+    /// The sender's starting rank.
     pub from: u8,
+    /// The receiver's starting rank.
     pub to: u8,
     /// Which message of its kind it is on this link, counted from 1.
     pub ordinal: u32,
-    /// The election epoch it carries; null: none.
+    /// The election epoch that it carries, if any.
     pub epoch: Option<u32>,
-    /// When it arrives; null while it is held.
+    /// When it arrives; `None` while it is held.
     pub due_ms: Option<f64>,
 }
 
+/// One direction of a link that is cut or is not delivering messages.
 #[derive(Clone, Debug, Serialize)]
 pub struct LinkView {
+    /// The sender's starting rank.
     pub from: u8,
+    /// The receiver's starting rank.
     pub to: u8,
+    /// Whether it is cut.
     pub cut: bool,
-    /// How, while it is cut: `drop reset`
+    /// `drop` or `reset` while it is cut.
     pub how: Option<&'static str>,
-    /// What it does with what is sent now: `passes retries connects closed`. It retries while a packet is sent again
-    /// and again, connects while there is no connection, and is closed while nobody tries to make one.
+    /// `passes`, `retries` (retransmitting), `connects` (reconnecting) or `closed` (no connection attempts).
     pub state: &'static str,
-    /// When it tries next; null: it doesn't.
+    /// The time of the next attempt, if any.
     pub retry_ms: Option<f64>,
 }
 
+/// A violated protocol invariant.
 #[derive(Clone, Debug, Serialize)]
 pub struct ViolationView {
-    /// Its id, `SAFE-3`.
+    /// Its id, such as `SAFE-3`.
     pub property: &'static str,
+    /// The id of the event that records the violation.
     pub event: u32,
-    /// What is wrong, in a sentence.
+    /// A description in English.
     pub text: &'static str,
+    /// The starting rank of the monitor involved, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mon: Option<u8>,
-    /// The events that broke it, in their order: the one that shows it last.
+    /// The ids of the events that caused it, in order.
     pub events: Vec<u32>,
 }
 
@@ -162,6 +195,7 @@ fn plain(rank: Option<Rank>) -> Option<u8> {
 }
 
 impl Player {
+    /// Returns the current state of the cluster.
     pub fn snapshot(&self) -> Snapshot {
         let (world, monitors) = (self.world(), self.world().monitors());
         let leading = world.leader().map(|leader| world.monitor(leader));
@@ -268,6 +302,7 @@ impl Player {
         messages
     }
 
+    #[doc(hidden)]
     pub fn event_view(&self, event: &Event) -> EventView {
         let about_epoch = matches!(event.kind, EventKind::Epoch | EventKind::Victory | EventKind::State);
         let handled = event.kind.is_handled() || about_epoch;

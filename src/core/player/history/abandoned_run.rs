@@ -11,6 +11,7 @@ pub(in crate::player) struct Left {
     until: Time,
 }
 
+#[doc(hidden)]
 impl Player {
     /// Forgets the future that was known, and what people did in it; it can be had back.
     pub(in crate::player) fn fork(&mut self) {

@@ -17,11 +17,14 @@ const RECALL_AFTER: u32 = 10_000;
 const TOO_NEAR: u32 = 1_000;
 
 impl Player {
-    /// Goes to an instant, back or forth; what is known of the future stays known.
+    /// Moves to an earlier or later time in the run.
     pub fn seek(&mut self, at: Time) {
         while !self.seek_on(at, usize::MAX) {}
     }
+}
 
+#[doc(hidden)]
+impl Player {
     /// The same, but no more than so many steps of the way: where somebody waits, the page has to stay alive. False: it
     /// isn't there yet, and the next call goes on.
     pub fn seek_on(&mut self, at: Time, steps: usize) -> bool {

@@ -17,6 +17,7 @@ const RANGES: &[Range] = &[
     ("mon_stretch_recovery_min_wait", (1_000_000, u64::MAX), ["1", ""]),
 ];
 
+#[doc(hidden)]
 impl Scenario {
     pub fn refused_by_ceph(&self) -> Vec<Said> {
         let mut refused = Vec::new();

@@ -211,6 +211,7 @@ fn fit_story(scenario: &mut Scenario, members: &Members, left: &mut Left) {
     }
 }
 
+#[doc(hidden)]
 impl Scenario {
     /// Leaves out what the author says, asks and repeats. True: there was something.
     pub fn forget_story(&mut self) -> bool {

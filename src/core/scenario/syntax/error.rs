@@ -16,18 +16,20 @@ impl Place {
     pub const NOWHERE: Self = Self { line: 0, column: 0 };
 }
 
-/// What is wrong with a document. Behind a pointer, as every reader hands it on and hardly ever has one.
+/// A parse error. `Display` gives the message, and it dereferences to a [`Mistake`] with the location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DocError(Box<Mistake>);
 
+/// The location of a [`DocError`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// The line, from 1; 0 when the document is no text.
+    /// The line, from 1; 0 if the error has no position.
     pub line: u32,
-    /// The column in characters, from 1; 0 when the document is no text.
+    /// The column in characters, from 1; 0 if the error has no position.
     pub column: u32,
-    /// Which field of the JSON form, as `script[3].mon`; empty for the text form.
+    /// The JSON field, such as `script[3].mon`; empty for the text format.
     pub path: String,
+    #[doc(hidden)]
     pub said: Said,
 }
 
@@ -39,6 +41,7 @@ impl Deref for DocError {
     }
 }
 
+#[doc(hidden)]
 impl DocError {
     pub fn new(at: Place, said: impl Into<Said>) -> Self {
         Self(Box::new(Mistake { line: at.line, column: at.column, path: String::new(), said: said.into() }))

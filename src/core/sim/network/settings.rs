@@ -56,12 +56,13 @@ impl Session {
 }
 
 named! {
+    /// How a cut link fails.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     pub enum How by name {
-        /// What is sent vanishes; nobody is told.
+        /// Packets are dropped silently.
         #[default]
         Drop => "drop",
-        /// What is sent is refused: the connection breaks, and both ends know it at once.
+        /// The connection is reset, which both ends detect immediately.
         Reset => "reset",
     }
 }

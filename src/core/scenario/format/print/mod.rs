@@ -11,24 +11,29 @@ use crate::scenario::syntax::{Field, Number, Value, json};
 use crate::scenario::{Action, Expect, MonSpec, Scenario, default_name};
 
 impl Scenario {
+    /// Formats the scenario in the text format.
     pub fn to_text(&self) -> String {
         text::print(value::scenario(&Names { in_text: true, ..Names::of(self) }).fields(), self)
     }
 
     /// An expectation of this scenario, as the line of the text form that says it.
+    #[doc(hidden)]
     pub fn expect_line(&self, expect: &Expect) -> String {
         text::say("expect", &Names::of(self).expect(expect))
     }
 
     /// An action of this scenario, in the words of the text form: `kill 0`.
+    #[doc(hidden)]
     pub fn action_words(&self, action: &Action) -> String {
         actions::say(&actions::fields(action, &Names::of(self))).unwrap_or_default()
     }
 
+    #[doc(hidden)]
     pub fn to_value(&self) -> Value {
         value::scenario(&Names::of(self))
     }
 
+    /// Formats the scenario as JSON.
     pub fn to_json(&self) -> String {
         json::print_document(&self.to_value())
     }
