@@ -1,4 +1,25 @@
-//! The `monscope` command. The library API is in the crate [`monscope_core`].
+//! This package provides the `monscope` command. For the Rust API, use [`monscope_core`].
+
+// The library exists only to keep the paths of release 432a30c.
 
 #[doc(hidden)]
-pub use monscope_core as core;
+#[deprecated(note = "use the crate `monscope-core`")]
+pub mod core {
+    pub use monscope_core::*;
+}
+
+#[cfg(feature = "web")]
+#[doc(hidden)]
+#[deprecated(note = "use the crate `monscope-page`")]
+pub mod element {
+    pub use monscope_page::{Mounted, Run, mount};
+}
+
+#[cfg(feature = "web")]
+#[doc(hidden)]
+#[deprecated(note = "use the crate `monscope-page`")]
+pub mod page {
+    pub mod kit {
+        pub use monscope_page::Kit;
+    }
+}

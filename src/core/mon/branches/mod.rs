@@ -68,19 +68,19 @@ impl Branch {
         BRANCHES.iter().copied().find(|branch| branch.id() == id)
     }
 
-    fn row(self) -> &'static Row {
+    const fn row(self) -> &'static Row {
         &table::ROWS[self as usize]
     }
 
-    pub fn id(self) -> &'static str {
+    pub const fn id(self) -> &'static str {
         self.row().id
     }
 
-    pub fn procedure(self) -> Procedure {
+    pub const fn procedure(self) -> Procedure {
         self.row().procedure
     }
 
-    pub fn level(self) -> Level {
+    pub const fn level(self) -> Level {
         self.row().level
     }
 
@@ -88,7 +88,7 @@ impl Branch {
         self.row().shape
     }
 
-    pub fn values(self) -> &'static [ValueInfo] {
+    pub const fn values(self) -> &'static [ValueInfo] {
         self.row().values
     }
 

@@ -47,6 +47,7 @@ macro_rules! actions {
         }
 
         #[allow(unused_variables, reason = "one pattern serves all that is asked of a row")]
+        #[doc(hidden)]
         impl Action {
             pub fn name(&self) -> &'static str {
                 match self {
