@@ -119,7 +119,7 @@ impl Args {
         };
         // Each option, whether it was given, and whether it applies.
         let options = [
-            ("--at", self.at.is_some(), !matches!(kind, Slides | Sample)),
+            ("--at", self.at.is_some(), !matches!(kind, Slides | Sample) && !self.for_page),
             ("--size", self.size.is_some(), kind != Slides),
             ("--width", self.width.is_some(), kind != Slides),
             ("--theme", self.theme.is_some(), !self.for_page),

@@ -43,6 +43,7 @@ fn a_run_is_printed_while_it_happens() {
 }
 
 #[test]
+#[ignore = "slow; `make test-long` runs it"]
 fn every_event_has_its_line() {
     let (mut player, mut out) = (player(), Vec::new());
     let until = Time::from_ms(30_000_000);

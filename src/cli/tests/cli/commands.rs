@@ -1,0 +1,138 @@
+//! Behaviour that a transcript cannot show.
+
+use std::fs::File;
+use std::io;
+
+use serde_json::Value;
+
+use crate::{STATUS, capture, monscope, run, stdout};
+
+/// The JSON line at `index`, counted from the end.
+fn json_from_end(text: &str, index: usize) -> Value {
+    serde_json::from_str(text.lines().nth_back(index).expect("enough lines")).expect("JSON")
+}
+
+#[test]
+fn equivalent_spellings_give_the_same_output() {
+    let expected = stdout("run lone-monitor --until 120s");
+    for args in ["--until=2m --", "--until-ms 120000", "--until 1s --until 2m", "--until 1s --until-ms 120000"] {
+        assert_eq!(stdout(&format!("run {args} lone-monitor")), expected, "{args}");
+    }
+    assert_eq!(stdout("run --log logs/mon.b.log --log logs/mon.c.log"), stdout("run logs --log"));
+    for args in ["help", "-h", "help me"] {
+        assert_eq!(stdout(args), stdout("--help"), "{args}");
+    }
+}
+
+#[test]
+fn a_run_ends_30_seconds_after_the_last_scripted_time() {
+    assert_eq!(json_from_end(&run("run late-expectation.txt").stdout, 0)["at_ms"], 100_000.0);
+    assert_eq!(json_from_end(&stdout("run flapping.txt"), 0)["at_ms"], 220_000.0);
+}
+
+#[test]
+fn nothing_is_judged_after_a_limit() {
+    let output = run("run too-many-messages.txt --until 1000s").stdout;
+    assert_eq!(json_from_end(&output, 0)["at_ms"], 70_000.0);
+    assert_eq!(json_from_end(&output, 1).get("met"), Some(&Value::Null));
+}
+
+#[test]
+fn the_examples_match_their_commands() {
+    let example = |name, args| capture(monscope(args).env("MONSCOPE_FIXTURE", name));
+    assert_eq!(example("headless", "cold-start --until-ms 900"), run("run cold-start --until 900ms"));
+    assert_eq!(example("headless", "--log logs"), run("run --log logs"));
+    assert_eq!(example("headless", "cold-start").status, 2);
+    assert_eq!(example("still", "cold-start --dark"), run("picture cold-start --dark"));
+}
+
+#[test]
+fn without_the_page_its_commands_name_the_fix() {
+    for args in ["--no-browser", "--no-browser leader-dies", "embed out"] {
+        let output = capture(monscope(args).env("MONSCOPE_FIXTURE", "no-page"));
+        assert_eq!((output.status, output.stderr.as_str()), (2, "error: built without the page\nhelp: rebuild it\n"));
+    }
+}
+
+#[test]
+fn a_missing_log_is_an_error_but_the_others_are_analyzed() {
+    let output = run("run --log missing.log logs");
+    assert_eq!((output.status, output.stdout), (2, stdout("run --log logs")));
+    assert!(output.stderr.starts_with("error: cannot read `missing.log`"));
+}
+
+#[test]
+fn why_reads_several_files_as_one_input() {
+    let monmap = STATUS.replace("mon_status", "mon_dump");
+    assert_eq!(run(&format!("why {monmap} {STATUS}")).stdout, stdout(&format!("why {STATUS}")));
+    assert_eq!(run(&format!("why {STATUS} missing.json")).status, 2);
+}
+
+#[test]
+fn an_oversized_file_is_rejected() -> io::Result<()> {
+    let file = tempfile::NamedTempFile::new()?;
+    file.as_file().set_len((64 << 20) + 1)?;
+    for output in [capture(monscope("why").arg(file.path())), capture(monscope("why").stdin(File::open(&file)?))] {
+        assert!(output.status == 2 && output.stderr.contains("larger than 64 MB"), "{output:?}");
+    }
+    Ok(())
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn file_names_need_not_be_utf8() -> io::Result<()> {
+    use std::os::unix::ffi::OsStrExt;
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join(std::ffi::OsStr::from_bytes(b"caf\xe9.txt"));
+    std::fs::write(&path, "monitors 1")?;
+    assert_eq!(capture(monscope("run").arg(&path)).status, 0);
+    assert_eq!(capture(monscope("run cold-start --until").arg(&path)).status, 2);
+    Ok(())
+}
+
+#[test]
+fn lang_selects_chinese() {
+    let has_chinese = |text: String| text.contains(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
+    for args in
+        [&format!("why {STATUS}"), "list", "run --log logs", "picture cold-start", "picture cold-start --moving"]
+    {
+        assert!(has_chinese(stdout(&format!("{args} --lang zh"))), "{args}");
+        assert!(!has_chinese(stdout(args)), "{args}");
+    }
+}
+
+#[test]
+fn no_color_turns_colour_off() {
+    for args in ["list", "--help", "wy", "--unknown"] {
+        let coloured = capture(monscope(args).env("CLICOLOR_FORCE", "1"));
+        assert!((coloured.stdout + &coloured.stderr).contains('\x1b'), "{args}");
+        assert_eq!(capture(monscope(args).env("CLICOLOR_FORCE", "1").env("NO_COLOR", "1")), run(args));
+    }
+}
+
+#[test]
+fn arguments_cannot_control_the_terminal() {
+    for prefix in ["", "--", "help ", "why ", "run --log ", "run x --until ", "run x --format=", "list "] {
+        // With colour on, nothing downstream strips escape sequences.
+        let args = format!("{prefix}\x1b]0;HELLO\x07\u{9b}\nforged");
+        let stderr = capture(monscope(&args).env("CLICOLOR_FORCE", "1")).stderr;
+        assert!(stderr.contains(r"\u001b]0;HELLO\u0007\u009b\u000aforged") && !stderr.contains('\x07'), "{stderr:?}");
+    }
+}
+
+#[test]
+fn a_closed_pipe_is_not_an_error() -> io::Result<()> {
+    for args in ["--help", "list", "completions zsh", "run leader-dies", "picture leader-dies"] {
+        let (_, writer) = io::pipe()?;
+        let output = capture(monscope(args).stdout(writer));
+        assert_eq!((output.status, output.stderr.as_str()), (0, ""), "{args}");
+    }
+    Ok(())
+}
+
+#[test]
+fn completions_cover_the_options() {
+    for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
+        assert!(stdout(&format!("completions {shell}")).contains("until-ms"), "{shell}");
+    }
+}

@@ -1,0 +1,47 @@
+//! Runs the CLI as a process, with a tiny site in place of the page.
+
+mod commands;
+mod picture;
+mod server;
+mod snapshots;
+
+use std::process::{Command, Stdio};
+
+/// Status output in which mon.b leads and mon.a is down.
+const STATUS: &str = "../../../../tests/pasted/mon_status.leader_down.json";
+
+/// The CLI with space-separated arguments, running in `tests/data`.
+fn monscope(args: &str) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_monscope-cli-fixture"));
+    command.args(args.split_terminator(' ')).current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data"));
+    command.env_remove("CLICOLOR_FORCE").env_remove("NO_COLOR").stdin(Stdio::null());
+    command
+}
+
+#[derive(Debug, PartialEq, Eq)]
+struct Output {
+    status: i32,
+    stdout: String,
+    stderr: String,
+}
+
+fn capture(command: &mut Command) -> Output {
+    let output = command.output().expect("the CLI starts");
+    let text = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
+    Output {
+        status: output.status.code().expect("no signal"),
+        stdout: text(output.stdout),
+        stderr: text(output.stderr),
+    }
+}
+
+fn run(args: &str) -> Output {
+    capture(&mut monscope(args))
+}
+
+/// The output of a command that must succeed.
+fn stdout(args: &str) -> String {
+    let output = run(args);
+    assert_eq!(output.status, 0, "{args}: {}", output.stderr);
+    output.stdout
+}

@@ -1,0 +1,65 @@
+//! `monscope picture`.
+
+use std::{fs, io};
+
+use crate::{capture, monscope, run, stdout};
+
+#[test]
+fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
+    let options = "--at 9s,--size 500x400,--width 500,--theme dark,--dark,--notes,--whole,--strip,--from 2s,--to 2s,\
+        --monitors 9";
+    for kind in ["", " --whole", " --strip", " --moving", " --for-page", " --steps slides"] {
+        let draw = |option: &str| -> io::Result<_> {
+            let folder = tempfile::tempdir()?;
+            let scenario = "monitors 3\nnote 1s \"One\"\nat 3s kill 0\nnote 3s \"Two\"";
+            fs::write(folder.path().join("in.txt"), scenario)?;
+            let output = capture(monscope(&format!("picture in.txt{kind} {option}")).current_dir(&folder));
+            assert_eq!(output.status, 0, "{kind} {option}: {}", output.stderr);
+            Ok(((output.stdout, fs::read(folder.path().join("slides/01.svg")).ok()), output.stderr))
+        };
+        let (plain, warnings) = draw("")?;
+        assert_eq!(warnings, "");
+        // Slides always show notes.
+        let is_implied = |option: &str| kind.trim() == option || (kind, option) == (" --steps slides", "--notes");
+        for option in options.split(',').filter(|option| !is_implied(option)) {
+            let (result, warnings) = draw(option)?;
+            let name = option.split(' ').next().unwrap_or_default();
+            assert_eq!(result == plain, warnings.contains(&format!("`{name}` has no effect")), "{kind} {option}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn images_and_animations_have_the_requested_size() {
+    for kind in ["", "--notes", "--moving", "--moving --notes"] {
+        let svg = stdout(&format!("picture cold-start --size 600x500 {kind}"));
+        assert!(svg.contains(r#"viewBox="0 0 600 500""#), "{kind}");
+    }
+}
+
+#[test]
+fn the_last_theme_wins() {
+    assert_eq!(run("picture cold-start --dark --theme light"), run("picture cold-start"));
+    assert_eq!(run("picture cold-start --theme light --dark"), run("picture cold-start --theme dark"));
+}
+
+#[test]
+fn output_goes_to_the_named_file() -> io::Result<()> {
+    let file = tempfile::NamedTempFile::new()?;
+    assert_eq!(capture(monscope("picture cold-start -o").arg(file.path())).stdout, "");
+    assert_eq!(fs::read_to_string(file)?, stdout("picture cold-start -o -"));
+    Ok(())
+}
+
+#[test]
+fn previews_are_written_without_the_page() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    assert_eq!(capture(monscope("write-previews").arg(folder.path()).env("MONSCOPE_FIXTURE", "no-page")).status, 0);
+    let count = |name| fs::read_dir(folder.path().join(name)).map(Iterator::count);
+    let scenarios = stdout("list").lines().count();
+    assert_eq!((count("films")?, count("stills")?), (scenarios, 2 * scenarios));
+    let preview = fs::read_to_string(folder.path().join("films/cold-start.svg"))?;
+    assert_eq!(preview + "\n", stdout("picture cold-start --for-page"));
+    Ok(())
+}

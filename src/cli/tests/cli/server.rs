@@ -1,0 +1,104 @@
+//! The local server.
+
+use std::io::{self, BufRead, BufReader, Write};
+use std::net::TcpStream;
+use std::process::{Child, Stdio};
+
+use crate::{monscope, run};
+
+struct Server {
+    child: Child,
+    port: u16,
+    /// The printed URL after its first slash.
+    location: String,
+}
+
+impl Server {
+    fn start(args: &[&str]) -> Self {
+        let mut child = monscope("--no-browser --port 0").args(args).stdout(Stdio::piped()).spawn().expect("it starts");
+        let mut line = String::new();
+        BufReader::new(child.stdout.take().expect("a pipe")).read_line(&mut line).expect("a line");
+        let url = line.split(' ').find_map(|word| word.strip_prefix("http://127.0.0.1:")?.split_once('/'));
+        let (port, location) = url.expect("a loopback URL");
+        Self { child, port: port.parse().expect("a port"), location: location.to_owned() }
+    }
+
+    /// Returns the status, the headers and the body. HTTP/1.0 avoids chunked encoding.
+    fn request(&self, method: &str, path: &str, host: &str) -> (u16, String, String) {
+        let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it is listening");
+        write!(stream, "{method} {path} HTTP/1.0\r\nHost: {host}\r\n\r\n").expect("it reads");
+        let response = io::read_to_string(stream).expect("it responds");
+        let (head, body) = response.split_once("\r\n\r\n").expect("headers");
+        (head[9..12].parse().expect("a status"), head.to_owned(), body.to_owned())
+    }
+
+    fn get(&self, path: &str) -> Result<String, u16> {
+        let (status, _, body) = self.request("GET", path, "localhost");
+        if status == 200 { Ok(body) } else { Err(status) }
+    }
+
+    fn files_path(&self) -> String {
+        format!("/open/{}/", self.location.strip_prefix("#open=").expect("a token"))
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        let _ = self.child.kill().and_then(|()| self.child.wait());
+    }
+}
+
+#[test]
+fn the_site_is_at_the_root() {
+    let server = Server::start(&["cold-start", "--lang", "zh"]);
+    assert_eq!(server.location, "?scenario=cold-start&lang=zh");
+    assert_eq!(server.get("/?scenario=cold-start").as_deref(), Ok("<mon-scope>"));
+    assert!(server.get("/films/cold-start.svg").is_ok_and(|body| body.starts_with("<svg")));
+    assert_eq!(server.get("/films/unknown.svg"), Err(404));
+    let (_, head, body) = server.request("HEAD", "/page.wasm", "localhost");
+    assert!(head.contains("content-type: application/wasm") && body.is_empty(), "{head}");
+    assert_eq!(server.request("POST", "/", "localhost").0, 405);
+}
+
+#[test]
+fn only_the_named_files_are_served_and_only_with_the_token() {
+    let server = Server::start(&["logs/mon.b.log"]);
+    let files = server.files_path();
+    assert_eq!(server.get(&files).as_deref(), Ok(r#"["mon.b.log"]"#));
+    assert_eq!(server.get(&format!("{files}0")).as_deref(), Ok(include_str!("../data/logs/mon.b.log")));
+    for name in ["1", "-1", "mon.c.log", "../../invalid.txt"] {
+        assert_eq!(server.get(&format!("{files}{name}")), Err(404), "{name}");
+    }
+    let other = Server::start(&["logs/mon.b.log"]).files_path();
+    for path in ["/logs/mon.b.log", "/open/", "/open//0", &other, &format!("{other}0")] {
+        assert_eq!(server.get(path), Err(404), "{path}");
+    }
+}
+
+#[test]
+fn the_host_header_must_be_local() {
+    let server = Server::start(&["logs"]);
+    for path in ["/", &server.files_path()] {
+        for (host, status) in [("127.0.0.1:9000", 200), ("LOCALHOST", 200), ("localhost.invalid", 403), ("", 403)] {
+            assert_eq!(server.request("GET", path, host).0, status, "{host}");
+        }
+    }
+}
+
+#[test]
+fn a_large_log_arrives_complete() -> io::Result<()> {
+    let log = include_str!("../data/logs/mon.b.log").repeat(20_000);
+    let file = tempfile::NamedTempFile::new()?;
+    std::fs::write(&file, &log)?;
+    let server = Server::start(&[&file.path().to_string_lossy()]);
+    assert!(server.get(&format!("{}0", server.files_path())) == Ok(log));
+    Ok(())
+}
+
+#[test]
+fn a_busy_port_is_named() {
+    let server = Server::start(&[]);
+    assert_eq!(server.location, "");
+    let output = run(&format!("--no-browser --port {}", server.port));
+    assert!(output.status == 2 && output.stderr.contains(&format!("port {}", server.port)), "{output:?}");
+}

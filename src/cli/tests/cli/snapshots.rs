@@ -1,0 +1,32 @@
+//! Replays the `$ monscope` lines of each transcript in `tests/snapshots`. `SNAPSHOTS=overwrite` updates the output.
+
+use std::path::Path;
+
+use snapbox::{Data, assert_data_eq};
+
+fn replay(name: &str) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots").join(name);
+    let expected = std::fs::read_to_string(&path).expect("the transcript exists");
+    let entry = |args| {
+        let output = crate::run(args);
+        let stderr: String = output.stderr.lines().map(|line| format!("! {line}").trim().to_owned() + "\n").collect();
+        format!("$ monscope {args}\n{}{stderr}? {}\n", output.stdout, output.status)
+    };
+    let actual: Vec<_> = expected.lines().filter_map(|line| line.strip_prefix("$ monscope ")).map(entry).collect();
+    assert_data_eq!(actual.join("\n"), Data::read_from(&path, None).raw());
+}
+
+#[test]
+fn help() {
+    replay("help.txt");
+}
+
+#[test]
+fn errors() {
+    replay("errors.txt");
+}
+
+#[test]
+fn results() {
+    replay("results.txt");
+}
