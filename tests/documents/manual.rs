@@ -207,7 +207,8 @@ fn program(place: &str, words: &[&str]) {
     // A misspelled command would parse as an input.
     for input in matches.get_raw("inputs").into_iter().flatten().map(|input| input.to_string_lossy()) {
         let is_built_in = gallery::find(&input).is_some();
-        assert!(is_built_in || input.contains(['.', '/']), "{place}: monscope has no command {input}");
+        let is_path = input == "-" || input.contains(['.', '/']);
+        assert!(is_built_in || is_path, "{place}: monscope has no command {input}");
     }
 }
 

@@ -2,15 +2,19 @@
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readFile, readdir, rm } from "node:fs/promises";
+import { mkdtemp, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
+import { LOGS } from "./states.mjs";
 
-const PROGRAM = fileURLToPath(new URL("../../target/test-fast/monscope", import.meta.url));
+const inRepository = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
+const read = (name) => readFile(inRepository(name), "utf8");
+
+const PROGRAM = process.env.MONSCOPE || inRepository("target/bin/monscope");
 const withPage = harness();
 
 /** What a command prints, and its exit status. */
@@ -19,21 +23,85 @@ function run(words, input = "") {
   return { status, stdout, stderr };
 }
 
-test("without words it serves the page, with all its files inside", () =>
+/** Starts the CLI's server, opens the inputs if there are any, and calls `use` with the page and the URL. */
+const withServer = (args, use, input = "") =>
   withPage({}, async (page) => {
-    const program = spawn(PROGRAM, ["--no-browser", "--port", "0"]);
+    const child = spawn(PROGRAM, ["--no-browser", "--port", "0", ...args], { stdio: ["pipe", "pipe", "inherit"] });
     try {
-      const [said] = await once(program.stdout, "data");
-      [page.origin] = /http:\/\/127\.0\.0\.1:\d+/.exec(String(said));
-      // Browsers open connections ahead of time; whoever comes later is served all the same.
-      const idle = Array.from({ length: 12 }, () => connect(Number(new URL(page.origin).port), "127.0.0.1"));
-      await Promise.all(idle.map((socket) => once(socket, "connect")));
-      await page.page.goto(`${page.origin}/?scenario=leader-dies&t=30000&autoplay=0`);
-      await page.region.getByRole("heading", { level: 1 }).filter({ hasText: "mon.b leads" }).waitFor();
-      page.assertNoComplaints();
+      child.stdin.end(input);
+      await once(child.stdout, "readable");
+      const url = new URL(/http:\S+/.exec(child.stdout.read())[0]);
+      page.origin = url.origin;
+      if (args.length > 0) await page.page.goto(url.href);
+      await use(page, url);
     } finally {
-      program.kill();
+      child.kill();
     }
+  });
+
+const waitForTitle = (page, title) =>
+  page.page.waitForFunction((it) => document.querySelector("mon-scope").cluster?.scenario().title === it, title);
+
+test("without arguments it serves the embedded page", () =>
+  withServer([], async (page, url) => {
+    // Browsers open connections ahead of time; those must not block later requests.
+    const idle = Array.from({ length: 12 }, () => connect(Number(url.port), "127.0.0.1"));
+    await Promise.all(idle.map((socket) => once(socket, "connect")));
+    await page.page.goto(`${page.origin}/?scenario=leader-dies&t=30000&autoplay=0`);
+    await page.region.getByRole("heading", { level: 1 }).filter({ hasText: "mon.b leads" }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("it opens a built-in scenario in the requested language", () =>
+  withServer(["cold-start", "--lang", "zh"], async (page) => {
+    await waitForTitle(page, "Cold start");
+    await page.page.locator("section.monscope[lang^=zh]").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("it opens a scenario file, shares it without the token, and rereads it on reload", async (t) => {
+  const folder = await mkdtemp(path.join(tmpdir(), "monscope-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const file = path.join(folder, "my 场景 #1.txt");
+  await writeFile(file, "title First draft\nmonitors 3\n");
+  await withServer([file], async (page, url) => {
+    await waitForTitle(page, "First draft");
+    await page.button("Share").click();
+    const link = await page.region.getByRole("textbox", { name: "Link to this moment" }).inputValue();
+    assert.match(link, /[#&]s=/);
+    assert.ok(!link.includes(url.hash.slice(-32)), link);
+    page.assertNoComplaints();
+
+    await writeFile(file, "title Second draft\nmonitors 3\n");
+    await page.page.reload();
+    await waitForTitle(page, "Second draft");
+
+    await rm(file);
+    await page.page.reload();
+    await page.page.getByRole("alert").filter({ hasText: file }).waitFor();
+  });
+});
+
+test("it opens a lesson", () =>
+  withServer([inRepository("www/course/01-who-leads/lesson.en.txt")], async (page) => {
+    await page.region.getByText("What will the two do first?").first().waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("it diagnoses status output from standard input, even when quoted in an email", async () => {
+  const quoted = (await read("tests/pasted/mon_status.leader_down.json")).replace(/^/gm, "> ");
+  const check = async (page) => {
+    await page.region.getByText("mon.b leads 4 of 5").first().waitFor();
+    page.assertNoComplaints();
+  };
+  await withServer(["-"], check, quoted);
+});
+
+test("it opens several gzipped logs under their names", () =>
+  withServer(LOGS, async (page) => {
+    await page.page.getByText("Read: mon.a.log.gz, mon.b.log.gz and mon.c.log.gz.").waitFor();
+    await page.page.getByRole("heading", { name: "5 elections in 65 s." }).waitFor();
+    page.assertNoComplaints();
   }));
 
 test("embed writes a folder in which a page finds all it needs", async () => {
@@ -62,11 +130,11 @@ test("run and picture take a name, a file or standard input, and tell by their s
   assert.match(run(["picture", "leader-dies", "--moving"]).stdout, /^<svg /);
   /** @type {[string[], RegExp][]} */
   const refused = [
-    [["rnu"], /no command `rnu`/],
-    [["run", "no such file", "--until", "1s"], /no built-in scenario, and no file/],
-    [["run", "-", "--until", "soon"], /`soon`/],
+    [["rnu"], /named `rnu`/],
+    [["run", "no such file", "--until", "1s"], /no file or built-in scenario/],
+    [["run", "-", "--until", "soon"], /'soon'/],
     [["picture", "-"], /there is no text here/],
-    [["embed"], /usage/],
+    [["embed"], /Usage/],
   ];
   for (const [words, why] of refused) {
     const { status, stderr } = run(words);
@@ -74,8 +142,6 @@ test("run and picture take a name, a file or standard input, and tell by their s
     assert.match(stderr, why);
   }
 });
-
-const read = (name) => readFile(new URL(`../../${name}`, import.meta.url), "utf8");
 
 test("why exits with 0 only if the input shows a quorum", async () => {
   const whole = await read("tests/pasted/mon_status.a.json");

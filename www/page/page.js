@@ -15,7 +15,7 @@ cluster.lang = wishes.getAll("lang").pop() || navigator.language;
 
 // The doors stand beside the first story only.
 const doors = cluster.querySelector("nav");
-if (/[?&#](scenario|src?|t|notes|show|embed)\b/.test(location.href)) doors.remove();
+if (/[?&#](scenario|src?|t|notes|show|embed|open)\b/.test(location.href)) doors.remove();
 const more = () => import("./doors.js");
 doors.onclick = (event) => {
   const door = /** @type {Element} */ (event.target).closest("a");
@@ -36,6 +36,33 @@ try {
   });
 } catch {
   // A browser may refuse to keep anything.
+}
+
+/**
+ * Fetches the files named in `monscope FILE...` from the CLI's server, and opens them as dropped files.
+ * @param {string} token
+ */
+async function openLocalFiles(token) {
+  const download = async (/** @type {number | ""} */ index) => {
+    const response = await fetch(`open/${token}/${index}`);
+    if (!response.ok) throw new Error(await response.text());
+    return response;
+  };
+  /** @type {string[]} */
+  const names = await (await download("")).json();
+  const dataTransfer = new DataTransfer();
+  for (const [index, name] of names.entries()) {
+    dataTransfer.items.add(new File([await (await download(index)).blob()], name));
+  }
+  const drop = new DragEvent("drop", { bubbles: true, dataTransfer });
+  cluster.shadowRoot.querySelector(".root > *").dispatchEvent(drop);
+}
+
+// Only a token is accepted, so that a link cannot make the page fetch another URL.
+const token = /^#open=([0-9a-f]{32})$/.exec(location.hash)?.[1];
+if (token) {
+  const showError = async (/** @type {Error} */ error) => (await import("./failure.js")).explain(cluster, error);
+  cluster.addEventListener("monscope-ready", () => openLocalFiles(token).catch(showError), { once: true });
 }
 
 let asker;

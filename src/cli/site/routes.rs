@@ -51,7 +51,8 @@ impl Routes {
         let path = request.uri().path().trim_start_matches('/');
         let response = match path.strip_prefix("open/").and_then(|rest| rest.split_once('/')) {
             Some((token, index)) if token == self.token => self.user_file(index).await,
-            _ => self.site_file(if path.is_empty() { "index.html" } else { path }).await,
+            Some(_) => Some(failure(StatusCode::NOT_FOUND, "this link has expired; use the latest URL from monscope")),
+            None => self.site_file(if path.is_empty() { "index.html" } else { path }).await,
         };
         response.unwrap_or_else(|| failure(StatusCode::NOT_FOUND, "not found"))
     }
@@ -74,7 +75,10 @@ impl Routes {
             let file = self.files.get(index.parse::<usize>().ok()?)?;
             match &file.buffered {
                 Some(bytes) => success(BINARY, full(bytes.clone())),
-                None => success(BINARY, stream(tokio::fs::File::open(&file.path).await.ok()?)),
+                None => match tokio::fs::File::open(&file.path).await {
+                    Ok(file) => success(BINARY, stream(file)),
+                    Err(error) => failure(StatusCode::NOT_FOUND, &format!("{}: {error}", file.path.display())),
+                },
             }
         };
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
