@@ -37,6 +37,7 @@ test-long: setup examples release try test-sphinx test-released test-page-long t
 test-long: ## what takes minutes: older documents, other browsers, all states of small clusters
 	$(env) cargo test --locked --profile test-fast --package monscope-page --test core \
 		-- --ignored --skip find_a_branch
+	$(env) cargo test --locked --profile test-fast --package monscope-cli --lib -- --ignored
 
 setup: ## install what is missing for the tests
 	@.ci/setup test
