@@ -5,11 +5,13 @@ use monscope_core::paste;
 use monscope_core::player::api::json_lines::line;
 use monscope_core::player::what_if::as_printed;
 use monscope_core::scenario::{self, Led, Origin, Scenario};
-use monscope_core::text::{Said, translation};
+use monscope_core::text::Said;
 use monscope_core::view::diagnosis::{Diagnosis, Words, diagnose as diagnosis_of};
 use monscope_core::view::wording::{Lang, Phrase};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
+
+use crate::language;
 
 /// A document as the page reads it, and what there is to say of the one that it was made from.
 #[wasm_bindgen(getter_with_clone)]
@@ -18,17 +20,12 @@ pub struct Read {
     pub remarks: Vec<String>,
 }
 
-/// All is said in these words: see `text::translation`.
-#[wasm_bindgen]
-pub fn learn(words: String) {
-    translation::learn(words);
-}
-
 /// `nameless`: with neutral names instead of those of somebody's cluster.
 #[wasm_bindgen]
-pub fn read(file: &[u8], nameless: bool) -> Result<Read, JsError> {
-    let mut scenario = paste::read_bytes(file).map_err(|error| JsError::new(&error.text(Lang::En)))?;
-    let remarks = from_ceph(&scenario).iter().chain(&scenario.import_remarks).map(|said| said.text(Lang::En)).collect();
+pub fn read(file: &[u8], nameless: bool, tag: &str) -> Result<Read, JsError> {
+    let lang = language(tag);
+    let mut scenario = paste::read_bytes(file).map_err(|error| JsError::new(&error.text(lang)))?;
+    let remarks = from_ceph(&scenario).iter().chain(&scenario.import_remarks).map(|said| said.text(lang)).collect();
     if nameless {
         scenario = scenario.without_names();
     }
@@ -37,14 +34,14 @@ pub fn read(file: &[u8], nameless: bool) -> Result<Read, JsError> {
 
 /// What is said where a folder was dropped.
 #[wasm_bindgen]
-pub fn folder() -> String {
-    Lang::En.say(Phrase::PasteFolder).to_owned()
+pub fn folder(tag: &str) -> String {
+    language(tag).say(Phrase::PasteFolder).to_owned()
 }
 
 /// What is said where several files were.
 #[wasm_bindgen(js_name = onlyOne)]
-pub fn only_one(name: &str, count: u32) -> String {
-    Phrase::PasteFirst.with("name", name).with("count", u64::from(count)).text(Lang::En)
+pub fn only_one(name: &str, count: u32, tag: &str) -> String {
+    Phrase::PasteFirst.with("name", name).with("count", u64::from(count)).text(language(tag))
 }
 
 /// What was taken over from Ceph, and what wasn't.
@@ -71,18 +68,35 @@ struct Panel {
     pages: Vec<(&'static str, &'static str)>,
 }
 
-const CLINIC: &str = include_str!("../../docs/clinic.md");
+const CLINICS: &[(Lang, &str)] =
+    &[(Lang::En, include_str!("../../docs/clinic.md")), (Lang::Zh, include_str!("../../docs/clinic.zh.md"))];
+
+/// The titles of the troubleshooting guides, which are the headings in `CLINICS`.
+const GUIDES: [Phrase; 6] = [
+    Phrase::ClinicTooFew,
+    Phrase::ClinicOutside,
+    Phrase::ClinicAgain,
+    Phrase::ClinicComesAndGoes,
+    Phrase::ClinicLost,
+    Phrase::ClinicRestart,
+];
+
+/// The Markdown of the guide with this title, in English if it has no translation.
+fn guide(title: &str, lang: Lang) -> Option<&'static str> {
+    let phrase = GUIDES.into_iter().find(|phrase| lang.say(*phrase) == title)?;
+    [lang, Lang::En].into_iter().find_map(|lang| {
+        let (_, clinic) = CLINICS.iter().find(|(known, _)| *known == lang)?;
+        let mut sections = clinic.split("\n## ").filter_map(|section| section.split_once('\n'));
+        sections.find_map(|(heading, text)| (heading == lang.say(phrase)).then_some(text))
+    })
+}
 
 /// As JSON. `undefined`: nobody asked Ceph about this cluster.
 #[wasm_bindgen]
-pub fn diagnose(document: &str) -> Option<String> {
+pub fn diagnose(document: &str, tag: &str) -> Option<String> {
+    let lang = language(tag);
     let scenario = scenario::read(document).ok()?;
-    let found = diagnosis_of(&scenario, Lang::En)?;
-    let clinic: Vec<_> = CLINIC.split("\n## ").filter_map(|page| page.split_once('\n')).collect();
-    let page = |fits: &&'static str| {
-        let (_, text) = clinic.iter().find(|(title, _)| Lang::En.say(Phrase::of(title)) == *fits)?;
-        Some((*fits, *text))
-    };
-    let pages = found.clinic.iter().filter_map(page).collect();
-    Some(line(&Panel { found, words: Words::new(Lang::En), pages }))
+    let found = diagnosis_of(&scenario, lang)?;
+    let pages = found.clinic.iter().filter_map(|title| Some((*title, guide(title, lang)?))).collect();
+    Some(line(&Panel { found, words: Words::new(lang), pages }))
 }

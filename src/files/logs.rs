@@ -6,8 +6,10 @@ use monscope_core::mon::Time;
 use monscope_core::player::api::json_lines::line;
 use monscope_core::scenario::Scenario;
 use monscope_core::view::recorded::{Recorded, Window};
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::view::wording::Phrase;
 use wasm_bindgen::prelude::*;
+
+use crate::language;
 
 /// Does a file begin like a log?
 #[wasm_bindgen(js_name = isLog)]
@@ -17,20 +19,20 @@ pub fn begins_like_log(head: &[u8]) -> bool {
 
 /// What is said of the scenario that stands for them.
 #[wasm_bindgen]
-pub fn simulated() -> String {
-    Lang::En.say(Phrase::RecordedSimulated).to_owned()
+pub fn simulated(tag: &str) -> String {
+    language(tag).say(Phrase::RecordedSimulated).to_owned()
 }
 
 /// What is said where logs tell nothing of monitors.
 #[wasm_bindgen(js_name = nothingOfMonitors)]
-pub fn nothing_of_monitors() -> String {
-    Lang::En.say(Phrase::RecordedNothing).to_owned()
+pub fn nothing_of_monitors(tag: &str) -> String {
+    language(tag).say(Phrase::RecordedNothing).to_owned()
 }
 
 /// What is said while they are read: how far it is, and the way to stop.
 #[wasm_bindgen(js_name = readingWords)]
-pub fn reading_words() -> Vec<String> {
-    [Phrase::RecordedReading, Phrase::RecordedStop].map(|phrase| Lang::En.template(phrase).to_owned()).into()
+pub fn reading_words(tag: &str) -> Vec<String> {
+    [Phrase::RecordedReading, Phrase::RecordedStop].map(|phrase| language(tag).template(phrase).to_owned()).into()
 }
 
 /// Reads logs, one after the other.
@@ -70,28 +72,30 @@ const TOLD: usize = 160;
 #[wasm_bindgen]
 impl Recording {
     /// The scenario that gives the same rhythm.
-    pub fn simulated(&self) -> String {
+    pub fn simulated(&self, tag: &str) -> String {
         let run = self.0.run();
-        like_this(run).unwrap_or_else(|| Scenario::of(run.members().len().max(1))).to_text()
+        let Some(mut scenario) = like_this(run) else { return Scenario::of(run.members().len().max(1)).to_text() };
+        scenario.title = Phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(language(tag));
+        scenario.to_text()
     }
 
     /// `is_cut`: somebody stopped the reading.
-    pub fn overview(&self, is_cut: bool) -> String {
-        line(&self.0.overview(is_cut, Lang::En))
+    pub fn overview(&self, is_cut: bool, tag: &str) -> String {
+        line(&self.0.overview(is_cut, language(tag)))
     }
 
-    pub fn stage(&self, at_ms: f64, width: f32, height: f32, text: f32) -> String {
-        line(&self.0.stage(time(at_ms), (width, height), text, Lang::En))
+    pub fn stage(&self, at_ms: f64, width: f32, height: f32, text: f32, tag: &str) -> String {
+        line(&self.0.stage(time(at_ms), (width, height), text, language(tag)))
     }
 
-    pub fn strip(&self, window: JsValue) -> Result<String, JsError> {
+    pub fn strip(&self, window: JsValue, tag: &str) -> Result<String, JsError> {
         let window: Window = serde_wasm_bindgen::from_value(window)?;
-        Ok(line(&self.0.strip(&window, Lang::En)))
+        Ok(line(&self.0.strip(&window, language(tag))))
     }
 
     /// What happened around an instant, and how much of that had happened by then.
-    pub fn told(&self, at_ms: f64, mon: Option<usize>) -> String {
-        line(&self.0.told(time(at_ms), mon, TOLD, Lang::En))
+    pub fn told(&self, at_ms: f64, mon: Option<usize>, tag: &str) -> String {
+        line(&self.0.told(time(at_ms), mon, TOLD, language(tag)))
     }
 
     /// When the next thing happens, or the last one did, in milliseconds.

@@ -6,4 +6,11 @@ mod documents;
 mod logs;
 mod pictures;
 
+use monscope_core::text::Lang;
+
+/// One worker serves every element of a page, so each call names its language.
+fn language(tag: &str) -> Lang {
+    Lang::from_tag(tag).unwrap_or_default()
+}
+
 const fn main() {}

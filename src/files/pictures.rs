@@ -14,6 +14,8 @@ use wasm_bindgen::prelude::*;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
+use crate::language;
+
 /// The width of a film, as on a page of text, in pixels.
 const WIDTH: f32 = 760.0;
 
@@ -21,8 +23,8 @@ const WIDTH: f32 = 760.0;
 const FINE: f32 = 2.4;
 
 /// All that is worth seeing of a run, drawn in a font that is so wide.
-fn read(document: &str, text: f32) -> Result<(Scenario, Shot), JsError> {
-    let scenario = scenario::read(document).map_err(|error| JsError::new(&error.to_string()))?;
+fn read(document: &str, text: f32, lang: Lang) -> Result<(Scenario, Shot), JsError> {
+    let scenario = scenario::read(document).map_err(|error| JsError::new(&error.text(lang)))?;
     let (from, to) = whole_story(&scenario);
     let shot = Shot {
         from,
@@ -33,7 +35,7 @@ fn read(document: &str, text: f32) -> Result<(Scenario, Shot), JsError> {
         height: None,
         text,
         still: busiest(&scenario).clamp(from, to),
-        lang: Lang::En,
+        lang,
     };
     Ok((scenario, shot))
 }
@@ -46,8 +48,9 @@ pub fn moving(
     font: String,
     light: Vec<String>,
     dark: Vec<String>,
+    tag: &str,
 ) -> Result<String, JsError> {
-    let (scenario, shot) = read(document, text)?;
+    let (scenario, shot) = read(document, text, language(tag))?;
     let light = Palette { colours: light, font: font.clone() };
     let dark = Palette { colours: dark, font };
     Ok(svg(&film(&scenario, &shot), Colours::Own(&light, Some(&dark))))
@@ -72,8 +75,8 @@ impl Slide {
 
 /// One picture for each step of the run.
 #[wasm_bindgen]
-pub fn steps(document: &str, text: f32) -> Result<Vec<Slide>, JsError> {
-    let (scenario, shot) = read(document, text)?;
+pub fn steps(document: &str, text: f32, tag: &str) -> Result<Vec<Slide>, JsError> {
+    let (scenario, shot) = read(document, text, language(tag))?;
     let drawn = |picture: Picture| {
         let mut commands = Commands::new(picture.size, FINE, (0.0, picture.size.0));
         commands.add(&picture.shapes);

@@ -32,7 +32,6 @@ use super::stage::ring::Ring;
 use super::stage::{legend, prose, verdict};
 use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui};
 use super::timeline::use_strip;
-use crate::page::browser::words::{attr, say};
 
 /// With more monitors than that, a small ring leaves no corner free.
 const MANY: usize = 12;
@@ -126,7 +125,7 @@ pub fn App(props: &AppProps) -> Html {
     };
     let tab = if panels::shows_tools(&page) { "tools" } else { "panel" };
     let content = html! {
-        <section class="monscope" aria-label={attr(page.lang, Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
+        <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root} data-theme={page.theme_name()} data-tab={tab} data-reads={page.reads.to_string()}
             data-over={page.settings.then_some("settings")} data-tour={page.tour.map(tour::part_at)}
             data-stops={page.stops.then_some("")} data-armed={(page.tool != Tool::Select).then_some("")}
@@ -191,7 +190,7 @@ pub fn App(props: &AppProps) -> Html {
             { dialog(&page, opening.standalone) }
             <Sheet standalone={opening.standalone} />
             if page.dragging {
-                <div class="drop"><p>{ say(page.lang, Phrase::PasteDrop) }</p></div>
+                <div class="drop"><p>{ page.lang.say(Phrase::PasteDrop) }</p></div>
             }
         </section>
     };

@@ -62,10 +62,12 @@ fn write_gallery(gallery: &Path, site: &Path) -> Result<()> {
     Ok(fs::write(site.join("gallery.txt"), text)?)
 }
 
+/// Writes the catalogs that only scripts read. The others are compiled into the wasm.
 fn write_languages(sources: &Sources, site: &Path) -> Result<()> {
-    for (dir, name) in [("text", "questions.en.txt"), ("text", "questions.zh.txt"), ("view/wording", "branches.en.txt")]
-    {
-        copy_file(&sources.core.join(dir).join(name), &site.join(name))?;
+    for (name, path) in list_files(&sources.core.join("text"))? {
+        if name.starts_with("questions.") {
+            copy_file(&path, &site.join(name))?;
+        }
     }
     let mut languages = BTreeMap::<String, String>::new();
     for (name, path) in list_files(&sources.page.join("www/languages"))? {
@@ -73,10 +75,7 @@ fn write_languages(sources: &Sources, site: &Path) -> Result<()> {
             languages.entry(tag.to_owned()).or_default().push_str(&fs::read_to_string(path)?);
         }
     }
-    for (tag, mut text) in languages {
-        let branches = |tag: &str| fs::read_to_string(sources.core.join(format!("view/wording/branches.{tag}.txt")));
-        text += &branches(&tag).or_else(|_| branches("en"))?;
-        text += &fs::read_to_string(sources.page.join(format!("docs/clinic.{tag}.md"))).unwrap_or_default();
+    for (tag, text) in languages {
         fs::write(site.join(format!("words.{tag}.txt")), text)?;
     }
     Ok(())

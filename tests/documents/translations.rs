@@ -77,6 +77,44 @@ fn every_catalog_matches_the_english_texts() {
     assert!(errors.is_empty(), "\n{}\n\nSee docs/translating.md.\n", errors.join("\n"));
 }
 
+/// The entries of the `WORDS` object in a script.
+fn script_texts(script: &str) -> Vec<(String, &str)> {
+    let lines = script.lines().skip_while(|line| *line != "const WORDS = {").take_while(|line| *line != "};");
+    let entries = lines.filter_map(|line| line.trim().strip_suffix("\",")?.split_once(": \""));
+    entries.map(|(id, text)| (id.to_owned(), text)).collect()
+}
+
+#[test]
+fn the_catalogs_of_the_scripts_match_their_english_texts() {
+    let page = include_str!("../../index.html").split_once("<main>").expect("the content").1;
+    let page = page.split_once("<noscript>").expect("the fallback").0;
+    let mut doors = script_texts(include_str!("../../www/page/doors.js"));
+    for (tag, text) in page.split('<').filter_map(|element| element.split_once('>')) {
+        let attribute = |name: &str| tag.split_once(&format!("{name}=\""))?.1.split('"').next();
+        if !["", "monscope"].contains(&text.trim()) {
+            doors.push((attribute("data-text").expect("each text has an id").to_owned(), text));
+        }
+        if let Some(label) = attribute("aria-label") {
+            doors.push((attribute("data-label").expect("each label has an id").to_owned(), label));
+        }
+    }
+    let failure = script_texts(include_str!("../../www/element/failure.js"));
+    let questions = parse_catalog(include_str!("../../src/core/text/questions.en.txt")).flatten();
+    let questions = questions.map(|(id, text)| (id.to_owned(), text)).collect();
+    for tag in Lang::ALL.iter().filter(|lang| **lang != Lang::En).map(|lang| lang.tag()) {
+        for (path, english) in [
+            (format!("www/languages/{tag}/doors.txt"), &doors),
+            (format!("www/languages/{tag}/failure.txt"), &failure),
+            (format!("src/core/text/questions.{tag}.txt"), &questions),
+        ] {
+            let source = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&path)).unwrap_or_default();
+            assert_eq!(check(&source, english), [""; 0], "{path}");
+        }
+    }
+    let tags: Vec<_> = Lang::ALL.iter().map(|lang| lang.tag()).collect();
+    assert!(include_str!("../../www/element/telling.js").contains(&format!("const LANGUAGES = {tags:?};")));
+}
+
 #[test]
 fn mistakes_in_a_catalog_are_reported() {
     let english = [("A", "one {n}"), ("B", "two"), ("C", "three")].map(|(id, text)| (id.to_owned(), text));

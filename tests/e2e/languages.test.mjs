@@ -1,7 +1,9 @@
 // The page in Chinese: asked for by its address, by the browser or by the page around it.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { LOGS } from "./states.mjs";
 
 const withPage = harness();
 
@@ -134,4 +136,114 @@ test("a film that stands for a Chinese cluster moves, and says nothing in Englis
     const words = (await film.locator("text").allTextContents()).filter((text) => /[a-z]{2}/.test(text));
     assert.deepEqual([...new Set(words)].sort(), ["mon.a", "mon.b", "mon.c", "mon.d", "mon.e"]);
     await page.page.getByRole("button", { name: "开始" }).waitFor();
+  }));
+
+const TEXTS = {
+  en: {
+    region: "Monitor cluster", leads: "mon.b leads in epoch 6", why: "Why", typo: "did you mean `kill`?",
+    branch: "Reads its election epoch from the disk.", reference: "in the reference",
+    export: "Export", animation: "Moving picture of the run (SVG)", title: "The leader dies", open: "Open a file",
+    diagnosis: "Diagnosis", guide: "Too few monitors are left", advice: "A quorum needs more than half of those in",
+    logs: "Your logs", summary: /^5 elections in 65 s\.$/, recorded: /^mon\.c leads/, question: "Choose an answer.",
+    failure: "monscope could not start:", copy: "Copy",
+  },
+  zh: {
+    region: "monitor 集群", leads: "mon.b 是 epoch 6 的 leader", why: "为什么", typo: "你是不是想写 `kill`？",
+    branch: "从磁盘读出选举 epoch。", reference: "在参考中查看",
+    export: "导出", animation: "运行过程的动画（SVG）", title: "leader 宕机", open: "打开文件",
+    diagnosis: "诊断", guide: "存活的 monitor 太少", advice: "先查清每个失联的 monitor",
+    logs: "你的日志", summary: /^65 [^。]*选举。$/, recorded: /^mon\.c 是/, question: "选一个答案。",
+    failure: "monscope 无法启动：", copy: "复制",
+  },
+};
+
+/**
+ * Starts one element per language on the same page, then calls `check` for each.
+ * @param {string} attributes
+ * @param {string} scenario
+ * @param {(element: import("playwright-core").Locator, texts: typeof TEXTS.en) => Promise<unknown>} check
+ */
+const inBothLanguages = (attributes, scenario, check, order = ["zh", "en"]) =>
+  withPage({ viewport: { width: 1440, height: 1800 } }, async (page) => {
+    await page.openFixture("host.html");
+    for (const lang of order) {
+      await page.page.evaluate(
+        (html) =>
+          new Promise((settled) => {
+            for (const name of ["monscope-ready", "monscope-error"]) addEventListener(name, () => settled(name));
+            document.body.insertAdjacentHTML("beforeend", html);
+          }),
+        `<mon-scope lang="${lang}" ${attributes}>${scenario}</mon-scope>`,
+      );
+    }
+    for (const lang of order) await check(page.page.locator(`mon-scope[lang=${lang}]`), TEXTS[lang]);
+    page.assertNoComplaints();
+  });
+
+const FULL = 'scenario="leader-dies" t="30000"';
+
+async function openFiles(element, texts, files) {
+  await element.getByRole("region", { name: texts.region, exact: true }).press("o");
+  await element.getByRole("dialog").getByLabel(texts.open).setInputFiles(files);
+}
+
+for (const order of [["zh", "en"], ["en", "zh"]]) {
+  test(`two languages on one page, ${order[0]} first: stage, Why panel and API errors`, () =>
+    inBothLanguages(FULL, "", async (element, texts) => {
+      await element.getByRole("heading", { name: texts.leads }).waitFor();
+      await element.getByRole("tab", { name: texts.why }).click();
+      await element.getByRole("button", { name: texts.reference }).first().click();
+      await element.getByRole("dialog").getByText(texts.branch).first().waitFor();
+      await element.page().keyboard.press("Escape");
+      const mistake = element.evaluate((/** @type {any} */ { cluster }) => cluster.apply({ do: "kil", mon: 0 }));
+      await assert.rejects(mistake, (/** @type {Error} */ error) => error.message.includes(texts.typo));
+    }, order));
+}
+
+test("two languages on one page: start-up errors", () =>
+  inBothLanguages("", "monitors 3\nat 5s kil 0", (element, texts) =>
+    element.getByRole("alert").filter({ hasText: texts.failure }).filter({ hasText: texts.typo }).waitFor()));
+
+test("two languages on one page: questions", () =>
+  inBothLanguages("", 'monitors 3\nask 0s "How many?" "one leader"* "no leader"', (element, texts) =>
+    element.getByText(texts.question).waitFor()));
+
+test("two languages on one page: exports from the shared worker", () =>
+  inBothLanguages(FULL, "", async (element, texts) => {
+    await element.getByRole("button", { name: texts.export, exact: true }).click();
+    const [download] = await Promise.all([
+      element.page().waitForEvent("download"),
+      element.getByRole("menuitem", { name: texts.animation }).click(),
+    ]);
+    const text = (await readFile(await download.path(), "utf8")).replace(/<[^>]*>/g, "");
+    for (const expected of [texts.title, texts.leads]) assert.ok(text.includes(expected), expected);
+  }));
+
+test("two languages on one page: diagnosis and its guides", () =>
+  inBothLanguages(FULL, "", async (element, texts) => {
+    const status =
+      "e3: 3 mons at {a=10.0.0.1:6789/0,b=10.0.0.2:6789/0,c=10.0.0.3:6789/0}, election epoch 8, quorum 0 a";
+    await openFiles(element, texts, { name: "stat.txt", mimeType: "text/plain", buffer: Buffer.from(status) });
+    const diagnosis = element.getByRole("region", { name: texts.diagnosis });
+    await diagnosis.getByText(texts.guide, { exact: true }).click();
+    await diagnosis.getByText(texts.advice).waitFor();
+  }));
+
+test("two languages on one page: logs", () =>
+  inBothLanguages(FULL, "", async (element, texts) => {
+    await openFiles(element, texts, LOGS);
+    const logs = element.getByRole("region", { name: texts.logs });
+    await logs.getByRole("heading", { name: texts.summary }).waitFor();
+    await logs.press("End");
+    await logs.getByRole("heading", { name: texts.recorded }).waitFor();
+
+    const command = "systemctl status ceph-mon@b";
+    await element.page().context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    const copy = logs.locator(".next-step", { hasText: command }).first().getByRole("button", {
+      name: texts.copy,
+      exact: true,
+    });
+    await copy.click();
+    await copy.waitFor({ state: "detached" });
+    assert.equal(await element.evaluate(() => navigator.clipboard.readText()), command);
   }));

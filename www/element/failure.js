@@ -23,11 +23,12 @@ function isTooOld() {
   }
 }
 
-/** @param {Error} error */
-async function reasonFor(error) {
-  const { say } = await import("./files.js").catch(() => ({ say: (/** @type {string} */ text) => text }));
-  if (isTooOld()) return say(WORDS.old);
-  return window.WebAssembly ? `${say(WORDS.start)} ${error.message}` : say(WORDS.wasm);
+/** @param {HTMLElement} element @param {Error} error */
+async function reasonFor(element, error) {
+  const translated = await import("./language.js").then(({ translations }) => translations(element), () => ({}));
+  const words = { ...WORDS, ...translated };
+  if (isTooOld()) return words.old;
+  return window.WebAssembly ? `${words.start} ${error.message}` : words.wasm;
 }
 
 /** The text of a built-in scenario; empty if it can't be had. */
@@ -51,7 +52,7 @@ function make(tag, text, attributes = {}) {
 export async function explain(element, error) {
   const { path = "", line = null, column = null } = error;
   const root = element.shadowRoot;
-  const message = await reasonFor(error);
+  const message = await reasonFor(element, error);
   const view = make("div", "", { class: "failure", tabindex: "0" });
   view.append(make("p", message, { role: "alert" }));
   // The film of the same run needs no wasm.

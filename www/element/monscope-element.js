@@ -3,25 +3,21 @@
 import { printAll } from "./paper.js";
 import { Poster } from "./poster.js";
 import { room } from "./room.js";
-import { tell, textOf } from "./telling.js";
+import { languageOf, tell, textOf } from "./telling.js";
 
 // Each address in full, so that tools which pack pages (Vite, webpack) find the files, take them along and rename them.
 const WASM = new URL("monscope-page_bg.wasm", import.meta.url);
 // Style sheets by the name of `.css` they would take for those of the site.
 const SHEET = new URL("monscope.sheet.txt", import.meta.url);
 
-/** What the wasm asks for by name: addresses, and the sentences of another language than English. */
-const FILES = {
-  branches: new URL("branches.en.txt", import.meta.url).href,
-  "branches.en.txt": new URL("branches.en.txt", import.meta.url).href,
-};
-/** The other languages, by their tags. */
-const LANGUAGES = {
-  zh: new URL("words.zh.txt", import.meta.url).href,
-};
+/** URLs that the wasm asks for by file name. */
+const FILES = { "monscope.sheet.txt": SHEET.href };
 
-/** Where its language stands, if that isn't English. */
-const languageOf = (host) => LANGUAGES[host.closest("[lang]")?.lang.slice(0, 2)];
+/** Translates the standalone page, which stays in English if that fails. @param {HTMLElement} host */
+async function translatePage(host) {
+  if (!host.hasAttribute("from-address") || languageOf(host) === "en") return;
+  await import("./language.js").then((language) => language.translatePage(host)).catch(() => {});
+}
 
 async function fetchText(address) {
   const response = await fetch(address);
@@ -32,8 +28,8 @@ async function fetchText(address) {
 /** Fetches something once for all elements. A failure is forgotten, so that a later element tries again. */
 function once(load) {
   let loading;
-  return (...given) => {
-    loading ??= load(...given).catch((error) => {
+  return () => {
+    loading ??= load().catch((error) => {
       loading = undefined;
       throw error;
     });
@@ -52,21 +48,15 @@ const loadSheet = once(async () => {
   made.replaceSync(older ? older.spell(text) : text);
   return made;
 });
-/**
- * What a cluster needs. It is asked for all at once: a chain of requests takes long on a slow line. All clusters of a
- * page speak the language of the first.
- */
-const loadWasm = once(async (host) => {
-  const language = languageOf(host);
-  // Without its sentences, the page is in English.
-  const learnt = language && import("./language.js").then(({ learn }) => learn(language, FILES)).catch(() => {});
+/** Loads what a cluster needs in parallel: a chain of requests takes long on a slow connection. */
+const loadWasm = once(async () => {
   const wasm = fetch(WASM);
   // Whoever waits for it is told.
   wasm.catch(() => {});
   const files = [import("./monscope-page.js"), import("./apart.js"), import("./monscope.js")];
   const [{ default: init, mount }, { paintApart, paintHere, painter }, api] = await Promise.all(files);
   const started = init({ module_or_path: wasm });
-  await Promise.all([started, paintApart(started), learnt]);
+  await Promise.all([started, paintApart(started)]);
   // For what the other thread can't do.
   paintHere().catch(() => {});
   /** What the wasm can't have by itself. */
@@ -198,7 +188,8 @@ class MonScope extends Base {
       const language = languageOf(this);
       // What is small is asked for first.
       const picture = Promise.all([poster.fetch(), loadSheet()]);
-      let all = spares ? undefined : Promise.all([textOf(this), loadWasm(this)]);
+      const load = () => Promise.all([textOf(this), loadWasm(), translatePage(this)]);
+      let all = spares ? undefined : load();
       // Told below.
       all?.catch(() => {});
       const [, sheet] = await picture;
@@ -211,7 +202,7 @@ class MonScope extends Base {
         await poster.touched(language);
         // Who starts it wants to see it move.
         this.setAttribute("autoplay", "");
-        all = Promise.all([textOf(this), loadWasm(this)]);
+        all = load();
       }
       const [text, { Cluster, mount, release }] = await all;
       if (isOver()) return;

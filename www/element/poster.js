@@ -114,7 +114,7 @@ export class Poster {
 
   /**
    * Shows it, once the element has its style. Films speak English: elsewhere they do without words.
-   * @param {string} [language] not English
+   * @param {string} language
    */
   show(language) {
     const { at, count, plays, tells, isBare, standalone, show, theme } = this.#wishes;
@@ -141,7 +141,7 @@ export class Poster {
     const film = ring.querySelector("svg");
     if (!film) return;
     this.#film = film;
-    for (const text of language ? film.querySelectorAll("text") : []) {
+    for (const text of language !== "en" ? film.querySelectorAll("text") : []) {
       if (/[a-z]{2}/.test(text.textContent.replace(/mon\.\S+/, ""))) text.remove();
     }
     film.pauseAnimations();
@@ -153,7 +153,7 @@ export class Poster {
     const begin = at ?? (tells && !isBare && notes.length ? Number(notes[0].dataset.at) : 0);
     film.setCurrentTime(between(this.#clock, 1, 0, begin) / 1000);
     const told = notes.filter((note) => Number(note.dataset.at) <= begin).at(-1);
-    if (tells && told && !language) view.querySelector(".note").textContent = told.textContent;
+    if (tells && told && language === "en") view.querySelector(".note").textContent = told.textContent;
     const next = tells && notes.find((note) => Number(note.dataset.at) > begin);
     if (next) this.#until = Number(next.dataset.at);
   }
@@ -179,11 +179,11 @@ export class Poster {
 
   /**
    * Waits until somebody wants more than the picture: a click or a key on the button that it shows.
-   * @param {string} [language] not English
+   * @param {string} language
    */
   async touched(language) {
     const button = Object.assign(document.createElement("button"), { className: "solid load", textContent: "Start" });
-    if (language) {
+    if (language !== "en") {
       import("./language.js").then(async ({ short }) => (button.textContent = (await short(this.#host)).start));
     }
     this.#host.shadowRoot.append(button);

@@ -23,6 +23,18 @@ export async function textOf(element) {
   return own.map((node) => node.textContent).join("");
 }
 
+/** The tags of `Lang::ALL`, which are needed before the wasm has loaded. */
+const LANGUAGES = ["en", "zh"];
+
+/**
+ * The language of the nearest `lang` attribute, or English if that language is not supported.
+ * @param {Element} element
+ */
+export function languageOf(element) {
+  const tag = element.closest("[lang]")?.getAttribute("lang").toLowerCase().split(/[-_.]/)[0];
+  return LANGUAGES.includes(tag) ? tag : "en";
+}
+
 /**
  * The title in a scenario's text.
  * @param {string} text

@@ -1,5 +1,11 @@
 // What the doors beside the first story lead to. Fetched when somebody takes one, or has a run to go back to.
-import { say } from "./files.js";
+import { translations } from "./language.js";
+import { galleryText } from "./monscope-page.js";
+import { languageOf } from "./telling.js";
+
+const WORDS = {
+  last: "Your last run:",
+};
 
 /**
  * Opens the window for what Ceph printed, by its key.
@@ -14,11 +20,13 @@ export function paste(cluster) {
  * Adds the way to the last run, which is kept as address, moment and document.
  * @param {HTMLElement} doors
  */
-export function last(doors) {
+export async function last(doors) {
   const [, moment, ...lines] = localStorage["monscope-last"].split("\n");
   const text = lines.join("\n");
   const door = document.createElement("a");
   door.href = `#${moment.replace("#", "")}&s=${encodeURIComponent(text)}`;
-  door.textContent = `${say("Your last run:")} ${say(/^title "?(.*?)"?$/m.exec(text)?.[1] ?? "")}`;
+  const words = { ...WORDS, ...(await translations(doors)) };
+  const title = /^title "?(.*?)"?$/m.exec(text)?.[1] ?? "";
+  door.textContent = `${words.last} ${galleryText(title, languageOf(doors))}`;
   doors.append(door);
 }

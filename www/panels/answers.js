@@ -1,5 +1,4 @@
 // How an answer is written, and where it can be given besides its button: on a monitor, or a stretch of the timeline.
-import { say as told } from "./files.js";
 import { make } from "./words.js";
 
 /** @typedef {{ text: string, right?: boolean, because?: string }} Answer */
@@ -47,7 +46,7 @@ export function label(answer, ask, monitors, say) {
   if (stretch) return say("in", { from: seconds(stretch.from - ask.at_ms), to: seconds(stretch.to - ask.at_ms) });
   const mon = monitors[monitorOf(answer, monitors)];
   if (mon) return `mon.${mon.name}`;
-  return answer.text === "none" ? say("nobody") : told(answer.text);
+  return answer.text === "none" ? say("nobody") : answer.text;
 }
 
 /**

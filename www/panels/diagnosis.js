@@ -1,5 +1,6 @@
 // What is wrong with a cluster that Ceph printed, as a part of the page. The sentences come from the wasm.
-import { ask, clinic } from "./files.js";
+import { ask } from "./files.js";
+import { languageOf } from "./telling.js";
 import { dress, make, prose } from "./words.js";
 
 const SHEET = new URL("diagnosis.sheet.txt", import.meta.url);
@@ -40,7 +41,7 @@ function pageOf(text) {
  * @param {(scenario: string, at: number) => void} show plays a run from an instant on, in milliseconds
  */
 export async function fill(section, scenario, show) {
-  const [answer] = await Promise.all([ask("diagnose", scenario), dress(section, SHEET)]);
+  const [answer] = await Promise.all([ask("diagnose", languageOf(section), scenario), dress(section, SHEET)]);
   // Whoever watches a run that proves something reads on.
   if (!answer || section.dataset.answer === answer) return;
   section.dataset.answer = answer;
@@ -84,10 +85,7 @@ export async function fill(section, scenario, show) {
     ...found.notes.map((text) => make("p", {}, ...prose(text))),
     checks(found.checks, words),
     make("h3", {}, words.clinic),
-    ...pages.map(([title, text]) => {
-      const own = clinic.find((page) => page.startsWith(`${title}\n`))?.slice(title.length);
-      return make("details", {}, make("summary", {}, title), ...pageOf(own ?? text));
-    }),
+    ...pages.map(([title, text]) => make("details", {}, make("summary", {}, title), ...pageOf(text))),
   );
 }
 

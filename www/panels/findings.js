@@ -3,10 +3,18 @@ import { make, prose } from "./words.js";
 
 /** @typedef {"in_log" | "concluded" | "unknown"} Known */
 /** @typedef {{ file: string, number: number, text: string }} Proof */
-/** @typedef {{ known: Known, text: string, next: string | null, at_ms: [number, number], lines: Proof[] }} Found */
+/**
+ * @typedef {{
+ *   known: Known, text: string, next: string | null, command: string | null, at_ms: [number, number], lines: Proof[],
+ * }} Found
+ */
 /** @typedef {{ at_ms: number, clock: string, known: Known, text: string, because: string[], lines: Proof[] }} Told */
 /** @typedef {Record<string, string>} Words */
-/** @typedef {{ read: string, remarks: string[], head: string, findings: Found[], words: Words }} Overview */
+/**
+ * @typedef {{
+ *   read: string, remarks: string[], headline: string, detail: string, findings: Found[], words: Words,
+ * }} Overview
+ */
 
 /** So much of what comes before a finding is shown first, in milliseconds. */
 const BEFORE = 3000;
@@ -38,14 +46,18 @@ function proof(lines, { line, lines: many }) {
   return make("details", {}, make("summary", {}, count), make("ul", { className: "proof" }, ...lines.map(item)));
 }
 
-/** A command to check it with. @param {string} next @param {Words} words */
-function command(next, { check, copy, copied }) {
-  const [where, line] = next.split("`");
+/**
+ * The next check, with a button that copies its command.
+ * @param {string} next
+ * @param {string} command
+ * @param {Words} words
+ */
+function nextStep(next, command, { check, copy, copied }) {
   const copies = button(copy, "quiet", async () => {
-    await navigator.clipboard?.writeText(line);
+    await navigator.clipboard?.writeText(command);
     copies.textContent = copied;
   });
-  return make("p", { className: "next-step" }, make("b", {}, check), ` ${where} `, make("code", {}, line), copies);
+  return make("p", { className: "next-step" }, make("b", {}, check), " ", make("span", {}, ...prose(next)), copies);
 }
 
 /**
@@ -53,19 +65,17 @@ function command(next, { check, copy, copied }) {
  * @param {Overview} overview
  * @param {(at: number) => void} play shows the run from an instant on
  */
-export function findingsOf({ read, remarks, head, findings, words }, play) {
-  // The first sentence is what people want to know.
-  const [first, ...rest] = head.split(/(?<=\.)\s+|(?<=。)/);
-  const row = (/** @type {Found} */ { known, text, next, at_ms, lines }) => {
+export function findingsOf({ read, remarks, headline, detail, findings, words }, play) {
+  const row = (/** @type {Found} */ { known, text, next, command, at_ms, lines }) => {
     const says = make("div", {}, make("p", {}, ...prose(text)), proof(lines, words));
-    if (next) says.append(command(next, words));
+    if (next) says.append(nextStep(next, command, words));
     const shows = button(words.show, "quiet", () => play(at_ms[0] - BEFORE));
     return make("li", {}, mark(known, words), says, shows);
   };
   return [
     make("p", { className: "dim" }, read),
-    make("h2", {}, ...prose(first)),
-    make("p", {}, ...prose(rest.join(" "))),
+    make("h2", {}, ...prose(headline)),
+    make("p", {}, ...prose(detail)),
     make("ul", {}, ...findings.map(row)),
     ...remarks.map((remark) => make("p", { className: "dim" }, remark)),
   ];

@@ -1,54 +1,50 @@
-// Another language than English: fetched only where it is spoken.
-import { say, speak } from "./files.js";
+// Catalogs of the texts that only scripts display. All other texts are compiled into the wasm.
+import { languageOf } from "./telling.js";
 
-/** What is said around a question, and on the button that starts a cluster: little, so it is a file of its own. */
-const SHORT = {
+/** Texts around a question, and on the button that starts a cluster. */
+const QUESTIONS = {
   en: new URL("questions.en.txt", import.meta.url),
   zh: new URL("questions.zh.txt", import.meta.url),
 };
 
+/** Translations for the standalone page and for start-up errors. Their English texts are where they are used. */
+const WORDS = {
+  zh: new URL("words.zh.txt", import.meta.url),
+};
+
+/** @type {Map<URL, Record<string, string>>} */
+const cache = new Map();
+
+/** Fetches a catalog of `id = text` lines. @param {URL} url */
+async function load(url) {
+  if (!cache.has(url)) {
+    const response = await fetch(url);
+    if (!response.ok) throw new Error(`${url}: ${response.status} ${response.statusText}`);
+    const entries = [...(await response.text()).matchAll(/^([\w.-]+) *= *(?:"(.+)"|(\S.*?)) *$/gm)];
+    cache.set(url, Object.fromEntries(entries.map(([, id, quoted, plain]) => [id, quoted ?? plain])));
+  }
+  return cache.get(url);
+}
+
+/** The texts around a question, in the language of `element`. @param {Element} element */
+export const short = (element) => load(QUESTIONS[languageOf(element)] ?? QUESTIONS.en);
+
 /**
- * A line for each phrase, by its name.
- * @param {HTMLElement} element its language is meant
+ * The translations for the language of `element`. Empty for English, or if they cannot be fetched.
+ * @param {Element} element
  * @returns {Promise<Record<string, string>>}
  */
-export async function short(element) {
-  const lang = element.closest("[lang]")?.getAttribute("lang").slice(0, 2);
-  const text = await (await fetch(SHORT[lang] ?? SHORT.en)).text();
-  return Object.fromEntries(text.split("\n").flatMap((line) => (line ? [line.split(" = ")] : [])));
+export async function translations(element) {
+  const url = WORDS[languageOf(element)];
+  return url ? load(url).catch(() => ({})) : {};
 }
 
-/** Translates what the standalone page says itself. */
-function translatePage() {
-  const page = document.querySelector("mon-scope[from-address]")?.parentElement;
-  if (!page) return;
-  const texts = document.createTreeWalker(page, NodeFilter.SHOW_TEXT);
-  while (texts.nextNode()) {
-    const text = /** @type {Text} */ (texts.currentNode);
-    text.data = say(text.data.trim());
+/** Translates the standalone page around `host`, by the ids in `data-text` and `data-label`. @param {Element} host */
+export async function translatePage(host) {
+  const texts = await translations(host);
+  for (const element of host.parentElement.querySelectorAll("[data-text], [data-label]")) {
+    const { text, label } = /** @type {HTMLElement} */ (element).dataset;
+    if (texts[text]) element.textContent = texts[text];
+    if (texts[label]) element.setAttribute("aria-label", texts[label]);
   }
-  for (const named of page.querySelectorAll("[aria-label]")) named.ariaLabel = say(named.ariaLabel);
-}
-
-/**
- * Fetches the sentences of a language. In its file, each stands above its translation, which begins with `= `; quotes
- * keep blanks at its ends.
- * @param {string} address
- * @param {Record<string, string>} files what the wasm asks for by name
- */
-export async function learn(address, files) {
-  const response = await fetch(address);
-  if (!response.ok) return;
-  const text = await response.text();
-  const lines = text.split("\n");
-  const bare = (/** @type {string} */ line) => line.replace(/^"|"$/g, "");
-  const pairs = lines.flatMap((line, at) =>
-    line.startsWith("= ") && line.length > 2 ? [`${bare(lines[at - 1])}\t${bare(line.slice(2))}`] : [],
-  );
-  // The wasm looks them up by halves.
-  const words = pairs.sort().join("\n");
-  speak(words, text.split("\n## ").slice(1));
-  // The sentences of the branches stand there, too.
-  Object.assign(files, { branches: address, words });
-  translatePage();
 }

@@ -4,7 +4,8 @@ import { cover, hasRoom, label, monitorOf, stretchOf } from "./answers.js";
 import { short } from "./language.js";
 import { saveGuess } from "./guesses.js";
 import { courseOf, translated } from "./lessons.js";
-import { tell } from "./telling.js";
+import { galleryText } from "./monscope-page.js";
+import { languageOf, tell } from "./telling.js";
 import { dress, make, prose } from "./words.js";
 
 /** @typedef {import("./answers.js").Ask} Ask */
@@ -112,6 +113,7 @@ class Questions {
       [this.told, this.tried] = [told, undefined];
       this.answers.clear();
       this.steps = stepsOf(scenario);
+      for (const step of this.steps) step.note = galleryText(step.note, languageOf(this.section));
       this.tries = scenario.ask.filter(isFree);
     }
     if (this.loads !== loads) this.keeps = false;
@@ -470,9 +472,6 @@ class Questions {
 /** @type {WeakMap<HTMLElement, Questions>} */
 const known = new WeakMap();
 
-/** @type {Promise<Record<string, string>> | undefined} */
-let words;
-
 /**
  * Fills a part of the page with what a run asks now, or what it answers.
  * @param {HTMLElement} section
@@ -482,8 +481,7 @@ let words;
  */
 export async function fill(section, run, playing, loads) {
   if (!known.has(section)) {
-    words ??= short(section);
-    const [said] = await Promise.all([words, dress(section, SHEET)]);
+    const [said] = await Promise.all([short(section), dress(section, SHEET)]);
     if (!section.isConnected) return;
     if (!known.has(section)) known.set(section, new Questions(section, said));
   }

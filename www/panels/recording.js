@@ -103,6 +103,7 @@ class Recording {
   #files;
   #overview;
   #words;
+  #lang;
   #at = 0;
   #plays = false;
   /** What the logs say of one monitor only: its place on the stage. @type {number | undefined} */
@@ -168,8 +169,9 @@ class Recording {
       stage,
       make("div", { className: "when-seen" }, row, strip),
     );
-    const { theme } = /** @type {HTMLElement} */ (page.querySelector(".monscope")).dataset;
-    if (theme) section.dataset.theme = theme;
+    const { dataset, lang } = /** @type {HTMLElement} */ (page.querySelector(".monscope"));
+    if (dataset.theme) section.dataset.theme = dataset.theme;
+    this.#lang = section.lang = lang;
     this.element = make("div", { className: "page recording" }, section);
   }
 
@@ -214,7 +216,7 @@ class Recording {
   /** Reads all again, with more logs. @param {Iterable<Blob>} more */
   async #add(more) {
     const files = [...this.#files, ...more];
-    const opened = await open(files, false, this.element.querySelector(".recorded"));
+    const opened = await open(files, false, this.element.querySelector(".recorded"), this.#lang);
     if (opened?.recorded) this.#end({ files, opened });
   }
 
@@ -309,7 +311,7 @@ class Recording {
 
   async #step(isLater) {
     this.#play(false);
-    const at = await ask("look", "beside", this.#at, isLater);
+    const at = await ask("look", this.#lang, "beside", this.#at, isLater);
     if (at !== undefined) this.#go(at);
   }
 
@@ -369,7 +371,7 @@ class Recording {
     const { room, ring, headline, line, "time-of-day": clock, "by-time": strip } = this.#parts;
     const { width, height } = room.getBoundingClientRect();
     if (width < 1 || height < 1) return;
-    const drawn = JSON.parse(await ask("look", "stage", this.#at, width, height, this.#text));
+    const drawn = JSON.parse(await ask("look", this.#lang, "stage", this.#at, width, height, this.#text));
     ring.setAttribute("viewBox", `0 0 ${width} ${height}`);
     headline.textContent = drawn.headline;
     line.textContent = drawn.line;
@@ -427,7 +429,7 @@ class Recording {
     if (width < 1 || height < 1) return;
     const { zoom, pinned, squeezed } = this.#window;
     const whole = { zoom: zoom && Math.round(zoom), pinned: [Math.round(pinned[0]), pinned[1]], squeezed };
-    const drawn = JSON.parse(await ask("look", "strip", { width, height, text: this.#text, ...whole }));
+    const drawn = JSON.parse(await ask("look", this.#lang, "strip", { width, height, text: this.#text, ...whole }));
     strip.firstElementChild.setAttribute("viewBox", `0 0 ${width} ${height}`);
     strip.firstElementChild.innerHTML = drawn.svg;
     [this.#clock, this.#window.zoom] = [drawn.clock, drawn.zoom];
@@ -435,7 +437,7 @@ class Recording {
   }
 
   async #drawTold() {
-    const [told, passed] = JSON.parse(await ask("look", "told", this.#at, this.#mon));
+    const [told, passed] = JSON.parse(await ask("look", this.#lang, "told", this.#at, this.#mon));
     const { told: list } = this.#parts;
     const key = JSON.stringify([told.at(0)?.at_ms, told.length, passed, this.#mon]);
     if (list.dataset.key === key) return;

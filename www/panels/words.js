@@ -1,5 +1,4 @@
 // Sentences as elements, for the scripts that fill a part of the page.
-import { say } from "./files.js";
 
 /** Style sheets by their address. @type {Map<string, Promise<CSSStyleSheet>>} */
 const sheets = new Map();
@@ -36,12 +35,11 @@ export function make(name, properties = {}, ...children) {
 }
 
 /**
- * A sentence; one of a built-in scenario in the language of the page. Commands stand between backticks, and monitors by
- * their full name.
+ * Renders inline markup: commands in backticks as code, and monitor names in bold.
  * @param {string} text
  */
 export const prose = (text) =>
-  say(text).split(/(`[^`]+`|mon\.[\w.+-]*\w)/).map((piece, nth) => {
+  text.split(/(`[^`]+`|mon\.[\w.+-]*\w)/).map((piece, nth) => {
     if (nth % 2 === 0) return piece;
     return piece.startsWith("`") ? make("code", {}, piece.slice(1, -1)) : make("b", {}, piece);
   });

@@ -1,7 +1,6 @@
 // What takes long or is rarely asked for (see files.js), on a thread of its own or on that of the page.
 import init, {
-  Logs, archive, diagnose, folder, isLog, learn, moving, nothingOfMonitors, onlyOne, read, readingWords, simulated,
-  steps,
+  Logs, archive, diagnose, folder, isLog, moving, nothingOfMonitors, onlyOne, read, readingWords, simulated, steps,
 } from "./monscope-files.js";
 import { Painter } from "./painter.js";
 
@@ -15,11 +14,12 @@ import { Painter } from "./painter.js";
 
 /**
  * Draws the pictures of a run.
+ * @param {string} lang
  * @param {Order} order
  */
-async function draw({ moves, scenario, name, text, light, dark, own }) {
+async function draw(lang, { moves, scenario, name, text, light, dark, own }) {
   if (moves) {
-    return new Blob([moving(scenario, text, own.font, light.colours, dark.colours)], { type: "image/svg+xml" });
+    return new Blob([moving(scenario, text, own.font, light.colours, dark.colours, lang)], { type: "image/svg+xml" });
   }
   const paint = async ({ numbers, words }) => {
     const canvas = new OffscreenCanvas(1, 1);
@@ -28,7 +28,7 @@ async function draw({ moves, scenario, name, text, light, dark, own }) {
     painter.draw(numbers, words);
     return new Uint8Array(await (await canvas.convertToBlob()).arrayBuffer());
   };
-  const pictures = await Promise.all(steps(scenario, text).map(paint));
+  const pictures = await Promise.all(steps(scenario, text, lang).map(paint));
   const names = pictures.map((_, nth) => `${name}-${String(nth + 1).padStart(2, "0")}.png`);
   return new Blob([archive(names, pictures)], { type: "application/zip" });
 }
@@ -52,10 +52,11 @@ const bytes = async (file, most) => new Uint8Array(await file.slice(0, most).arr
 
 /**
  * Reads logs piece by piece, however long they are. `undefined`: nothing in them tells of monitors.
+ * @param {string} lang
  * @param {Blob[]} files
  * @param {(progress: Progress) => void} tell
  */
-async function readLogs(files, tell) {
+async function readLogs(lang, files, tell) {
   const logs = new Logs();
   const all = files.reduce((sum, { size }) => sum + size, 0);
   let [done, told] = [0, performance.now()];
@@ -73,7 +74,7 @@ async function readLogs(files, tell) {
       done += bytes.length;
       if (performance.now() - told < TELLS) continue;
       told = performance.now();
-      tell({ name, done, all, words: readingWords() });
+      tell({ name, done, all, words: readingWords(lang) });
       // Whether it is to stop is heard in between.
       await new Promise((heard) => setTimeout(heard));
     }
@@ -86,26 +87,30 @@ async function readLogs(files, tell) {
 /**
  * Reads documents in whatever form they are; says what is wrong where they can't be read. Logs are read together; of
  * other files, the first.
+ * @param {string} lang
  * @param {Blob[]} all
  * @param {boolean} nameless with neutral names instead of those of somebody's cluster
  * @param {(progress: Progress) => void} [tell]
  * @returns {Promise<{ document?: string, says: string[], recorded?: string }>}
  */
-async function open(all, nameless, tell = () => {}) {
+async function open(lang, all, nameless, tell = () => {}) {
   // The beginning of a folder can't be had.
   const heads = await Promise.all(all.map((file) => bytes(file, HEAD).catch(() => undefined)));
   const files = all.filter((_, nth) => heads[nth]);
   try {
     const areLogs = heads.some((head) => head && isLog(head));
-    const logs = areLogs && (await readLogs(files, tell));
-    if (logs) return { document: logs.simulated(), says: [simulated()], recorded: logs.overview(reading.isStopped) };
+    const logs = areLogs && (await readLogs(lang, files, tell));
+    if (logs) {
+      const recorded = logs.overview(reading.isStopped, lang);
+      return { document: logs.simulated(lang), says: [simulated(lang)], recorded };
+    }
     const [first] = files;
-    if (!first) return { says: [folder()] };
+    if (!first) return { says: [folder(lang)] };
     // What has times on all its lines may be a state all the same, but no long one.
-    if (areLogs && first.size > HEAD) return { says: [nothingOfMonitors()] };
-    const { document, remarks } = read(await bytes(first, MOST), nameless);
+    if (areLogs && first.size > HEAD) return { says: [nothingOfMonitors(lang)] };
+    const { document, remarks } = read(await bytes(first, MOST), nameless, lang);
     const { name } = /** @type {File} */ (first);
-    return { document, says: all.length > 1 ? [...remarks, onlyOne(name, all.length)] : remarks };
+    return { document, says: all.length > 1 ? [...remarks, onlyOne(name, all.length, lang)] : remarks };
   } catch (error) {
     // A fault of the program is none of the document's.
     if (error instanceof WebAssembly.RuntimeError) throw error;
@@ -113,22 +118,21 @@ async function open(all, nameless, tell = () => {}) {
   }
 }
 
-/** Each job is told first in which words to speak. @param {(...values: any[]) => any} job */
-const ready = (job) => async (/** @type {string} */ words, /** @type {any[]} */ ...values) => {
+/** Runs a job once the wasm is loaded. @param {(...values: any[]) => any} job */
+const ready = (job) => async (/** @type {any[]} */ ...values) => {
   await init();
-  learn(words);
   return job(...values);
 };
 
 export const jobs = {
-  /** @type {(words: string, order: Order) => Promise<Blob>} */
+  /** @type {(lang: string, order: Order) => Promise<Blob>} */
   draw: ready(draw),
-  /** @type {(words: string, files: Blob[], nameless: boolean) => ReturnType<typeof open>} */
-  open: ready((files, nameless) => open(files, nameless, globalThis.document ? undefined : postMessage)),
-  /** What the logs tell that were read last. @type {(words: string, what: string, ...of: unknown[]) => Promise<any>} */
-  look: ready((what, ...of) => recording?.[what](...of)),
-  /** @type {(words: string, document: string) => Promise<string | undefined>} */
-  diagnose: ready(diagnose),
+  /** @type {(lang: string, files: Blob[], nameless: boolean) => ReturnType<typeof open>} */
+  open: ready((lang, files, nameless) => open(lang, files, nameless, globalThis.document ? undefined : postMessage)),
+  /** What the logs tell that were read last. @type {(lang: string, what: string, ...of: unknown[]) => Promise<any>} */
+  look: ready((lang, what, ...of) => recording?.[what](...of, lang)),
+  /** @type {(lang: string, document: string) => Promise<string | undefined>} */
+  diagnose: ready((lang, document) => diagnose(document, lang)),
 };
 
 if (!globalThis.document) {

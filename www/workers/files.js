@@ -4,24 +4,6 @@
 /** @typedef {typeof import("./files-worker.js").jobs} Jobs */
 /** @typedef {import("./files-worker.js").Progress} Progress */
 
-/** The sentences of another language than English, each with a tab and its translation, in order. */
-export let words = "";
-
-/** The pages of the clinic in that language: the title, and below it the text. @type {string[]} */
-export let clinic = [];
-
-/** @param {string} text as `words` @param {string[]} pages as `clinic` */
-export function speak(text, pages) {
-  words = text;
-  clinic = pages;
-}
-
-/**
- * A sentence in that language.
- * @param {string} text
- */
-export const say = (text) => `\n${words}`.split(`\n${text}\t`)[1]?.split("\n")[0] ?? text;
-
 /** @type {Worker | undefined} */
 let worker;
 let count = 0;
@@ -64,7 +46,7 @@ function apart(job, values) {
       };
     }
     const id = (count += 1);
-    worker.postMessage({ id, job, values: [words, ...values] });
+    worker.postMessage({ id, job, values });
     return new Promise((resolve, reject) => asked.set(id, { resolve, reject }));
   } catch {
     // Refused: scripts of other hosts can't have one.
@@ -75,23 +57,24 @@ function apart(job, values) {
 /**
  * @template {keyof Jobs} Job
  * @param {Job} job
- * @param {Parameters<Jobs[Job]> extends [string, ...infer Values] ? Values : never} values
+ * @param {Parameters<Jobs[Job]>} values the first is the language tag
  * @returns {Promise<Awaited<ReturnType<Jobs[Job]>>>}
  */
 export async function ask(job, ...values) {
   const answer = await apart(job, values);
   if (answer) return answer.done;
   const { jobs } = await import("./files-worker.js");
-  return /** @type {any} */ (jobs[job])(words, ...values);
+  return /** @type {any} */ (jobs[job])(...values);
 }
 
 /**
  * Reads a document in whatever form it is. Logs are shown as the run that they tell of, over the page.
  * @param {string | Blob | Iterable<Blob>} source
  * @param {boolean} nameless
- * @param {Element} [at] a part of the page that wants it
+ * @param {Element | undefined} at a part of the page that wants it
+ * @param {string} lang
  */
-export async function open(source, nameless, at) {
+export async function open(source, nameless, at, lang) {
   const whole = typeof source === "string" ? new Blob([source]) : source;
   const files = whole instanceof Blob ? [whole] : [...whole];
   const place = at?.closest("dialog") ?? at?.closest(".monscope");
@@ -103,7 +86,7 @@ export async function open(source, nameless, at) {
     const { tell } = await view();
     if (!isOver) tell(place, progress, stop);
   });
-  const opened = await ask("open", files, nameless);
+  const opened = await ask("open", lang, files, nameless);
   isOver = true;
   hear = undefined;
   place?.querySelector(":scope > .reading")?.remove();
@@ -142,8 +125,9 @@ function themeOf(element, hues, scheme) {
  * @param {number} text how wide the font is
  * @param {Element} page its colours are those of the pictures
  * @param {string} names the names of the colours
+ * @param {string} lang
  */
-export function make(moves, scenario, name, text, page, names) {
+export function make(moves, scenario, name, text, page, names, lang) {
   const [light, dark, own] = ["light", "dark", "inherit"].map((scheme) => themeOf(page, names.split(" "), scheme));
-  return ask("draw", { moves, scenario, name, text, light, dark, own });
+  return ask("draw", lang, { moves, scenario, name, text, light, dark, own });
 }

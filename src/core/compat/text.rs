@@ -27,6 +27,7 @@ pub mod translation {
     /// Replaces the texts of `Lang::En` on this thread. Each line is an English text, a tab and its replacement. Only
     /// the first non-empty table takes effect.
     #[doc(hidden)]
+    #[deprecated(note = "pass a `Lang`, such as `Lang::Zh`")]
     pub fn learn(words: String) {
         if words.contains('\t') {
             super::OVERRIDES.with(|overrides| {
@@ -54,20 +55,28 @@ macro_rules! tables {
 
 /// The English templates of the ten released tables.
 #[doc(hidden)]
+#[deprecated(note = "use `view::wording::english_catalogs`")]
 pub const TABLES: &[(&str, &[&str])] = tables!(0 1 2 3 4 5 6 7 8 9);
 
 #[allow(non_upper_case_globals, reason = "released names")]
 impl Phrase {
     #[doc(hidden)]
+    #[deprecated(note = "use `PageSwitchTag` and `PageSwitchName`")]
+    pub const PageOtherLanguage: Self = Self::verbatim("zh 中文");
+
+    #[doc(hidden)]
+    #[deprecated(note = "use `Lang::number`")]
     pub const Numbers: Self = Self::verbatim("One Two Three Four Five Six Seven Eight Nine");
 
     #[doc(hidden)]
+    #[deprecated(note = "a phrase without an id cannot be translated; use a named phrase")]
     pub const fn of(text: &'static str) -> Self {
         Self::verbatim(text)
     }
 }
 
 #[doc(hidden)]
+#[deprecated(note = "use `Phrase::with`")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Val<'a> {
     Text(&'a str),
@@ -83,6 +92,7 @@ pub enum Val<'a> {
 }
 
 #[doc(hidden)]
+#[deprecated(note = "use `Phrase::with`")]
 pub fn fill(template: &str, values: &[(&'static str, Val<'_>)]) -> Line {
     let (mut message, mut tone) = (Said::from(Phrase::verbatim("")), None);
     for &(name, value) in values {
@@ -104,17 +114,20 @@ pub fn fill(template: &str, values: &[(&'static str, Val<'_>)]) -> Line {
 
 impl Lang {
     #[doc(hidden)]
+    #[deprecated(note = "use `Phrase::with`")]
     pub fn line(self, phrase: Phrase, values: &[(&'static str, Val<'_>)]) -> Line {
         fill(self.template(phrase), values)
     }
 
     #[doc(hidden)]
+    #[deprecated(note = "use `Phrase::with`")]
     pub fn text(self, phrase: Phrase, values: &[(&'static str, Val<'_>)]) -> String {
         self.line(phrase, values).text()
     }
 }
 
 #[doc(hidden)]
+#[deprecated(note = "use `Lang::branch`")]
 pub const EN: &str = ENGLISH;
 
 /// Reads branch texts as `(branch id, suffix, text)`, from a catalog or from lines in the released format:
@@ -143,17 +156,20 @@ fn branch_texts(text: &str) -> impl Iterator<Item = (&str, &str, &str)> {
 }
 
 #[doc(hidden)]
+#[deprecated(note = "use `Lang::branch`")]
 pub fn sentences(text: &str) -> impl Iterator<Item = (&str, &str)> {
     branch_texts(text).filter_map(|(id, suffix, text)| suffix.is_empty().then_some((id, text)))
 }
 
 #[doc(hidden)]
+#[deprecated(note = "use `Lang::branch`")]
 pub fn sentence(text: &str, branch: Branch) -> Option<&str> {
     sentences(text).find_map(|(id, sentence)| (id == branch.id()).then_some(sentence))
 }
 
 /// Branch texts supplied by the caller.
 #[doc(hidden)]
+#[deprecated(note = "use `Lang::branch`")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reference {
     texts: BTreeMap<String, String>,
@@ -176,6 +192,7 @@ impl Reference {
 }
 
 #[doc(hidden)]
+#[deprecated(note = "use `view::why::explain`")]
 pub fn why(player: &Player, id: EventId, reference: &Reference, lang: Lang) -> Option<Why> {
     explain_with(player, id, &|branch| reference.entry(branch), lang)
 }

@@ -3,12 +3,12 @@
 use super::Phrase;
 
 phrases! {
-    // The whole.
-    LogsNone = "No election in these logs. This does not show whether there is a quorum. If this is the journal of a \
-        package install, use /var/log/ceph/ceph-mon.NAME.log instead.",
+    // The summary. The page shows the strong part as a heading.
+    LogsNone = "{=strong}No election in these logs.{/} This does not show whether there is a quorum. If this is the \
+        journal of a package install, use /var/log/ceph/ceph-mon.NAME.log instead.",
     LogsNoElection = "No election in these logs.",
-    LogsElections = "{count} in {span}. {outage} {verdict}",
-    LogsRhythm = "{count} in {span}, every {pause}. {outage} {verdict}",
+    LogsElections = "{=strong}{count} in {span}.{/} {outage} {verdict}",
+    LogsRhythm = "{=strong}{count} in {span}, every {pause}.{/} {outage} {verdict}",
     LogsOneElection = "1 election",
     LogsSomeElections = "{count} elections",
     LogsOutage = "Map updates were blocked for {span} in total.",

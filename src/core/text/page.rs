@@ -8,7 +8,9 @@ phrases! {
     PageName = "monscope",
     // The tag of this language, as HTML has it; then that of another one, and how its readers call it.
     PageLanguage = "en",
-    PageOtherLanguage = "zh 中文",
+    // The language that the switch in the bar leads to.
+    PageSwitchTag = "zh",
+    PageSwitchName = "中文",
     PageYourCluster = "Your cluster",
     PageUntitled = "Untitled",
     PageScenario = "Scenario",

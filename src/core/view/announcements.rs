@@ -7,7 +7,7 @@ use super::inspect::fields::Names;
 use super::log;
 use super::stage::scene::{DeedScene, MonScene, Scene};
 use super::verdict::{did, verdict};
-use super::wording::{Lang, Line, Phrase, Role, Val};
+use super::wording::{Lang, Line, Phrase, Role, thousandths};
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::scenario::{By, StateName};
@@ -71,7 +71,7 @@ impl Aloud {
     /// leads if that is news.
     pub fn arrives(&mut self, player: &Player, scene: &Scene, lang: Lang) -> String {
         let now = player.now();
-        let mut said = vec![lang.text(Phrase::AloudAt, &[("at", Val::Millis(now.0))])];
+        let mut said = vec![Phrase::AloudAt.with("at", thousandths(now.0)).text(lang)];
         said.extend(last_event(player, lang));
         self.deed = scene.last_deed.as_ref().map(|deed| deed.at);
         let (before, is) = (self.known, Known::of(scene));
@@ -92,9 +92,14 @@ impl Aloud {
         }
         if let Some(outage) = outage.filter(|outage| *outage >= LONG) {
             self.known = Known::Long;
-            let seconds = [("n", Val::Num(outage.0 / Span::from_secs(1).0))];
-            let long =
-                || [&lang.text(Phrase::AloudLong, &seconds), " ", &verdict(scene, now, lang).line.text()].concat();
+            let long = || {
+                [
+                    &Phrase::AloudLong.with("n", outage.0 / Span::from_secs(1).0).text(lang),
+                    " ",
+                    &verdict(scene, now, lang).line.text(),
+                ]
+                .concat()
+            };
             return (before != Known::Long).then(long);
         }
         match (before, is) {
@@ -126,7 +131,7 @@ impl Aloud {
         }
         self.deed = Some(deed.at);
         let what = did(deed, scene, lang);
-        Some(lang.text(Phrase::AloudSentence, &[("what", Val::Text(&what))]))
+        Some(Phrase::AloudSentence.with("what", &what).text(lang))
     }
 
     /// What the author says at this time, if it wasn't read out yet.
@@ -148,7 +153,7 @@ fn who_leads(scene: &Scene, now: Time, lang: Lang) -> String {
         if text.is_empty() || text.ends_with(['.', '。']) {
             return text.to_owned();
         }
-        lang.text(Phrase::AloudSentence, &[("what", Val::Text(text))])
+        Phrase::AloudSentence.with("what", text).text(lang)
     };
     [sentence(&verdict.headline), sentence(&verdict.line)].join(" ").trim_end().to_owned()
 }
@@ -158,10 +163,9 @@ fn begins(scene: &Scene, lang: Lang) -> Option<String> {
     let stands = |m: &&MonScene| m.state == Some(StateName::Electing) && m.electing_me && m.participating;
     let candidates = || scene.monitors.iter().filter(stands);
     let epoch = candidates().filter_map(|m| m.epoch).max()?;
-    let name = |m: &MonScene| lang.text(Phrase::Mon, &[("mon", Val::Text(&m.name))]);
+    let name = |m: &MonScene| Phrase::Mon.with("mon", &m.name).text(lang);
     let names = lang.list(&candidates().map(name).collect::<Vec<_>>());
-    let values = [("mons", Val::Text(&names)), ("epoch", Val::Num(epoch.into()))];
-    Some(lang.text(Phrase::AloudBegins, &values))
+    Some(Phrase::AloudBegins.with("mons", &names).with("epoch", u64::from(epoch)).text(lang))
 }
 
 /// `mon.e: propose 5 from b, acked.`, `you killed mon.a.`
@@ -171,12 +175,11 @@ fn last_event(player: &Player, lang: Lang) -> Option<String> {
     let said = match event.mon.filter(|_| event.kind != EventKind::User) {
         Some(mon) => {
             let what = with_pauses(&log::line(player, event, lang).words);
-            let values = [("mon", Val::Text(&names.mon(mon))), ("what", Val::Text(&what))];
-            lang.text(Phrase::WhyDid, &values)
+            Phrase::WhyDid.with("mon", names.mon(mon)).with("what", &what).text(lang)
         }
         None => names.deed(event),
     };
-    Some(lang.text(Phrase::AloudSentence, &[("what", Val::Text(&said))]))
+    Some(Phrase::AloudSentence.with("what", &said).text(lang))
 }
 
 /// Does it say what happened? What a monitor sent, or lost at once, only follows from that.

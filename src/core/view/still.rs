@@ -14,7 +14,7 @@ use super::timeline::scale::{SUB, ZOOM_ONE};
 use super::timeline::{MARGINS, Scale, Strip, facts_of};
 use super::verdict::{Verdict, verdict};
 use super::wording::template::push_fixed;
-use super::wording::{Lang, Line, Phrase, Val};
+use super::wording::{Lang, Line, Phrase, thousandths};
 use crate::mon::MonId;
 use crate::player::Player;
 use crate::scenario::gallery::{Entry, GALLERY};
@@ -151,9 +151,9 @@ fn slug(title: &str) -> String {
 pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
     let monitors = match scenario.seats() {
         1 => lang.owned(Phrase::PageFactMonitor),
-        n => lang.text(Phrase::PageFactMonitors, &[("n", Val::Num(n as u64))]),
+        n => Phrase::PageFactMonitors.with("n", n as u64).text(lang),
     };
-    let seed = lang.text(Phrase::PageFactSeed, &[("seed", Val::Num(scenario.seed))]);
+    let seed = Phrase::PageFactSeed.with("seed", scenario.seed).text(lang);
     let (edition, strategy) = (scenario.edition.name(), scenario.strategy.name());
     [monitors, edition.to_owned(), strategy.to_owned(), seed]
 }
@@ -166,8 +166,8 @@ pub fn picture(player: &Player, still: &Still) -> Picture {
     let height = still.height + CAPTION + strip_height + 8.0;
     let verdict = verdict(&scene, scene.now, still.lang);
     let name = title(player.scenario(), still.lang);
-    let at = Val::Millis(scene.now.0);
-    let at = still.lang.text(Phrase::Seconds, &[("n", at)]);
+    let at = thousandths(scene.now.0);
+    let at = Phrase::Seconds.with("n", at).text(still.lang);
     let head = [verdict.headline.text(), verdict.count.text()].concat();
     let title = [name, ", ", &at, ": ", &head].concat();
 

@@ -3,7 +3,7 @@
 
 use super::stage::scene::{DeedScene, MonScene, Scene};
 use super::wording::template::push_fixed;
-use super::wording::{Lang, Line, Phrase, Tone, Val};
+use super::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::mon::{MonId, Rank, Span, Time};
 use crate::scenario::{Action, Address, By, Deed, How, Share, StateName};
 
@@ -36,16 +36,14 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         return verdict;
     }
     let since = scene.unwritable_since.filter(|t| *t > Time::ZERO);
-    verdict.headline = lang.line(
-        match since {
-            Some(_) if look.lacks_majority() => Phrase::VerdictNoQuorum,
-            Some(_) => Phrase::VerdictNone,
-            None => Phrase::VerdictNoneYet,
-        },
-        &[],
-    );
+    let phrase = match since {
+        Some(_) if look.lacks_majority() => Phrase::VerdictNoQuorum,
+        Some(_) => Phrase::VerdictNone,
+        None => Phrase::VerdictNoneYet,
+    };
+    verdict.headline = Said::from(phrase).line(lang);
     if let Some(span) = since.and_then(|since| worth_saying(now.since(since), lang)) {
-        verdict.count = lang.line(Phrase::VerdictFor, &[("span", Val::Text(&span))]);
+        verdict.count = Phrase::VerdictFor.with("span", &span).line(lang);
     }
     verdict.line = look.why_none();
     verdict
@@ -62,8 +60,8 @@ fn worth_saying(span: Span, lang: Lang) -> Option<String> {
 }
 
 /// A number that somebody may not know.
-fn number(n: Option<u32>) -> Val<'static> {
-    n.map_or(Val::Text("?"), |n| Val::Num(n.into()))
+fn number(n: Option<u32>) -> String {
+    n.map_or_else(|| "?".to_owned(), |n| n.to_string())
 }
 
 impl Look<'_> {
@@ -78,15 +76,11 @@ impl Look<'_> {
 
     fn line_of(&self, phrase: Phrase, mon: &MonScene) -> Line {
         let quorum = mon.quorum.to_string();
-        self.lang.line(
-            phrase,
-            &[
-                ("mon", Val::Text(&mon.name)),
-                ("epoch", number(mon.epoch)),
-                ("quorum", Val::Text(&quorum)),
-                ("tone", Val::Hue(Tone::Leader)),
-            ],
-        )
+        phrase
+            .with("mon", &mon.name)
+            .with("epoch", number(mon.epoch))
+            .with("quorum", &quorum)
+            .toned_line(Tone::Leader, self.lang)
     }
 
     /// The quorum, who is outside it, and a leader that does not know it has lost.
@@ -98,10 +92,10 @@ impl Look<'_> {
         let more = match stale {
             Some(mon) => self.line_of(Phrase::VerdictLost, mon),
             None if outside.is_empty() => return line,
-            None => self.lang.line(
-                if outside.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside },
-                &[("mons", Val::Text(&self.names(&outside)))],
-            ),
+            None => {
+                let phrase = if outside.len() == 1 { Phrase::VerdictOutsideOne } else { Phrase::VerdictOutside };
+                phrase.with("mons", self.names(&outside)).line(self.lang)
+            }
         };
         line.push(super::wording::Role::Plain, self.lang.say(Phrase::VerdictStop));
         line.append(&more);
@@ -109,7 +103,7 @@ impl Look<'_> {
     }
 
     fn names(&self, mons: &[&MonScene]) -> String {
-        let name = |m: &&MonScene| self.lang.text(Phrase::Mon, &[("mon", Val::Text(&m.name))]);
+        let name = |m: &&MonScene| Phrase::Mon.with("mon", &m.name).text(self.lang);
         self.lang.list(&mons.iter().map(name).collect::<Vec<_>>())
     }
 
@@ -137,15 +131,12 @@ impl Look<'_> {
             (0, 0, _) => (Phrase::VerdictProbing, probing),
             (0, _, _) => (Phrase::VerdictElecting, electing),
         };
-        self.lang.line(
-            phrase,
-            &[
-                ("count", Val::Text(&self.lang.number(count))),
-                ("need", Val::Num(all as u64 / 2 + 1)),
-                ("all", Val::Num(all as u64)),
-                ("up", Val::Num(up as u64)),
-            ],
-        )
+        phrase
+            .with("count", self.lang.number(count))
+            .with("need", all as u64 / 2 + 1)
+            .with("all", all as u64)
+            .with("up", up as u64)
+            .line(self.lang)
     }
 
     /// Somebody is in state leader without its whole quorum: they have not heard yet, are gone, or have moved on.
@@ -155,11 +146,10 @@ impl Look<'_> {
         match leaders[..] {
             [] => None,
             [leader] => Some(self.without(leader)),
-            [_, _] => Some(self.lang.line(Phrase::VerdictTwoLeaders, &[])),
+            [_, _] => Some(Said::from(Phrase::VerdictTwoLeaders).line(self.lang)),
             _ => {
                 let count = self.lang.number(leaders.len());
-                let values = [("count", Val::Text(&count))];
-                Some(self.lang.line(Phrase::VerdictLeaders, &values))
+                Some(Phrase::VerdictLeaders.with("count", &count).line(self.lang))
             }
         }
     }
@@ -184,16 +174,13 @@ impl Look<'_> {
             Phrase::VerdictWithout
         };
         let all = leader.quorum.len();
-        self.lang.line(
-            phrase,
-            &[
-                ("mon", Val::Text(&leader.name)),
-                ("epoch", number(leader.epoch)),
-                ("have", Val::Num((all - missing.len()) as u64)),
-                ("all", Val::Num(all as u64)),
-                ("mons", Val::Text(&self.names(&missing))),
-            ],
-        )
+        phrase
+            .with("mon", &leader.name)
+            .with("epoch", number(leader.epoch))
+            .with("have", (all - missing.len()) as u64)
+            .with("all", all as u64)
+            .with("mons", self.names(&missing))
+            .line(self.lang)
     }
 
     fn by_rank(&self, rank: Rank) -> Option<&MonScene> {
@@ -219,9 +206,7 @@ impl Look<'_> {
         };
         let ends = splits.first().map(|(one, other)| [*one, *other]);
         let ends = ends.iter().flatten().filter_map(|id| self.scene.mon(*id));
-        let values =
-            [("mons", Val::Text(&self.names(&ends.collect::<Vec<_>>()))), ("n", Val::Num(splits.len() as u64))];
-        self.lang.line(phrase, &values)
+        phrase.with("mons", self.names(&ends.collect::<Vec<_>>())).with("n", splits.len() as u64).line(self.lang)
     }
 
     /// `Because you killed mon.a.` With all of the time since then, when it is more than the headline says.
@@ -239,13 +224,10 @@ impl Look<'_> {
             Some(_) => Phrase::VerdictBecauseAll,
             None => Phrase::VerdictBecause,
         };
-        self.lang.line(
-            phrase,
-            &[
-                ("span", Val::Text(all.as_deref().unwrap_or_default())),
-                ("what", Val::Text(&did(deed, self.scene, self.lang))),
-            ],
-        )
+        phrase
+            .with("span", all.as_deref().unwrap_or_default())
+            .with("what", did(deed, self.scene, self.lang))
+            .line(self.lang)
     }
 }
 
@@ -270,7 +252,7 @@ pub enum Telling<'a> {
 
 /// An action in words; `name` gives the name of a monitor, without `mon.`.
 pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Telling<'_>, lang: Lang) -> String {
-    let full = |id: &MonId| lang.text(Phrase::Mon, &[("mon", Val::Text(name(id)))]);
+    let full = |id: &MonId| Phrase::Mon.with("mon", name(id)).text(lang);
     let [past, command, _] = action.told();
     let what = match action {
         Action::Partition { groups, .. } => parts(groups, name),
@@ -286,25 +268,22 @@ pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Te
     };
     let count = match action {
         Action::Commit { count: 1, .. } => lang.owned(Phrase::OneCommit),
-        Action::Commit { count, .. } => lang.text(Phrase::Commits, &[("n", Val::Num((*count).into()))]),
+        Action::Commit { count, .. } => Phrase::Commits.with("n", u64::from(*count)).text(lang),
         Action::Message { deed: Deed::Delay(span), .. } => lang.span_fine(*span),
         _ => String::new(),
     };
     let [from, to] = [action.about().0, action.about().1].map(|end| end.map_or("", |end| name(&end)));
-    let text = lang.text(
-        phrase,
-        &[
-            ("who", Val::Text(who)),
-            ("count", Val::Text(&count)),
-            ("mons", Val::Text(&what)),
-            ("groups", Val::Text(&what)),
-            ("from", Val::Text(from)),
-            ("to", Val::Text(to)),
-        ],
-    );
+    let text = phrase
+        .with("who", who)
+        .with("count", &count)
+        .with("mons", &what)
+        .with("groups", &what)
+        .with("from", from)
+        .with("to", to)
+        .text(lang);
     match action {
         Action::Cut { how: How::Reset, .. } | Action::Partition { how: How::Reset, .. } => {
-            lang.text(Phrase::ByReset, &[("what", Val::Text(&text))])
+            Phrase::ByReset.with("what", &text).text(lang)
         }
         _ => text,
     }
@@ -312,15 +291,12 @@ pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Te
 
 /// `propose #3 a → b`: which one of its kind on that link, as documents name it.
 fn one_message<'n>(message: &Address, name: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
-    lang.text(
-        Phrase::OneMessage,
-        &[
-            ("kind", Val::Text(lang.kind(message.kind))),
-            ("n", Val::Num(message.ordinal.into())),
-            ("from", Val::Text(name(&message.from))),
-            ("to", Val::Text(name(&message.to))),
-        ],
-    )
+    Phrase::OneMessage
+        .with("kind", lang.kind(message.kind))
+        .with("n", u64::from(message.ordinal))
+        .with("from", name(&message.from))
+        .with("to", name(&message.to))
+        .text(lang)
 }
 
 /// How long messages take: `20–60 ms`, `1–2 s`.
@@ -331,13 +307,13 @@ pub fn range_words((shortest, longest): (Span, Span), lang: Lang) -> String {
     let (phrase, unit) =
         if longest.0 < 1_000_000 { (Phrase::RangeMillis, 1_000) } else { (Phrase::RangeSeconds, 1_000_000) };
     let (from, to) = (part_of(shortest.0, unit), part_of(longest.0, unit));
-    lang.text(phrase, &[("from", Val::Text(&from)), ("to", Val::Text(&to))])
+    phrase.with("from", &from).with("to", &to).text(lang)
 }
 
 /// How much is lost: `10 %`, `0.5 %`.
 pub fn loss_words(share: Share, lang: Lang) -> String {
     let n = part_of(share.0.into(), 10_000);
-    lang.text(Phrase::Percent, &[("n", Val::Text(&n))])
+    Phrase::Percent.with("n", &n).text(lang)
 }
 
 /// So many units, with as many decimals as it takes: at most three.

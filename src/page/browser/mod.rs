@@ -4,7 +4,6 @@ mod dom;
 pub mod icon;
 mod plain;
 pub mod scripts;
-pub mod words;
 
 pub use dom::{
     SightWatch, SizeWatch, has_coarse_pointer, into_sight, listen, now_ms, on_scroll, prefers_less_motion, put_at,

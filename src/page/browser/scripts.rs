@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 
+use monscope_core::text::Lang;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, Element, HtmlCanvasElement, HtmlElement};
 
@@ -18,7 +19,13 @@ extern "C" {
     fn painter(this: &Kit, canvas: &HtmlCanvasElement, at_hand: bool) -> Option<JsValue>;
 
     #[wasm_bindgen(method, catch)]
-    async fn open(this: &Kit, source: &JsValue, nameless: bool, at: Option<&Element>) -> Result<Opened, JsValue>;
+    async fn open(
+        this: &Kit,
+        source: &JsValue,
+        nameless: bool,
+        at: Option<&Element>,
+        lang: &str,
+    ) -> Result<Opened, JsValue>;
 
     #[wasm_bindgen(method)]
     fn diagnose(this: &Kit, section: &HtmlElement, document: &str, show: &Closure<dyn Fn(String, f64)>);
@@ -46,6 +53,7 @@ extern "C" {
         text: f32,
         page: &Element,
         hues: &str,
+        lang: &str,
     ) -> Result<JsValue, JsValue>;
 }
 
@@ -58,8 +66,7 @@ pub fn set(kit: Kit) {
     KIT.replace(Some(kit));
 }
 
-/// The address of a file of the page; empty when nobody knows it. Tools that pack pages give files other names. Under
-/// `words`, the sentences of another language than English.
+/// The address of a file of the page; empty when nobody knows it. Tools that pack pages give files other names.
 pub fn address(file: &str) -> String {
     KIT.with_borrow(|kit| kit.as_ref().map(|kit| kit.address(file))).unwrap_or_default()
 }
@@ -71,9 +78,9 @@ pub fn painter<T: JsCast>(canvas: &HtmlCanvasElement, at_hand: bool) -> Option<T
 
 /// Reads a text or files in whatever form they are; with neutral names if that is wanted. Logs are shown over the page
 /// of which `at` is a part. `None`: what could do that can't be had.
-pub async fn open(source: &JsValue, nameless: bool, at: Option<&Element>) -> Option<Opened> {
+pub async fn open(source: &JsValue, nameless: bool, at: Option<&Element>, lang: Lang) -> Option<Opened> {
     let kit = KIT.with_borrow(Clone::clone)?;
-    kit.open(source, nameless, at).await.ok()
+    kit.open(source, nameless, at, lang.tag()).await.ok()
 }
 
 /// Fills a part of the page with what is wrong with a cluster; `show` plays a run from an instant on.
@@ -87,7 +94,15 @@ pub fn ask(section: &HtmlElement, playing: bool, loads: u32) {
 }
 
 /// Pictures of a document's run: see `make` of `files.js`. `None`: they can't be made here.
-pub async fn make(moving: bool, document: &str, name: &str, text: f32, page: &Element, hues: &str) -> Option<Blob> {
+pub async fn make(
+    moving: bool,
+    document: &str,
+    name: &str,
+    text: f32,
+    page: &Element,
+    hues: &str,
+    lang: Lang,
+) -> Option<Blob> {
     let kit = KIT.with_borrow(Clone::clone)?;
-    kit.make(moving, document, name, text, page, hues).await.ok()?.dyn_into().ok()
+    kit.make(moving, document, name, text, page, hues, lang.tag()).await.ok()?.dyn_into().ok()
 }

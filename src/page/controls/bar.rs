@@ -1,12 +1,11 @@
 //! The bar: the name, what is on the stage, the facts of this run, theme and help.
 
 use monscope_core::view::still::{facts, title};
-use monscope_core::view::wording::{Phrase, Val};
+use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use super::gallery_menu;
 use crate::page::browser::icon;
-use crate::page::browser::words::{attr, say};
 use crate::page::dialogs::{export, share, tour};
 use crate::page::panels::settings;
 use crate::page::panels::story::PRESENT_KEY;
@@ -20,14 +19,14 @@ fn about_run(page: &PageHandle) -> Html {
         let scenario = player.scenario();
         (facts(scenario, lang), scenario.seed.wrapping_add(1))
     });
-    let name = lang.text(Phrase::SetOpen, &[("facts", Val::Text(&facts.join(" · ")))]);
-    let next = lang.text(Phrase::SetAnother, &[("seed", Val::Num(seed))]);
+    let name = Phrase::SetOpen.with("facts", facts.join(" · ")).text(lang);
+    let next = Phrase::SetAnother.with("seed", seed).text(lang);
     let fact = |(place, fact): (usize, String)| {
         html! { <>if place > 0 { <i>{ " · " }</i> }{ fact }</> }
     };
     html! {
         <>
-            <button type="button" class="facts" aria-label={name} title={attr(lang, Phrase::SetTitle)}
+            <button type="button" class="facts" aria-label={name} title={lang.say(Phrase::SetTitle)}
                 aria-expanded={page.settings.to_string()} onclick={page.press(Change::Settings(!page.settings))}>
                 { icon::SETTINGS.node() }
                 <span>{ for facts.into_iter().enumerate().map(fact) }</span>
@@ -49,14 +48,14 @@ pub fn view(page: &PageHandle, standalone: bool) -> Html {
     let help = lang.say(Phrase::PageHelp);
     html! {
         <header class="bar" part="bar">
-            <span class="brand">{ icon::logo() }<span>{ say(lang, Phrase::PageName) }</span></span>
+            <span class="brand">{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></span>
             { gallery_menu::view(page, &title) }
             { about_run(page) }
             <span class="grow"></span>
             { tour::button(page) }
             <button type="button" class="share" aria-keyshortcuts={PRESENT_KEY}
                 title={with_key(lang, lang.say(Phrase::StoryPresent), PRESENT_KEY)}
-                onclick={page.press(Change::Present(true))}>{ say(lang, Phrase::StoryPresent) }</button>
+                onclick={page.press(Change::Present(true))}>{ lang.say(Phrase::StoryPresent) }</button>
             { share::buttons(page) }
             { export::view(&page.run, &page.ui) }
             if standalone {

@@ -1,12 +1,11 @@
 //! Break points: what stops the run, and where to say so.
 
-use monscope_core::view::wording::{Lang, Line, Phrase, Val};
+use monscope_core::view::wording::{Lang, Line, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::page::browser::icon;
-use crate::page::browser::words::{attr, say};
 use crate::page::state::{Change, PageHandle, RunHandle};
 use crate::page::widgets::{icon_button, with_key};
 
@@ -34,7 +33,7 @@ pub fn button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class={classes!("chip", (count > 0).then_some("act"))}
             aria-expanded={page.stops.to_string()} onclick={page.press(Change::Stops(!page.stops))}>
-            { say(page.lang, Phrase::StopWhen) }
+            { page.lang.say(Phrase::StopWhen) }
             if count > 0 { <b>{ count }</b> }
         </button>
     }
@@ -52,7 +51,7 @@ pub fn in_words(run: &RunHandle, lang: Lang, line: &str) -> String {
         Some(player.scenario().monitors.get(mon.id.index())?.name.clone())
     });
     match name {
-        Some(name) => lang.text(Phrase::StopDecides, &[("mon", Val::Text(&name))]),
+        Some(name) => Phrase::StopDecides.with("mon", &name).text(lang),
         None => line.to_owned(),
     }
 }
@@ -83,8 +82,8 @@ fn choices(page: &PageHandle, offered: &[String]) -> Html {
         }
     };
     html! {
-        <span class="plain" role="group" aria-label={attr(page.lang, Phrase::StopWhen)}>
-            { say(page.lang, Phrase::StopWhen) }{ for offered.iter().map(choice) }</span>
+        <span class="plain" role="group" aria-label={page.lang.say(Phrase::StopWhen)}>
+            { page.lang.say(Phrase::StopWhen) }{ for offered.iter().map(choice) }</span>
     }
 }
 
@@ -121,21 +120,21 @@ pub fn view(page: &PageHandle) -> Html {
     let bound = |words: Phrase, what: Phrase, key: &'static str, begins: bool| {
         html! {
             <button type="button" aria-keyshortcuts={key} title={with_key(lang, lang.say(what), key)}
-                onclick={page.on(move |page, _| page.run.bound_section(begins))}>{ say(lang, words) }</button>
+                onclick={page.on(move |page, _| page.run.bound_section(begins))}>{ lang.say(words) }</button>
         }
     };
     html! {
         <form class="stops" {onsubmit}>
             { choices(page, &offered) }
-            <input type="text" aria-label={attr(lang, Phrase::StopWhen)} list="stop-examples" size="26"
+            <input type="text" aria-label={lang.say(Phrase::StopWhen)} list="stop-examples" size="26"
                 placeholder={EXAMPLES[0]} />
             <datalist id="stop-examples">
                 { for EXAMPLES.iter().map(|text| html! { <option value={*text} /> }) }
             </datalist>
-            <button class="line">{ say(lang, Phrase::StopAdd) }</button>
+            <button class="line">{ lang.say(Phrase::StopAdd) }</button>
             <ul>{ stops }</ul>
-            <span class="loop" role="group" aria-label={attr(lang, Phrase::TimeLoop)}>
-                { say(lang, Phrase::TimeLoop) }
+            <span class="loop" role="group" aria-label={lang.say(Phrase::TimeLoop)}>
+                { lang.say(Phrase::TimeLoop) }
                 <span class="choice">
                     { bound(Phrase::TimeLoopFrom, Phrase::TimeLoopBegins, "[", true) }
                     { bound(Phrase::TimeLoopTo, Phrase::TimeLoopEnds, "]", false) }

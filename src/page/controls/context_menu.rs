@@ -6,11 +6,10 @@ use monscope_core::view::inspect::flight;
 use monscope_core::view::inspect::flight::Coming;
 use monscope_core::view::menu;
 use monscope_core::view::menu::{Does, Group, Item};
-use monscope_core::view::wording::{Phrase, Val};
+use monscope_core::view::wording::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::page::browser::words::{attr, say};
 use crate::page::browser::{SizeWatch, icon, put_at, use_element};
 use crate::page::panels::what_if;
 use crate::page::stage::ring::Ring;
@@ -101,7 +100,7 @@ pub fn Card(props: &CardProps) -> Html {
         let head = html! {
             <>
                 <h2><span><b>{ name }</b></span></h2>
-                if next.is_empty() { <p>{ say(lang, Phrase::FlightNone) }</p> }
+                if next.is_empty() { <p>{ lang.say(Phrase::FlightNone) }</p> }
             </>
         };
         (name.to_owned(), head, flights(page, &next, more, &pointed))
@@ -116,7 +115,7 @@ pub fn Card(props: &CardProps) -> Html {
         };
         (menu.name, head, groups(page, &menu.groups))
     } else {
-        let head = html! { <p>{ say(lang, Phrase::FlightGone) }</p> };
+        let head = html! { <p>{ lang.say(Phrase::FlightGone) }</p> };
         (String::new(), head, Html::default())
     };
     let kind = (open == Menu::Flights).then_some("flights");
@@ -127,7 +126,7 @@ pub fn Card(props: &CardProps) -> Html {
                 onkeydown={page.on(on_key)} onfocusout={on_leave(page, ".card")}>
                 <header>
                     <div id="menu-about">{ head }</div>
-                    <button type="button" class="icon-only" tabindex="-1" aria-label={attr(lang, Phrase::PageClose)}
+                    <button type="button" class="icon-only" tabindex="-1" aria-label={lang.say(Phrase::PageClose)}
                         onclick={page.press(Change::CloseMenu)}>{ icon::CROSS.node() }</button>
                 </header>
                 if items != Html::default() {
@@ -223,7 +222,7 @@ fn flights(page: &PageHandle, next: &[Coming], more: usize, pointed: &UseStateHa
         <>
             { for next.iter().map(row) }
             if more > 0 {
-                <span class="reason">{ page.lang.text(Phrase::WhyMore, &[("n", Val::Num(more as u64))]) }</span>
+                <span class="reason">{ Phrase::WhyMore.with("n", more as u64).text(page.lang) }</span>
             }
         </>
     }

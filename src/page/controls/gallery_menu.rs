@@ -5,13 +5,12 @@ use std::cell::RefCell;
 use gloo_timers::callback::Timeout;
 use monscope_core::scenario::gallery::{Entry, GALLERY, Group};
 use monscope_core::view::still::sign;
-use monscope_core::view::wording::{Phrase, Val};
+use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::page::browser::icon;
-use crate::page::browser::words::{attr, say};
 use crate::page::state::{Change, Dialog, Menu, PageHandle, use_page};
 use crate::page::widgets::{along, focus, keep_focus, on_leave, siblings, use_borrowed_focus};
 
@@ -22,7 +21,7 @@ pub fn view(page: &PageHandle, title: &str) -> Html {
     html! {
         <div class="picker">
             <button type="button" class="pick line" aria-haspopup="menu" aria-expanded={open.to_string()}
-                title={attr(page.lang, Phrase::PageScenario)} onclick={page.press(toggle)}
+                title={page.lang.say(Phrase::PageScenario)} onclick={page.press(toggle)}
                 onmousedown={open.then(|| Callback::from(keep_focus))}>
                 <span>{ title.to_owned() }</span>{ icon::DOWN.node() }
             </button>
@@ -87,7 +86,6 @@ fn Gallery(props: &GalleryProps) -> Html {
             </div>
         })
     };
-    let count = [("n", Val::Num(GALLERY.len() as u64))];
     let onmousedown = Callback::from(|event: MouseEvent| {
         if event.target_dyn_into::<HtmlInputElement>().is_none() {
             keep_focus(event);
@@ -96,14 +94,14 @@ fn Gallery(props: &GalleryProps) -> Html {
     html! {
         <div class="menu gallery" ref={node} onkeydown={page.on(on_key)} onfocusout={on_leave(page, ".gallery")}
             {onmousedown}>
-            <input type="search" aria-label={attr(page.lang, Phrase::PickSearch)} oninput={search}
-                placeholder={page.lang.text(Phrase::PickSearchHint, &count)} />
+            <input type="search" aria-label={page.lang.say(Phrase::PickSearch)} oninput={search}
+                placeholder={Phrase::PickSearchHint.with("n", GALLERY.len() as u64).text(page.lang)} />
             <p role="status">{ found.is_empty().then(|| page.lang.say(Phrase::PickNone)) }</p>
-            <div role="menu" aria-label={attr(page.lang, Phrase::PickGallery)}>
+            <div role="menu" aria-label={page.lang.say(Phrase::PickGallery)}>
                 <div class="all" role="presentation">{ for Group::ALL.into_iter().filter_map(group) }</div>
                 <button type="button" role="menuitem" class="last" tabindex="-1"
                     onclick={page.press(Change::Dialog(Dialog::Paste(String::new())))}>
-                    { say(page.lang, Phrase::PickPaste) }
+                    { page.lang.say(Phrase::PickPaste) }
                 </button>
             </div>
         </div>

@@ -1,11 +1,10 @@
 //! What the transport offers about the timeline: its scale, break points, a loop, the run that was left.
 
-use monscope_core::view::wording::{Phrase, Val};
+use monscope_core::view::wording::{Phrase, tenths};
 use yew::prelude::*;
 
 use super::breakpoints;
 use crate::page::browser::icon;
-use crate::page::browser::words::{attr, say};
 use crate::page::dialogs::tour;
 use crate::page::state::{Change, PageHandle};
 
@@ -13,11 +12,10 @@ pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     // A press ends the loop.
     let section = page.run.section().map(|(from, to)| {
-        let values = [("from", Val::Tenths(from.0)), ("to", Val::Tenths(to.0))];
         html! {
-            <button type="button" class="chip" title={attr(lang, Phrase::TimeSectionEnd)}
+            <button type="button" class="chip" title={lang.say(Phrase::TimeSectionEnd)}
                 onclick={page.on(|page, _| page.run.set_section(None))}>
-                { lang.text(Phrase::TimeSection, &values) }{ icon::CROSS.node() }
+                { Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)).text(lang) }{ icon::CROSS.node() }
             </button>
         }
     });
@@ -25,13 +23,13 @@ pub fn view(page: &PageHandle) -> Html {
         let on = page.real_time == real_time;
         html! {
             <button type="button" class={on.then_some("on")} aria-pressed={on.to_string()}
-                onclick={page.press(Change::RealTime(real_time))}>{ say(lang, phrase) }</button>
+                onclick={page.press(Change::RealTime(real_time))}>{ lang.say(phrase) }</button>
         }
     };
     html! {
         <>
             { breakpoints::button(page) }
-            <span class="choice scale" role="group" aria-label={attr(lang, Phrase::StripScale)}>
+            <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
                 { scale(false, Phrase::StripSqueezed) }{ scale(true, Phrase::StripReal) }
             </span>
             <div class="asides">
@@ -39,7 +37,7 @@ pub fn view(page: &PageHandle) -> Html {
                 { tour::way_back(page) }
                 if page.run.look(|player| player.has_left()) {
                     <button type="button" class="chip" onclick={page.on(|page, _| page.run.back_to_left())}>
-                        { say(lang, Phrase::TimeLeft) }</button>
+                        { lang.say(Phrase::TimeLeft) }</button>
                 }
             </div>
         </>

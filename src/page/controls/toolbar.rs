@@ -3,10 +3,9 @@
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Action;
 use monscope_core::view::verdict::{Telling, action as told};
-use monscope_core::view::wording::{Phrase, Val};
+use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::words::{attr, say};
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::svg;
 use crate::page::state::{Change, PageHandle, Tool, use_page};
@@ -52,7 +51,7 @@ pub fn Toolbar(_props: &ToolbarProps) -> Html {
     // A title may be longer than the row.
     let shown = undo.as_ref().filter(|_| page.run.last_by_user().is_some());
     let undo_words = |undo: Option<&String>| match undo {
-        Some(what) => lang.text(Phrase::ToolUndoWhat, &[("what", Val::Text(what))]),
+        Some(what) => Phrase::ToolUndoWhat.with("what", what).text(lang),
         None => lang.owned(Phrase::ToolUndo),
     };
     let undo_name = undo_words(undo.as_ref());
@@ -68,19 +67,19 @@ pub fn Toolbar(_props: &ToolbarProps) -> Html {
             <button type="button" class={pressed.then_some("on")} tabindex={if pressed { "0" } else { "-1" }}
                 aria-pressed={pressed.to_string()} aria-keyshortcuts={*key}
                 title={tip(lang, *name, key, purpose(*tool))} onclick={page.press(Change::Tool(*tool))}>
-                { icon.node() }{ say(lang, *name) }<kbd aria-hidden="true">{ *key }</kbd>
+                { icon.node() }{ lang.say(*name) }<kbd aria-hidden="true">{ *key }</kbd>
             </button>
         }
     };
     html! {
-        <div class="tools" part="tools" role="toolbar" aria-label={attr(lang, Phrase::ToolLabel)}>
+        <div class="tools" part="tools" role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
             { hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
                 { for TOOLS.iter().map(tool) }
                 <button type="button" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
                     title={tip(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
                     onclick={page.on(|page, _| page.act(Action::Heal(None)))}>
-                    { icon::HEAL.node() }{ say(lang, Phrase::ToolHeal) }<kbd aria-hidden="true">{ HEAL_KEY }</kbd>
+                    { icon::HEAL.node() }{ lang.say(Phrase::ToolHeal) }<kbd aria-hidden="true">{ HEAL_KEY }</kbd>
                 </button>
                 <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
                     aria-label={undo_name} title={undo_tip} disabled={undo.is_none()}
@@ -106,7 +105,7 @@ fn undoable(page: &PageHandle) -> Option<String> {
 fn hint(page: &PageHandle) -> Html {
     let (lang, tool) = (page.lang, page.tool);
     let names: Vec<String> = page.picked.iter().map(|id| page.full_name(*id)).collect();
-    let picked = |phrase| lang.line(phrase, &[("mons", Val::Text(&lang.list(&names)))]);
+    let picked = |phrase: Phrase| phrase.with("mons", lang.list(&names)).line(lang);
     let words = match tool {
         Tool::Cut if !names.is_empty() => picked(Phrase::HintCutSecond),
         Tool::Partition if !names.is_empty() => picked(Phrase::HintPartitionSome),
@@ -119,11 +118,11 @@ fn hint(page: &PageHandle) -> Html {
             <span role="status">{ svg::line(&words) }</span>
             if parts {
                 <button type="button" class="solid" onclick={page.on(|page, _| page.cut_off(&page.picked))}>
-                    { say(lang, Phrase::HintPartitionDo) }</button>
+                    { lang.say(Phrase::HintPartitionDo) }</button>
             }
             if tool != Tool::Select {
                 <button type="button" class="line" onclick={page.press(Change::Tool(Tool::Select))}>
-                    { say(lang, Phrase::HintCancel) }</button>
+                    { lang.say(Phrase::HintCancel) }</button>
             }
         </div>
     }

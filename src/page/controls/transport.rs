@@ -1,13 +1,12 @@
 //! The transport: play, step, the clock and how fast it goes.
 
 use monscope_core::scenario::syntax::value::Number;
-use monscope_core::view::wording::{Lang, Phrase, Val};
+use monscope_core::view::wording::{Lang, Phrase, thousandths};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::breakpoints::in_words;
 use super::timeline_options;
-use crate::page::browser::words::{attr, say};
 use crate::page::browser::{Icon, icon, prefers_less_motion};
 use crate::page::state::{PageHandle, RunHandle, use_page};
 use crate::page::widgets::with_key;
@@ -44,7 +43,7 @@ pub fn Transport(props: &TransportProps) -> Html {
         }
     });
     html! {
-        <div class="transport" role="group" aria-label={attr(lang, Phrase::TimeLabel)}>
+        <div class="transport" role="group" aria-label={lang.say(Phrase::TimeLabel)}>
             <div class="moves">
                 { button(small, Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
                 { button(small, Phrase::TimePrevious, "B", icon::PREVIOUS, RunHandle::previous_of_interest) }
@@ -54,7 +53,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 { button(small, Phrase::TimeNext, "N", icon::NEXT, RunHandle::next_of_interest) }
             </div>
             <div class="when">
-                <output class="clock" aria-label={attr(lang, Phrase::TimeNow)} aria-live="off">
+                <output class="clock" aria-label={lang.say(Phrase::TimeNow)} aria-live="off">
                     <span ref={props.clock.clone()}></span>
                 </output>
                 if let Some(state) = &props.state {
@@ -65,8 +64,8 @@ pub fn Transport(props: &TransportProps) -> Html {
                 { speed(page) }
                 <label class="check">
                     <input type="checkbox" checked={page.run.clock().slow_down} onchange={slow_down} />
-                    <span>{ say(lang, Phrase::TimeSlowDown) }<span class="rest">
-                        { say(lang, Phrase::TimeWhileFlying) }</span></span>
+                    <span>{ lang.say(Phrase::TimeSlowDown) }<span class="rest">
+                        { lang.say(Phrase::TimeWhileFlying) }</span></span>
                 </label>
             </div>
             <div class="more">{ timeline_options::view(page) }</div>
@@ -85,15 +84,12 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
     Some(match () {
         // A question ends nothing.
         () if !run.asks() && run.look(|player| player.next_at().is_none()) => lang.owned(Phrase::TimeEnd),
-        () if stopped.is_some() => {
-            let values = [("what", Val::Text(stopped.as_deref().unwrap_or_default()))];
-            lang.text(Phrase::TimeStopped, &values)
-        }
+        () if stopped.is_some() => Phrase::TimeStopped.with("what", stopped.as_deref().unwrap_or_default()).text(lang),
         () if !run.playing() => lang.owned(Phrase::TimePaused),
         () if run.is_held() => lang.owned(Phrase::TimeHeld),
         () if prefers_less_motion() => lang.owned(Phrase::TimeInSteps),
-        () if stretch > 1 => lang.text(Phrase::TimeSlowed, &[("n", Val::Num(stretch))]),
-        () if haste > 1 => lang.text(Phrase::TimeHurried, &[("n", Val::Num(haste))]),
+        () if stretch > 1 => Phrase::TimeSlowed.with("n", stretch).text(lang),
+        () if haste > 1 => Phrase::TimeHurried.with("n", haste).text(lang),
         () => return None,
     })
 }
@@ -106,7 +102,7 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
         let now = run.clone();
         let write = move || {
             if let Some(element) = clock.cast::<Element>() {
-                let text = lang.text(Phrase::Seconds, &[("n", Val::Millis(now.now().0))]);
+                let text = Phrase::Seconds.with("n", thousandths(now.now().0)).text(lang);
                 element.set_text_content(Some(&text));
             }
         };
@@ -130,13 +126,13 @@ fn speed(page: &PageHandle) -> Html {
             page.run.set_clock(|clock| clock.set_speed_milli(*speed));
         }
     });
-    let text = lang.text(Phrase::TimeSpeedIs, &[("n", Val::Text(&said))]);
+    let text = Phrase::TimeSpeedIs.with("n", &said).text(lang);
     html! {
         <label class="speed">
-            <span>{ say(lang, Phrase::TimeSpeedLabel) }<b>{ said }</b></span>
+            <span>{ lang.say(Phrase::TimeSpeedLabel) }<b>{ said }</b></span>
             <span class="slider">
                 <input type="range" min="0" max="12" step="1" value={place.to_string()}
-                    aria-label={attr(lang, Phrase::TimeSpeed)} aria-valuetext={text} {oninput} />
+                    aria-label={lang.say(Phrase::TimeSpeed)} aria-valuetext={text} {oninput} />
                 <svg width="144" height="18" viewBox="0 0 144 18" aria-hidden="true">
                     <path d="M8 0V4M40 0V4M72 0V4M104 0V4M136 0V4" />
                     { for ["0.01", "0.1", "1", "10", "100"].iter().zip([8, 40, 72, 104, 136]).map(|(words, x)| html! {

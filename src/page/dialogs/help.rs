@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::paste::PASTE_KEY;
 use super::{share, tour};
-use crate::page::browser::words::say;
 use crate::page::panels::PANELS;
 use crate::page::panels::story::PRESENT_KEY;
 use crate::page::state::PageHandle;
@@ -53,18 +52,18 @@ pub fn view(page: &PageHandle, standalone: bool) -> Html {
                     { share::other_language(page) }
                 }
             </p>
-            <h3>{ say(lang, Phrase::HelpKeys) }</h3>
+            <h3>{ lang.say(Phrase::HelpKeys) }</h3>
             <dl>{ for keys.map(|(key, phrase)| html! {
                 <><dt>{ for key.split(' ').map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
-                <dd>{ say(lang, phrase) }</dd></>
+                <dd>{ lang.say(phrase) }</dd></>
             }) }</dl>
-            <p>{ say(lang, Phrase::HelpFocused) }</p>
-            <p>{ say(lang, Phrase::HelpStrip) }</p>
-            <h3>{ say(lang, Phrase::HelpRead) }</h3>
-            <ul>{ for READ.iter().map(|phrase| html! { <li>{ say(lang, *phrase) }</li> }) }</ul>
-            <h3>{ say(lang, Phrase::HelpWords) }</h3>
+            <p>{ lang.say(Phrase::HelpFocused) }</p>
+            <p>{ lang.say(Phrase::HelpStrip) }</p>
+            <h3>{ lang.say(Phrase::HelpRead) }</h3>
+            <ul>{ for READ.iter().map(|phrase| html! { <li>{ lang.say(*phrase) }</li> }) }</ul>
+            <h3>{ lang.say(Phrase::HelpWords) }</h3>
             <ul>{ for TERMS.iter().map(|term| html! {
-                <li><b>{ lang.told(term.name) }</b>{ ": " }{ term.means(lang) }</li>
+                <li><b>{ term.title(lang) }</b>{ ": " }{ term.means(lang) }</li>
             }) }</ul>
         </div>
     };

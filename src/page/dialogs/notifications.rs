@@ -2,7 +2,7 @@
 //! time.
 
 use monscope_core::mon::{Span, Time};
-use monscope_core::view::wording::{Lang, Phrase, Val};
+use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -37,14 +37,12 @@ fn journey(page: &PageHandle) -> Html {
         return Html::default();
     };
     let to = long(to, page.lang);
-    let values = [("to", Val::Text(&to)), ("percent", Val::Num(percent.into()))];
-    let words = page.lang.text(Phrase::WayTo, &values);
+    let words = Phrase::WayTo.with("to", &to).with("percent", u64::from(percent)).text(page.lang);
     let key = to.clone();
     let stop = page.on(move |page, ()| {
         if page.run.stop_journey() {
             let at = long(page.run.now(), page.lang);
-            let values = [("at", Val::Text(&at)), ("to", Val::Text(&to))];
-            page.notify(false, page.lang.line(Phrase::WayStopped, &values));
+            page.notify(false, Phrase::WayStopped.with("at", &at).with("to", &to).line(page.lang));
         }
     });
     html! { <Progress {key} {words} {percent} button={page.lang.say(Phrase::WayStop)} {stop} /> }
@@ -55,8 +53,7 @@ fn making(page: &PageHandle) -> Html {
     let Some(percent) = page.run.making() else {
         return Html::default();
     };
-    let values = [("percent", Val::Num(percent.into()))];
-    let words = page.lang.text(Phrase::WayMaking, &values);
+    let words = Phrase::WayMaking.with("percent", u64::from(percent)).text(page.lang);
     let stop = page.on(|page, ()| page.run.set_making(None));
     html! { <Progress {words} {percent} button={page.lang.say(Phrase::WayGiveUp)} {stop} /> }
 }
@@ -64,10 +61,10 @@ fn making(page: &PageHandle) -> Html {
 /// An instant of a long run: `4 h 1 min`, `2 min 5 s`, `12.5 s`.
 fn long(at: Time, lang: Lang) -> String {
     let s = at.0 / 1_000_000;
-    let (h, min) = (Val::Num(s / 3_600), Val::Num(s / 60 % 60));
+    let (h, min) = (s / 3_600, s / 60 % 60);
     match s {
-        3_600.. => lang.text(Phrase::LongHours, &[("h", h), ("min", min)]),
-        60.. => lang.text(Phrase::LongMinutes, &[("min", min), ("s", Val::Num(s % 60))]),
+        3_600.. => Phrase::LongHours.with("h", h).with("min", min).text(lang),
+        60.. => Phrase::LongMinutes.with("min", min).with("s", s % 60).text(lang),
         _ => lang.span_whole(Span(at.0)),
     }
 }

@@ -5,14 +5,13 @@ use monscope_core::player::trial::NOBODY_LEADS;
 use monscope_core::player::what_if::as_printed;
 use monscope_core::scenario::limits::DOCUMENT_MAX;
 use monscope_core::scenario::{DocError, ENGINE, Origin, Place, Scenario, read};
-use monscope_core::view::wording::{Lang, Line, Phrase};
+use monscope_core::view::wording::{Lang, Line, Phrase, Said};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, DataTransfer, Element, FileList, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::page::browser::scripts;
-use crate::page::browser::words::{attr, say};
 use crate::page::stage::svg;
 use crate::page::state::{Change, Notice, PageHandle};
 use crate::page::widgets::Window;
@@ -39,17 +38,17 @@ pub fn view(page: &PageHandle, text: &str) -> Html {
     let line = |line: &Line| html! { <p>{ svg::line(line) }</p> };
     let children = html! {
         <form class="paste" {onsubmit}>
-            { line(&lang.line(Phrase::PasteHint, &[])) }
+            { line(&Said::from(Phrase::PasteHint).line(lang)) }
             if let Some(notice) = page.notice.as_ref().filter(|notice| notice.bad) {
                 <div class="wrong" role="alert">{ for notice.lines.iter().map(line) }</div>
             }
-            <textarea rows="12" spellcheck="false" aria-label={attr(lang, Phrase::PasteLabel)}
+            <textarea rows="12" spellcheck="false" aria-label={lang.say(Phrase::PasteLabel)}
                 autofocus=true defaultvalue={text.to_owned()} />
             <div class="row">
-                <label class="line button">{ say(lang, Phrase::PasteFile) }<input type="file" multiple=true
+                <label class="line button">{ lang.say(Phrase::PasteFile) }<input type="file" multiple=true
                     {onchange} /></label>
                 <span class="grow"></span>
-                <button type="submit" class="solid">{ say(lang, Phrase::PasteRun) }</button>
+                <button type="submit" class="solid">{ lang.say(Phrase::PasteRun) }</button>
             </div>
         </form>
     };
@@ -84,7 +83,7 @@ async fn take_anything(page: &PageHandle, source: &JsValue, plain: Result<Scenar
         lines.push(page.lang.plain(Phrase::NoticeBad));
         page.dispatch(Change::Say(Some(Notice { bad: true, lines })));
     };
-    let (read, says) = match scripts::open(source, false, at.as_ref()).await {
+    let (read, says) = match scripts::open(source, false, at.as_ref(), page.lang).await {
         None => (plain, Vec::new()),
         Some(opened) => {
             let says: Vec<Line> = opened.says().into_iter().map(Line::plain).collect();

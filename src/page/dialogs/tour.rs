@@ -6,10 +6,9 @@ use std::cell::Cell;
 use monscope_core::mon::Time;
 use monscope_core::player::tour::{LEADER, Pace, Part, STOPS, TourStep, decision, player};
 use monscope_core::scenario::Action;
-use monscope_core::view::wording::{Phrase, Val};
+use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::words::{attr, say};
 use crate::page::browser::{icon, prefers_less_motion};
 use crate::page::panels::why;
 use crate::page::state::{Change, PageHandle, Painting, RunHandle, use_page};
@@ -18,7 +17,7 @@ use crate::page::widgets::{icon_button, use_borrowed_focus};
 pub fn button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class="ask" onclick={page.press(Change::Tour(Some(0)))}>
-            { say(page.lang, Phrase::TourTitle) }</button>
+            { page.lang.say(Phrase::TourTitle) }</button>
     }
 }
 
@@ -82,17 +81,16 @@ pub fn Tour(props: &TourProps) -> Html {
             }
         })
     };
-    let count = [("n", Val::Num(place as u64 + 1)), ("all", Val::Num(STOPS.len() as u64))];
     let back = page.press(Change::Tour(Some(place.saturating_sub(1))));
     html! {
-        <div class="tour" role="dialog" aria-label={attr(lang, Phrase::TourTitle)} aria-describedby="tour-says"
+        <div class="tour" role="dialog" aria-label={lang.say(Phrase::TourTitle)} aria-describedby="tour-says"
             ref={node}
             data-part={part(stop.part)} {onkeydown}>
-            <p id="tour-says" aria-live="polite">{ say(lang, stop.says) }</p>
-            <span class="dim">{ lang.text(Phrase::TourPlace, &count) }</span>
+            <p id="tour-says" aria-live="polite">{ lang.say(stop.says) }</p>
+            <span class="dim">{ Phrase::TourPlace.with("n", place as u64 + 1).with("all", STOPS.len() as u64).text(lang) }</span>
             <button type="button" class="line" disabled={place == 0} onclick={back}>
-                { say(lang, Phrase::TourBack) }</button>
-            <button type="button" class="solid" onclick={forward}>{ say(lang, words) }</button>
+                { lang.say(Phrase::TourBack) }</button>
+            <button type="button" class="solid" onclick={forward}>{ lang.say(words) }</button>
             { icon_button(icon::CROSS, lang.say(Phrase::TourEnd), end.reform(|_| ())) }
         </div>
     }
@@ -165,5 +163,5 @@ pub fn way_back(page: &PageHandle) -> Html {
         page.run.come_back();
         page.dispatch(Change::Loaded);
     });
-    html! { <button type="button" class="chip" {onclick}>{ say(page.lang, Phrase::TourReturn) }</button> }
+    html! { <button type="button" class="chip" {onclick}>{ page.lang.say(Phrase::TourReturn) }</button> }
 }

@@ -3,6 +3,7 @@
 use monscope_core::scenario::gallery;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{self, DocError, Scenario};
+use monscope_core::text::Lang;
 use web_sys::{HtmlElement, window};
 
 /// The attribute by which the standalone page hands its own address on.
@@ -92,6 +93,12 @@ impl Asked {
         }
         Ok(scenario)
     }
+}
+
+/// The language of the nearest `lang` attribute, or English if that language is not supported.
+pub fn language(host: &HtmlElement) -> Lang {
+    let nearest = host.closest("[lang]").ok().flatten();
+    nearest.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?)).unwrap_or_default()
 }
 
 fn of_attributes(host: &HtmlElement, document: &str) -> (PageOptions, Vec<DocError>) {

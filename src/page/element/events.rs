@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_render::{AnimationFrame, request_animation_frame};
-use monscope_core::player::api::calls::{Problem, Stretch};
+use monscope_core::player::api::calls::{News, Problem, Stretch};
 use monscope_core::scenario::DocError;
 use monscope_core::view::wording::Lang;
 use serde::Serialize;
@@ -36,6 +36,7 @@ pub struct ElementEvents {
 struct Told {
     host: HtmlElement,
     run: RunHandle,
+    lang: Lang,
     /// Up to which event was told, or will be.
     upto: Cell<u32>,
     /// The journeys in time so far.
@@ -49,10 +50,11 @@ struct Told {
 }
 
 impl ElementEvents {
-    pub fn new(host: HtmlElement, run: &RunHandle) -> Self {
+    pub fn new(host: HtmlElement, run: &RunHandle, lang: Lang) -> Self {
         let told = Rc::new(Told {
             host,
             run: run.clone(),
+            lang,
             upto: Cell::new(0),
             journeys: Cell::new(run.revision().journeys),
             version: Cell::default(),
@@ -70,9 +72,9 @@ impl ElementEvents {
         Self { told, _painting: painting }
     }
 
-    pub fn complain(&self, problems: &[DocError], lang: Lang) {
+    pub fn complain(&self, problems: &[DocError]) {
         if !problems.is_empty() {
-            let told = problems.iter().map(|error| Problem::new(error, lang));
+            let told = problems.iter().map(|error| Problem::new(error, self.told.lang));
             self.told.problems.borrow_mut().extend(told);
             self.told.ask();
         }
@@ -111,7 +113,10 @@ impl Told {
     fn tell(self: &Rc<Self>) {
         let frame = self.frame.take();
         let news = self.run.look(|player| player.news(self.due()));
-        for one in news {
+        for mut one in news {
+            if let News::Violation(violation) = &mut one {
+                violation.translate(self.lang);
+            }
             dispatch(&self.host, one.name(), &one);
         }
         for problem in self.problems.take() {

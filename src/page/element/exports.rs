@@ -2,13 +2,13 @@
 
 use js_sys::Error;
 use monscope_core::mon::Time;
-use monscope_core::player::api::calls::{Call, Problem, read_object};
+use monscope_core::player::api::calls::{Answer, Call, Problem, read_object};
 use monscope_core::scenario::{DocError, Place, read};
-use monscope_core::text::translation;
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ShadowRoot};
 
+use super::attributes::language;
 use super::startup::Page;
 use crate::page::browser::{from_js, scripts, to_js};
 use crate::page::state::RunHandle;
@@ -31,25 +31,29 @@ pub fn mount(
     shown: Option<f64>,
 ) -> Result<Mounted, JsValue> {
     scripts::set(kit);
-    translation::learn(scripts::address("words"));
-    let made = host
-        .owner_document()
-        .ok_or_else(|| Error::new(Lang::default().say(Phrase::PageNoDocument)))?
-        .create_element("div")?;
+    let lang = language(&host);
+    let made =
+        host.owner_document().ok_or_else(|| Error::new(lang.say(Phrase::PageNoDocument)))?.create_element("div")?;
     let container: HtmlElement = made.unchecked_into();
     container.set_class_name("page");
     root.append_child(&container)?;
-    let page = Page::begin(host, &container, document, shown).map_err(|problem| {
+    let page = Page::begin(host, &container, document, shown, lang).map_err(|problem| {
         container.remove();
         to_js(&problem)
     })?;
     Ok(Mounted { container, page })
 }
 
+/// Translates a title or note of a built-in scenario, for the scripts that display one.
+#[wasm_bindgen(js_name = galleryText)]
+pub fn gallery_text(text: &str, tag: &str) -> String {
+    Lang::from_tag(tag).unwrap_or_default().told(text).to_owned()
+}
+
 #[wasm_bindgen]
 impl Mounted {
     pub fn run(&self) -> Run {
-        Run(self.page.run().clone())
+        Run { run: self.page.run().clone(), lang: self.page.lang() }
     }
 
     /// The element's attributes have changed, or its document.
@@ -70,30 +74,34 @@ impl Run {
     /// Time goes on up to the first question from that instant on, in milliseconds. Does it pass by itself?
     #[wasm_bindgen(js_name = goOn)]
     pub fn go_on(&self, from_ms: f64, plays: bool) {
-        self.0.ask_from(Time((from_ms * 1_000.0) as u64));
-        self.0.set_playing(plays);
+        self.run.ask_from(Time((from_ms * 1_000.0) as u64));
+        self.run.set_playing(plays);
     }
 
     /// The author's run again, where somebody left it by acting.
     pub fn again(&self) {
-        self.0.return_to_story();
+        self.run.return_to_story();
     }
 
     /// Stops once this is so, which may stand in an `expect`. False: it can't.
     #[wasm_bindgen(js_name = stopWhen)]
     pub fn stop_when(&self, text: &str) -> bool {
-        self.0.stop_when(text).is_ok()
+        self.run.stop_when(text).is_ok()
     }
 
     /// Has it stopped there?
     pub fn stopped(&self) -> bool {
-        self.0.look(|player| player.stopped().is_some())
+        self.run.look(|player| player.stopped().is_some())
     }
 }
 
 /// A cluster that a program steers.
 #[wasm_bindgen]
-pub struct Run(RunHandle);
+pub struct Run {
+    run: RunHandle,
+    /// The language of its element; English without one.
+    lang: Lang,
+}
 
 #[wasm_bindgen]
 impl Run {
@@ -104,17 +112,22 @@ impl Run {
             Some(text) => read(&text),
             None => from_js(document).and_then(|object| read_object(&object)),
         };
-        let run = scenario.map(RunHandle::new).map(Self);
+        let run = scenario.map(|scenario| Self { run: RunHandle::new(scenario), lang: Lang::En });
         run.map_err(|error| to_js(&Problem::new(&error, Lang::En)))
     }
 
     /// Answers a call of the API.
     pub fn ask(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
-        let read = from_js(argument).and_then(|it| (self.0).look(|player| Call::read(call, &it, player.scenario())));
-        let answer = read.and_then(|call| self.0.answer(call));
-        let problem = |error: DocError| Problem::new(&error.at(Place::NOWHERE), Lang::En);
+        let read = from_js(argument).and_then(|it| self.run.look(|player| Call::read(call, &it, player.scenario())));
+        let answer = read.and_then(|call| self.run.answer(call));
+        let problem = |error: DocError| Problem::new(&error.at(Place::NOWHERE), self.lang);
         match answer {
-            Ok(answer) => Ok(to_js(&answer)),
+            Ok(mut answer) => {
+                if let Answer::Snapshot(snapshot) = &mut answer {
+                    snapshot.violations.iter_mut().for_each(|violation| violation.translate(self.lang));
+                }
+                Ok(to_js(&answer))
+            }
             Err(error) => Err(to_js(&problem(error))),
         }
     }

@@ -42,13 +42,18 @@ impl Page {
         container: &HtmlElement,
         document: &str,
         shown: Option<f64>,
+        lang: Lang,
     ) -> Result<Self, Problem> {
         let address = Asked::of(&host, document);
         let mut asked = address.clone();
         let back = asked.standalone.then(|| kept::run(&asked.options));
         let back = back.flatten().map(|run| asked.options = run).is_some();
-        let mut ui =
-            Ui { theme: asked.options.theme, parts: Parts::of(&asked.options, asked.standalone), ..Ui::default() };
+        let mut ui = Ui {
+            lang,
+            theme: asked.options.theme,
+            parts: Parts::of(&asked.options, asked.standalone),
+            ..Ui::default()
+        };
         let story = asked.story();
         let plays = asked.plays();
         ui.by_itself = story == Some(Story::Waits) && plays;
@@ -91,15 +96,15 @@ impl Page {
             // It is there when the journey is over.
             ui.event = asked.options.event.and_then(NonZeroU32::new).map(EventId);
         }
-        let ring = Ring::new(container, &run).ok_or_else(undrawable)?;
+        let ring = Ring::new(container, &run, lang).ok_or_else(|| undrawable(lang))?;
         if let Some(mut complaint) = complaint(&asked.problems, ui.lang) {
             let more = ui.notice.take().into_iter();
             complaint.lines.extend(more.flat_map(|notice| notice.lines));
             ui.notice = Some(complaint);
         }
         run.set_waits(address.options.autoplay == Some(false));
-        let events = ElementEvents::new(host.clone(), &run);
-        events.complain(&asked.problems, ui.lang);
+        let events = ElementEvents::new(host.clone(), &run, lang);
+        events.complain(&asked.problems);
         if let Some(at) = shown {
             // Not by a leap: whoever listens to the element's events gets all of them. Of the past there is nothing.
             let _ = run.answer(Call::RunUntil(Time::from_ms(at as u64)));
@@ -111,7 +116,7 @@ impl Page {
         let keeper = keeper.flatten();
         let opening =
             Rc::new(Opening { run, ring, ui, plays, standalone: asked.standalone, dispatch: OnceCell::new() });
-        let root = Root::take(container, opening.clone()).ok_or_else(undrawable)?;
+        let root = Root::take(container, opening.clone()).ok_or_else(|| undrawable(lang))?;
         let ring = opening.ring.clone();
         // After yew's first picture, which is begun in the same way. The browser tells sizes only with its next one.
         spawn_local(async move { ring.measure() });
@@ -120,6 +125,10 @@ impl Page {
 
     pub fn run(&self) -> &RunHandle {
         &self.opening.run
+    }
+
+    pub fn lang(&self) -> Lang {
+        self.opening.ui.lang
     }
 
     pub fn end(self) {
@@ -178,7 +187,7 @@ impl Page {
         if let Some(notice) = complaint(&problems, lang) {
             self.dispatch(Change::Say(Some(notice)));
         }
-        self.events.complain(&problems, lang);
+        self.events.complain(&problems);
     }
 
     fn dispatch(&self, change: Change) {
@@ -189,8 +198,8 @@ impl Page {
 }
 
 /// The browser refuses to make what it would be drawn with.
-fn undrawable() -> Problem {
-    Problem::new(&DocError::new(Place::NOWHERE, Phrase::CallUndrawable), Lang::default())
+fn undrawable(lang: Lang) -> Problem {
+    Problem::new(&DocError::new(Place::NOWHERE, Phrase::CallUndrawable), lang)
 }
 
 fn complaint(problems: &[DocError], lang: Lang) -> Option<Notice> {

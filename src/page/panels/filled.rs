@@ -8,7 +8,6 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::page::browser::words::attr;
 use crate::page::browser::{scripts, use_element};
 use crate::page::stage::svg::line;
 use crate::page::state::{PageHandle, use_page};
@@ -53,7 +52,7 @@ pub fn Filled(props: &FilledProps) -> Html {
     });
     let (part, name) = if asks { ("story", Phrase::StoryTitle) } else { ("diagnosis", Phrase::DiagnosisTitle) };
     html! {
-        <section key={part} class={classes!("story", part)} {part} aria-label={attr(lang, name)}>
+        <section key={part} class={classes!("story", part)} {part} aria-label={lang.say(name)}>
             <div class="dim" role="status">{ for lines.iter().map(|l| html! { <p>{ line(l) }</p> }) }</div>
             <div class="found" ref={node}></div>
         </section>

@@ -6,12 +6,11 @@ use monscope_core::view::inspect::ceph_output::{Command, Printed, print};
 use monscope_core::view::inspect::{
     Before, Belief, Cell, Coming, Countdown, Inspect, Known, Scores, first, inspect, latest,
 };
-use monscope_core::view::wording::{Lang, Phrase, Val};
+use monscope_core::view::wording::{Lang, Phrase, thousandths};
 use yew::prelude::*;
 
 use super::PanelEntry;
 use super::why::{asked, id_link};
-use crate::page::browser::words::{attr, say};
 use crate::page::browser::write_to_clipboard;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
@@ -133,7 +132,7 @@ fn fields(page: &PageHandle, view: &Inspect) -> Html {
 fn section(lang: Lang, title: Phrase, note: &str, inner: Html) -> Html {
     html! {
         <section class="sect">
-            <h3>{ say(lang, title) }<span>{ note.to_owned() }</span></h3>
+            <h3>{ lang.say(title) }<span>{ note.to_owned() }</span></h3>
             { inner }
         </section>
     }
@@ -141,11 +140,10 @@ fn section(lang: Lang, title: Phrase, note: &str, inner: Html) -> Html {
 
 fn beliefs(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     if view.beliefs.is_empty() {
-        let name = [("mon", Val::Text(view.name.as_str()))];
-        return html! { <p class="say">{ lang.text(Phrase::InspectDown, &name) }</p> };
+        return html! { <p class="say">{ Phrase::InspectDown.with("mon", view.name.as_str()).text(lang) }</p> };
     }
-    let believes = lang.text(Phrase::InspectBelieves, &[("mon", Val::Text(&view.name))]);
-    let truth = lang.text(Phrase::InspectTruth, &[("at", Val::Millis(page.run.now().0))]);
+    let believes = Phrase::InspectBelieves.with("mon", &view.name).text(lang);
+    let truth = Phrase::InspectTruth.with("at", thousandths(page.run.now().0)).text(lang);
     let row = |belief: &Belief| {
         html! {
             <tr>
@@ -170,7 +168,7 @@ fn knowns(knowns: &[Known], title: Phrase, note: Phrase, lang: Lang) -> Html {
                 <dt>{ known.name }</dt>
                 <dd>
                     if known.changed {
-                        <i class="fresh" role="img" aria-label={attr(lang, Phrase::InspectChanged)}></i>
+                        <i class="fresh" role="img" aria-label={lang.say(Phrase::InspectChanged)}></i>
                     }
                     <span>{ &known.value }</span>
                     if !known.note.is_empty() {
@@ -212,7 +210,7 @@ fn timers(timers: &[Countdown], lang: Lang) -> Html {
 fn wire(page: &PageHandle, view: &Inspect) -> Html {
     let lang = page.lang;
     if view.wire.is_empty() {
-        let quiet = html! { <p class="dim">{ say(lang, Phrase::InspectQuiet) }</p> };
+        let quiet = html! { <p class="dim">{ lang.say(Phrase::InspectQuiet) }</p> };
         return section(lang, Phrase::InspectWire, "", quiet);
     }
     let row = |coming: &Coming| {
@@ -231,7 +229,7 @@ fn wire(page: &PageHandle, view: &Inspect) -> Html {
             { for view.wire.iter().take(WIRE).map(row) }
             if more > 0 {
                 <li><span></span><span class="dim">
-                    { lang.text(Phrase::WhyMore, &[("n", Val::Num(more as u64))]) }
+                    { Phrase::WhyMore.with("n", more as u64).text(lang) }
                 </span></li>
             }
         </ul>
@@ -262,9 +260,7 @@ fn heat(scores: &Scores, lang: Lang) -> Html {
             _ => "h1",
         };
         let phrase = if cell.alive { Phrase::InspectScore } else { Phrase::InspectScoreDead };
-        let values =
-            [("from", Val::Num(from as u64)), ("to", Val::Num(to as u64)), ("score", Val::Text(score.as_str()))];
-        let title = lang.text(phrase, &values);
+        let title = phrase.with("from", from as u64).with("to", to as u64).with("score", score.as_str()).text(lang);
         let class = if cell.alive { shade } else { "dead" };
         html! { <td {class} title={title.clone()} aria-label={title}>if written { { score } }</td> }
     };
@@ -281,7 +277,7 @@ fn heat(scores: &Scores, lang: Lang) -> Html {
                 html! { <td title={words.clone()} aria-label={words}></td> }
             }
         };
-        html! { <tr class="total"><th scope="row">{ say(lang, phrase) }</th>{ for totals.iter().map(value) }</tr> }
+        html! { <tr class="total"><th scope="row">{ lang.say(phrase) }</th>{ for totals.iter().map(value) }</tr> }
     };
     let head = scores.ranks.iter().map(|rank| html! { <th scope="col">{ rank.0 }</th> });
     let note = lang.say(Phrase::InspectScoresNote);
@@ -316,8 +312,7 @@ fn ceph(
     let lang = page.lang;
     let command = chosen.unwrap_or(COMMANDS[0]);
     let Some(lines) = page.run.look(|player| print(player, mon, command)) else {
-        let name = [("mon", Val::Text(view.name.as_str()))];
-        return html! { <p class="say">{ lang.text(Phrase::CephNobody, &name) }</p> };
+        return html! { <p class="say">{ Phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
     };
     let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();
     let copy = {
@@ -347,10 +342,10 @@ fn ceph(
             <div class="prompt">
                 <code>{ "$ ceph daemon " }{ &view.name }{ " " }</code>
                 { select("", lang.say(Phrase::CephCommand), names, place.unwrap_or(0), choose) }
-                <button type="button" onclick={copy}>{ say(lang, words) }</button>
+                <button type="button" onclick={copy}>{ lang.say(words) }</button>
             </div>
             <pre class="printed" tabindex="0">{ for lines.iter().map(line) }</pre>
-            <p class="dim">{ say(lang, Phrase::CephNote) }</p>
+            <p class="dim">{ lang.say(Phrase::CephNote) }</p>
         </>
     }
 }

@@ -3,13 +3,12 @@
 use monscope_core::mon::MonId;
 use monscope_core::sim::EventId;
 use monscope_core::view::log::{Filter, Kinds, Log, LogLine, LogRow, line};
-use monscope_core::view::wording::{Lang, Phrase, Val};
+use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::PanelEntry;
 use super::why::{show, stop_button};
-use crate::page::browser::words::{attr, say};
 use crate::page::browser::{SizeWatch, has_coarse_pointer, use_element};
 use crate::page::stage::svg;
 use crate::page::state::{PageHandle, Revision, RunHandle, use_page};
@@ -154,7 +153,7 @@ fn LogView(props: &LogProps) -> Html {
                 LogRow::Earlier(_) => html! {
                     <li key={place} class={classes!("quiet", at)} role="option" id={row_id(place)}
                         data-event={event.map(|event| event.get().to_string())}>
-                        <span>{ say(lang, Phrase::LogEarlier) }</span>
+                        <span>{ lang.say(Phrase::LogEarlier) }</span>
                     </li>
                 },
                 LogRow::Event(_) => {
@@ -186,7 +185,7 @@ fn LogView(props: &LogProps) -> Html {
                 onclick={on_click(&choose)} onkeydown={on_key(rows, at, &active, &list, &choose)}
                 onwheel={hold.reform(|event: WheelEvent| event.delta_y() < 0.0)}
                 ontouchmove={hold.reform(|_: TouchEvent| true)}
-                tabindex="0" role="listbox" aria-label={attr(lang, Phrase::LogTitle)}
+                tabindex="0" role="listbox" aria-label={lang.say(Phrase::LogTitle)}
                 aria-activedescendant={(first..last).contains(&at).then(|| row_id(at))}>
                 if count == 0 {
                     <p class="dim">{ lang.say(nothing(&kept.log)) }</p>
@@ -214,11 +213,10 @@ fn how_many(log: &Log, lang: Lang) -> String {
     if n == all {
         return match n {
             1 => lang.owned(Phrase::LogLine),
-            n => lang.text(Phrase::LogLines, &[("n", Val::Num(n.into()))]),
+            n => Phrase::LogLines.with("n", u64::from(n)).text(lang),
         };
     }
-    let values = [("n", Val::Num(n.into())), ("all", Val::Num(all.into()))];
-    lang.text(Phrase::LogSome, &values)
+    Phrase::LogSome.with("n", u64::from(n)).with("all", u64::from(all)).text(lang)
 }
 
 /// A click on a line goes to its event.

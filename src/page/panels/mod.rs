@@ -2,7 +2,6 @@
 //!
 //! A panel is a file with its entry; [`PANELS`] lists them. Tabs, keys, help and the address take it from there.
 
-mod branch_texts;
 pub mod filled;
 mod inspect;
 mod log;
@@ -21,7 +20,6 @@ use yew::prelude::*;
 use super::browser::{SizeWatch, on_scroll, use_element};
 use super::state::{Change, PageHandle, use_page};
 use super::widgets::along;
-use crate::page::browser::words::{attr, say};
 
 /// From this width on, in pixels, two panels stand side by side (the style sheet says the same).
 const WIDE: i32 = 1600;
@@ -150,7 +148,7 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, ha
             <button type="button" role="tab" id={["tab-", id].concat()} aria-controls={["panel-", id].concat()}
                 class={on.then_some("on")} aria-selected={on.to_string()} aria-keyshortcuts={key}
                 tabindex={if on { "0" } else { "-1" }} onclick={page.press(Change::Tab(id))}>
-                { say(page.lang, title) }</button>
+                { page.lang.say(title) }</button>
         }
     };
     // Arrow keys go from tab to tab and open it.
@@ -164,7 +162,7 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, ha
     html! {
         <>
             <div class="tabs" part="tabs">
-                <div role="tablist" aria-label={attr(page.lang, Phrase::TabsLabel)} onkeydown={Callback::from(on_key)}>
+                <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)} onkeydown={Callback::from(on_key)}>
                     { for panels.iter().map(|panel| tab(panel.id, panel.title, Some(panel.key))) }
                     if has_tools { { tab(TOOLS, Phrase::ToolsTitle, None) } }
                 </div>

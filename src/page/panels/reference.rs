@@ -7,9 +7,7 @@ use monscope_core::view::wording::Phrase;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::branch_texts::use_reference;
 use crate::page::browser::use_element;
-use crate::page::browser::words::say;
 use crate::page::state::use_page;
 use crate::page::widgets::Window;
 
@@ -23,10 +21,8 @@ pub struct ReferenceProps {
 pub fn ReferenceView(props: &ReferenceProps) -> Html {
     let page = &use_page();
     let at = props.branch;
-    let reference = use_reference();
     let here = use_node_ref();
-    let deps = (at, reference.is_empty());
-    use_element(&here, deps, |here: Element| here.scroll_into_view());
+    use_element(&here, at, |here: Element| here.scroll_into_view());
     let mut procedures: Vec<Procedure> = Vec::new();
     for branch in BRANCHES {
         if !procedures.contains(&branch.procedure()) {
@@ -38,7 +34,7 @@ pub fn ReferenceView(props: &ReferenceProps) -> Html {
         html! {
             <div class={(branch == at).then_some("here")} ref={node}>
                 <dt>{ branch.id() }</dt>
-                <dd>{ reference.entry(branch).sentence }</dd>
+                <dd>{ page.lang.branch(branch).sentence }</dd>
             </div>
         }
     };
@@ -52,7 +48,7 @@ pub fn ReferenceView(props: &ReferenceProps) -> Html {
     };
     let children = html! {
         <div class="reference" tabindex="0">
-            <p>{ say(page.lang, Phrase::ReferenceHint) }</p>
+            <p>{ page.lang.say(Phrase::ReferenceHint) }</p>
             { for procedures.iter().map(group) }
         </div>
     };

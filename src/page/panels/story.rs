@@ -3,11 +3,10 @@
 use gloo_timers::callback::Timeout;
 use monscope_core::scenario::gallery;
 use monscope_core::view::note::reading_ms;
-use monscope_core::view::wording::{Phrase, Val};
+use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use crate::page::browser::icon;
-use crate::page::browser::words::{attr, say};
 use crate::page::stage::prose;
 use crate::page::state::{Change, PageHandle, use_page};
 
@@ -47,15 +46,13 @@ pub fn Story(_props: &StoryProps) -> Html {
     }
     let step = |to: usize| page.on(move |page, _: MouseEvent| page.run.go_to_step(to));
     let dot = |to: usize| {
-        let values = [("n", Val::Num(to as u64 + 1)), ("all", Val::Num(count as u64))];
-        let name = page.lang.text(Phrase::StoryStep, &values);
+        let name = Phrase::StoryStep.with("n", to as u64 + 1).with("all", count as u64).text(page.lang);
         let class = if to < place { "been" } else { "" };
         html! {
             <li><button type="button" {class} aria-label={name.clone()} title={name}
                 aria-current={(to == place).then_some("step")} onclick={step(to)}></button></li>
         }
     };
-    let values = [("n", Val::Num(place as u64 + 1)), ("all", Val::Num(count as u64))];
     let back = page.lang.say(Phrase::StoryBack);
     let go_on = page.on(|page, _: MouseEvent| page.run.go_on_with_story());
     // What it says need not be true any more.
@@ -63,10 +60,10 @@ pub fn Story(_props: &StoryProps) -> Html {
     let on = if page.run.playing() { Phrase::StorySkip } else { Phrase::StoryContinue };
     let by_itself = page.press(Change::ByItself(!page.by_itself));
     html! {
-        <section class="story" part="story" aria-label={attr(page.lang, Phrase::StoryTitle)}>
+        <section class="story" part="story" aria-label={page.lang.say(Phrase::StoryTitle)}>
             <div class="steps-bar">
                 <ol>{ for (0..count).map(dot) }</ol>
-                <span class="dim">{ page.lang.text(Phrase::StoryPlace, &values) }</span>
+                <span class="dim">{ Phrase::StoryPlace.with("n", place as u64 + 1).with("all", count as u64).text(page.lang) }</span>
             </div>
             <p class={classes!("note", is_past.then_some("past"))} aria-live="polite">{ prose::view(page, &note) }</p>
             if is_last {
@@ -76,9 +73,9 @@ pub fn Story(_props: &StoryProps) -> Html {
                     <button type="button" class="line icon-only" aria-label={back} title={back} disabled={place == 0}
                         onclick={page.on(|page, _| page.run.step_of_story_back())}>{ icon::BACK.node() }</button>
                     <button type="button" class="solid" onclick={go_on}>
-                        { say(page.lang, on) }</button>
+                        { page.lang.say(on) }</button>
                     <label class="check"><input type="checkbox" checked={page.by_itself} onclick={by_itself} />
-                        { say(page.lang, Phrase::StoryByItself) }</label>
+                        { page.lang.say(Phrase::StoryByItself) }</label>
                 </div>
             }
             // Where else to go, as the page around has it.
@@ -99,8 +96,8 @@ fn next(page: &PageHandle) -> Html {
     };
     html! {
         <div class="next">
-            <p><b>{ say(page.lang, Phrase::StoryShort) }</b>{ " " }{ page.lang.told(entry.line) }</p>
-            <h3>{ say(page.lang, Phrase::StoryNext) }</h3>
+            <p><b>{ page.lang.say(Phrase::StoryShort) }</b>{ " " }{ page.lang.told(entry.line) }</p>
+            <h3>{ page.lang.say(Phrase::StoryNext) }</h3>
             { for entry.next.iter().filter_map(button) }
         </div>
     }
@@ -113,9 +110,9 @@ fn left(page: &PageHandle) -> Html {
         page.dispatch(Change::Loaded);
     });
     html! {
-        <section class="story left" part="story" aria-label={attr(page.lang, Phrase::StoryTitle)}>
-            <p class="dim">{ say(page.lang, Phrase::StoryLeft) }</p>
-            <button type="button" class="line" onclick={back}>{ say(page.lang, Phrase::StoryReturn) }</button>
+        <section class="story left" part="story" aria-label={page.lang.say(Phrase::StoryTitle)}>
+            <p class="dim">{ page.lang.say(Phrase::StoryLeft) }</p>
+            <button type="button" class="line" onclick={back}>{ page.lang.say(Phrase::StoryReturn) }</button>
         </section>
     }
 }

@@ -9,12 +9,11 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::what_if::{Answer, Case, WhatIf};
 use monscope_core::scenario::Origin;
-use monscope_core::view::wording::{Lang, Phrase, Val};
+use monscope_core::view::wording::{Lang, Phrase, tenths};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::PanelEntry;
-use crate::page::browser::words::say;
 use crate::page::browser::{icon, into_sight, now_ms, use_element};
 use crate::page::stage::svg;
 use crate::page::state::{Change, PageHandle, use_page};
@@ -92,12 +91,12 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
     let view = Answers { page, whatif, lang: page.lang, open: &open };
     html! {
         <div class="panel what-if" ref={panel}>
-            <h2 class="what">{ say(view.lang, Phrase::WhatIfHead) }</h2>
+            <h2 class="what">{ view.lang.say(Phrase::WhatIfHead) }</h2>
             { view.summary() }
             if !whatif.cases().is_empty() {
                 { view.singles() }
                 { view.pairs() }
-                <p class="dim">{ say(view.lang, Phrase::WhatIfNote) }</p>
+                <p class="dim">{ view.lang.say(Phrase::WhatIfNote) }</p>
             }
         </div>
     }
@@ -158,8 +157,7 @@ fn open_run(page: &PageHandle, kept: &Kept, lost: Vec<MonId>) {
             // It is no longer what its author told.
             let names: Vec<String> = lost.iter().map(|mon| page.full_name(*mon)).collect();
             let mons = page.lang.list(&names);
-            let values = [("mons", Val::Text(&mons))];
-            document.title = page.lang.text(Phrase::WhatIfRun, &values);
+            document.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
         }
         page.show(document, Time(at.0.saturating_sub(BEFORE.0)));
         ask(page, lost);
@@ -190,21 +188,20 @@ impl Answers<'_> {
     fn summary(&self) -> Html {
         let lang = self.lang;
         if self.whatif.is_hopeless() {
-            return html! { <p class="say">{ say(lang, Phrase::WhatIfHopeless) }</p> };
+            return html! { <p class="say">{ lang.say(Phrase::WhatIfHopeless) }</p> };
         }
         if self.whatif.cases().is_empty() {
-            return html! { <p class="say">{ say(lang, Phrase::WhatIfSettles) }</p> };
+            return html! { <p class="say">{ lang.say(Phrase::WhatIfSettles) }</p> };
         }
         let spare = self.whatif.spare();
-        let values = [("spare", Val::Num(spare as u64)), ("fatal", Val::Num(spare as u64 + 1))];
+        let with_values = |phrase: Phrase| phrase.with("spare", spare as u64).with("fatal", spare as u64 + 1);
         let line = match spare {
-            0 => lang.line(Phrase::WhatIfNoSpare, &values),
-            1 => lang.line(Phrase::WhatIfSpareOne, &values),
-            _ => lang.line(Phrase::WhatIfSpare, &values),
+            0 => with_values(Phrase::WhatIfNoSpare).line(lang),
+            1 => with_values(Phrase::WhatIfSpareOne).line(lang),
+            _ => with_values(Phrase::WhatIfSpare).line(lang),
         };
         let (done, all) = (self.whatif.answered(), self.whatif.cases().len());
-        let progress =
-            lang.text(Phrase::WhatIfProgress, &[("n", Val::Num(done as u64)), ("all", Val::Num(all as u64))]);
+        let progress = Phrase::WhatIfProgress.with("n", done as u64).with("all", all as u64).text(lang);
         html! {
             <p class="say">{ svg::line(&line) }if done < all { <small>{ progress }</small> }</p>
         }
@@ -216,7 +213,7 @@ impl Answers<'_> {
         html! {
             <table class="losses">
                 <thead><tr>
-                    { for heads.iter().map(|head| html! { <th scope="col">{ say(lang, *head) }</th> }) }
+                    { for heads.iter().map(|head| html! { <th scope="col">{ lang.say(*head) }</th> }) }
                     <td></td>
                 </tr></thead>
                 <tbody>{ for self.cases(1).map(|case| self.single(case)) }</tbody>
@@ -230,17 +227,17 @@ impl Answers<'_> {
         let inner = match (case.survives(), case.answer()) {
             (Some(true), Some(answer)) => self.survives(&answer),
             (None, _) => {
-                html! { <td colspan="3" class="dim">{ say(lang, Phrase::WhatIfWaits) }</td> }
+                html! { <td colspan="3" class="dim">{ lang.say(Phrase::WhatIfWaits) }</td> }
             }
             _ => html! { <td colspan="3">{ self.nobody(case) }</td> },
         };
-        let words = html! { <>{ icon::OPEN.node() }<span>{ say(lang, Phrase::WhatIfOpen) }</span></> };
+        let words = html! { <>{ icon::OPEN.node() }<span>{ lang.say(Phrase::WhatIfOpen) }</span></> };
         html! {
             <tr class={is_open.then_some("here")}>
                 <th scope="row">
                     { self.names(&case.lost) }
                     if self.whatif.leader() == case.lost.first().copied() {
-                        <small>{ say(lang, Phrase::StateLeader) }</small>
+                        <small>{ lang.say(Phrase::StateLeader) }</small>
                     }
                 </th>
                 { inner }
@@ -256,9 +253,10 @@ impl Answers<'_> {
         };
         let px = |span: Span| (span.0.min(AXIS.0) * AXIS_PX / AXIS.0).to_string();
         let seconds = self.lang.span_left(answer.run.outage);
-        let title = self
-            .lang
-            .text(Phrase::WhatIfRange, &[("least", Val::Tenths(answer.least.0)), ("most", Val::Tenths(answer.most.0))]);
+        let title = Phrase::WhatIfRange
+            .with("least", tenths(answer.least.0))
+            .with("most", tenths(answer.most.0))
+            .text(self.lang);
         html! {
             <>
                 <td>{ leader }</td>
@@ -278,13 +276,14 @@ impl Answers<'_> {
     /// `nobody leads: 2 of 5 are left, 3 are needed`.
     fn nobody(&self, case: &Case) -> Html {
         let all = self.whatif.monmap_size();
-        let values = [
-            ("left", Val::Num(case.left as u64)),
-            ("all", Val::Num(all as u64)),
-            ("need", Val::Num(self.whatif.needed() as u64)),
-        ];
         let phrase = if case.left < self.whatif.needed() { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
-        svg::line(&self.lang.line(phrase, &values))
+        svg::line(
+            &phrase
+                .with("left", case.left as u64)
+                .with("all", all as u64)
+                .with("need", self.whatif.needed() as u64)
+                .line(self.lang),
+        )
     }
 
     fn open_button(&self, case: &Case, inner: Html, class: &'static str) -> Html {
@@ -295,18 +294,13 @@ impl Answers<'_> {
             (Some(true), Some(answer)) => {
                 let (leader, _) = answer.run.leads.unzip();
                 let leader = leader.map(|leader| self.names(&[leader])).unwrap_or_default();
-                self.lang.text(
-                    Phrase::WhatIfOpenSays,
-                    &[
-                        ("mons", Val::Text(&names)),
-                        ("leader", Val::Text(&leader)),
-                        ("span", Val::Text(&self.lang.span_left(answer.run.outage))),
-                    ],
-                )
+                Phrase::WhatIfOpenSays
+                    .with("mons", &names)
+                    .with("leader", &leader)
+                    .with("span", self.lang.span_left(answer.run.outage))
+                    .text(self.lang)
             }
-            _ => self
-                .lang
-                .text(Phrase::WhatIfOpenNobody, &[("mons", Val::Text(&names)), ("left", Val::Num(case.left as u64))]),
+            _ => Phrase::WhatIfOpenNobody.with("mons", &names).with("left", case.left as u64).text(self.lang),
         };
         html! {
             <button type="button" {class} title={name.clone()} aria-label={name}
@@ -339,7 +333,7 @@ impl Answers<'_> {
         let foot = alive[..alive.len() - 1].iter();
         html! {
             <section class="sect">
-                <h3>{ say(lang, Phrase::WhatIfPairs) }</h3>
+                <h3>{ lang.say(Phrase::WhatIfPairs) }</h3>
                 <table class={classes!("pairs", (!wordy).then_some("dense"))}>
                     <tbody>{ for alive.iter().enumerate().skip(1).map(row) }</tbody>
                     <tfoot><tr><td></td>
@@ -361,7 +355,7 @@ impl Answers<'_> {
             }
             (Some(true), _) => ("", icon::TICK.node()),
             (Some(false), _) if wordy => {
-                let left = lang.text(Phrase::WhatIfLeft, &[("n", Val::Num(case.left as u64))]);
+                let left = Phrase::WhatIfLeft.with("n", case.left as u64).text(lang);
                 ("none", html! { <>{ icon::CROSS.node() }{ left }</> })
             }
             (Some(false), _) => ("none", icon::CROSS.node()),

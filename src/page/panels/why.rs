@@ -2,21 +2,17 @@
 //! of it, and every step of the decision.
 
 use std::cell::Cell;
-use std::rc::Rc;
 
 use monscope_core::mon::{Branch, Time};
 use monscope_core::sim::EventId;
 use monscope_core::view::why::{
-    Ahead, Answer, Cause, Head, InShort, List, Reached, Row, StepLine, Why, answer, beside, effects, why,
+    Ahead, Answer, Cause, Head, InShort, List, Reached, Row, StepLine, Why, answer, beside, effects, explain,
 };
-use monscope_core::view::wording::branches::Reference;
-use monscope_core::view::wording::{Phrase, Val};
+use monscope_core::view::wording::{Phrase, tenths};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::PanelEntry;
-use super::branch_texts::use_reference;
-use crate::page::browser::words::{attr, say};
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::prose::{self, with_terms};
 use crate::page::stage::svg;
@@ -79,17 +75,11 @@ pub fn show(page: &PageHandle, event: EventId) {
 #[component]
 fn WhyView(props: &WhyProps) -> Html {
     let page = &use_page();
-    let reference = use_reference();
     let event = asked(page);
     // The same event, explained once.
     let told = {
         let (run, lang) = (page.run.clone(), page.lang);
-        use_memo(
-            (event, props.past, reference),
-            move |(event, _, reference): &(Option<EventId>, u32, Rc<Reference>)| {
-                run.look(|player| why(player, (*event)?, reference, lang))
-            },
-        )
+        use_memo((event, props.past), move |(event, _)| run.look(|player| explain(player, (*event)?, lang)))
     };
     let ahead = {
         let (run, lang) = (page.run.clone(), page.lang);
@@ -100,7 +90,7 @@ fn WhyView(props: &WhyProps) -> Html {
     let way = use_state(Vec::<Followed>::new);
     let Some(told) = &*told else {
         return html! {
-            <div class="panel why"><p class="dim">{ say(page.lang, Phrase::WhyNothing) }</p></div>
+            <div class="panel why"><p class="dim">{ page.lang.say(Phrase::WhyNothing) }</p></div>
         };
     };
     let all = *all_causes == Some(told.event);
@@ -135,8 +125,8 @@ fn WhyView(props: &WhyProps) -> Html {
             { causes(page, &told.causes, all, (all_of_them, &follow)) }
             <section class="sect">
                 <h3>
-                    { say(page.lang, Phrase::WhyEffects) }
-                    if effects.is_empty() { <span>{ say(page.lang, Phrase::WhyNoEffects) }</span> }
+                    { page.lang.say(Phrase::WhyEffects) }
+                    if effects.is_empty() { <span>{ page.lang.say(Phrase::WhyNoEffects) }</span> }
                 </h3>
                 <ol class="chain">{ for effects.iter().map(|effect| cause_line(page, effect, &follow)) }</ol>
             </section>
@@ -154,7 +144,7 @@ fn beside_story(page: &PageHandle) -> Html {
         <div class="panel why">
             { answered(page, &in_short(page, None)) }
             <button type="button" class="line" onclick={page.press(Change::Explain)}>
-                { say(page.lang, Phrase::WhyExplain) }</button>
+                { page.lang.say(Phrase::WhyExplain) }</button>
         </div>
     }
 }
@@ -196,7 +186,7 @@ fn way_back(page: &PageHandle, way: &UseStateHandle<Vec<Followed>>) -> Html {
     });
     html! {
         <button type="button" class="line way-back" {onclick}>
-            { icon::BACK.node() }{ page.lang.text(Phrase::WhyReturn, &[("at", Val::Tenths(last.at.0))]) }</button>
+            { icon::BACK.node() }{ Phrase::WhyReturn.with("at", tenths(last.at.0)).text(page.lang) }</button>
     }
 }
 
@@ -215,8 +205,7 @@ fn head(head: &Head) -> Html {
 
 /// A branch as a link to its entry in the reference.
 fn link(branch: Branch, words: Html, class: &'static str, page: &PageHandle) -> Html {
-    let values = [("id", Val::Text(branch.id()))];
-    let name = page.lang.text(Phrase::WhyReference, &values);
+    let name = Phrase::WhyReference.with("id", branch.id()).text(page.lang);
     // The numbers lead to the same window as the ids: one stop a row is enough for the Tab key.
     let tabindex = (class == "no").then_some("-1");
     html! {
@@ -294,8 +283,7 @@ pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static st
     });
     let title = found.map(|(mon, id, _)| {
         let mon = page.full_name(mon);
-        let values = [("mon", Val::Text(&mon)), ("id", Val::Text(id))];
-        lang.text(Phrase::WhyStopTitle, &values)
+        Phrase::WhyStopTitle.with("mon", &mon).with("id", id).text(lang)
     });
     let onclick = page.on(move |page, _: MouseEvent| {
         let text = found.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
@@ -306,7 +294,7 @@ pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static st
     });
     html! {
         <button type="button" {class} {title} disabled={found.is_none()} {onclick}>
-            { say(lang, Phrase::WhyStop) }
+            { lang.say(Phrase::WhyStop) }
         </button>
     }
 }
@@ -332,7 +320,7 @@ fn every_step(told: &Why, page: &PageHandle, is_open: &UseStateHandle<bool>) -> 
     };
     html! {
         <details class="all" open={**is_open} {ontoggle}>
-            <summary>{ say(page.lang, Phrase::WhySteps) }<span>{ told.steps.len() }</span></summary>
+            <summary>{ page.lang.say(Phrase::WhySteps) }<span>{ told.steps.len() }</span></summary>
             if **is_open {
                 { for told.lists.iter().map(|list| decision(list, page)) }
                 <ol class="taken">{ for told.steps.iter().map(line) }</ol>
@@ -346,11 +334,11 @@ fn changes(why: &Why, page: &PageHandle) -> Html {
     let Some((who, stories)) = &why.changes else {
         return Html::default();
     };
-    let title = page.lang.text(Phrase::WhyChanged, &[("mon", Val::Text(who))]);
+    let title = Phrase::WhyChanged.with("mon", who).text(page.lang);
     let rest = if stories.is_empty() { Phrase::WhyUnchanged } else { Phrase::WhyElse };
     html! {
         <section class="sect">
-            <h3>{ title }<span>{ say(page.lang, rest) }</span></h3>
+            <h3>{ title }<span>{ page.lang.say(rest) }</span></h3>
             <dl class="chg">
                 { for stories.iter().map(|story| html! {
                     <><dt>{ story.name }</dt><dd>{ svg::line(&story.words) }</dd></>
@@ -372,7 +360,7 @@ fn causes(
     let lang = page.lang;
     let count = match causes.len() {
         1 => lang.owned(Phrase::WhyCause),
-        n => lang.text(Phrase::WhyCauses, &[("n", Val::Num(n as u64))]),
+        n => Phrase::WhyCauses.with("n", n as u64).text(lang),
     };
     // The latest and the earliest say most.
     let (first, hidden) = if all || causes.len() <= CAUSES {
@@ -383,12 +371,12 @@ fn causes(
     let line = |cause: &Cause| cause_line(page, cause, follow);
     html! {
         <section class="sect">
-            <h3>{ say(lang, Phrase::WhyBecause) }<span>{ count }</span></h3>
+            <h3>{ lang.say(Phrase::WhyBecause) }<span>{ count }</span></h3>
             <ol class="chain">
                 { for causes[..first].iter().map(line) }
                 if hidden > 0 {
                     <li><button type="button" class="more" onclick={more}>
-                        { lang.text(Phrase::WhyMore, &[("n", Val::Num(hidden as u64))]) }
+                        { Phrase::WhyMore.with("n", hidden as u64).text(lang) }
                     </button></li>
                 }
                 { for causes[first + hidden..].iter().map(line) }
@@ -412,7 +400,7 @@ fn cause_line(page: &PageHandle, cause: &Cause, follow: &Callback<EventId>) -> H
                 <span class="what">
                     <span>{ &cause.words }</span>
                     if cause.times > 1 {
-                        <small>{ page.lang.text(Phrase::WhyTimes, &[("n", Val::Num(cause.times.into()))]) }</small>
+                        <small>{ Phrase::WhyTimes.with("n", u64::from(cause.times)).text(page.lang) }</small>
                     }
                 </span>
             </button>
@@ -429,7 +417,7 @@ pub fn beside_buttons(page: &PageHandle) -> Html {
     let mon = mon.map(|mon| page.full_name(mon)).unwrap_or_default();
     let step = |forwards: bool, phrase: Phrase, icon: Icon| {
         let to = event.and_then(|event| page.run.look(|player| beside(player, event, forwards)));
-        let words = lang.text(phrase, &[("mon", Val::Text(&mon))]);
+        let words = phrase.with("mon", &mon).text(lang);
         let onclick = page.on(move |page, _: MouseEvent| to.into_iter().for_each(|to| show(page, to)));
         html! {
             <button type="button" class="icon-only" title={words.clone()} aria-label={words}
@@ -439,8 +427,8 @@ pub fn beside_buttons(page: &PageHandle) -> Html {
     let follows = page.event.is_none();
     html! {
         <span class="nav">
-            <button type="button" class="icon-only" title={attr(lang, Phrase::WhyFollow)}
-                aria-label={attr(lang, Phrase::WhyFollow)} aria-pressed={follows.to_string()}
+            <button type="button" class="icon-only" title={lang.say(Phrase::WhyFollow)}
+                aria-label={lang.say(Phrase::WhyFollow)} aria-pressed={follows.to_string()}
                 onclick={page.press(Change::SelectEvent(event.filter(|_| follows)))}>{ icon::FOLLOW.node() }</button>
             { step(false, Phrase::WhyPrevious, icon::BACK) }
             { step(true, Phrase::WhyNext, icon::STEP) }

@@ -6,7 +6,6 @@ use monscope_core::view::stage::legend::{Counts, ROWS, word};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::words::{attr, say};
 use crate::page::state::{Change, Menu, UiHandle};
 use crate::page::widgets::tip;
 
@@ -25,7 +24,7 @@ pub fn view(counts: Counts, ui: &UiHandle) -> Html {
                 { super::svg::glyph(glyph::of(kind), "14") }
                 <span>{ word(kind, lang) }</span>
                 if count == 0 {
-                    <span>{ say(lang, Phrase::PageNone) }</span>
+                    <span>{ lang.say(Phrase::PageNone) }</span>
                 } else {
                     <b>{ count }</b>
                 }
@@ -34,11 +33,11 @@ pub fn view(counts: Counts, ui: &UiHandle) -> Html {
     };
     html! {
         <div class="legend">
-            <h2>{ say(lang, Phrase::PageInFlight) }<span>{ counts.iter().sum::<u32>() }</span></h2>
+            <h2>{ lang.say(Phrase::PageInFlight) }<span>{ counts.iter().sum::<u32>() }</span></h2>
             <ul>{ for ROWS.into_iter().zip(counts).map(row) }</ul>
             <button type="button" aria-haspopup="menu" aria-keyshortcuts={FLIGHTS_KEY}
                 title={tip(lang, Phrase::MenuFlights, FLIGHTS_KEY, Phrase::HintFlights)}
-                aria-label={attr(lang, Phrase::MenuFlights)} onclick={list}></button>
+                aria-label={lang.say(Phrase::MenuFlights)} onclick={list}></button>
         </div>
     }
 }

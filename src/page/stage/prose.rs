@@ -10,7 +10,6 @@ use yew::prelude::*;
 
 use super::svg::state_class;
 use crate::page::browser::into_sight;
-use crate::page::browser::words::say;
 use crate::page::state::{PageHandle, RunHandle};
 
 /// The monitor that the story speaks of: the first that its note names.
@@ -58,7 +57,7 @@ fn explained(page: &PageHandle, term: &'static Term, word: &str) -> Html {
         let open = page.on(move |page, _: MouseEvent| page.tell(entry));
         html! {
             <button type="button" class="quiet" title={page.lang.told(entry.headline())} onclick={open}>
-                { say(page.lang, Phrase::TermShow) }</button>
+                { page.lang.say(Phrase::TermShow) }</button>
         }
     });
     // It may stand at the end of a panel.
@@ -74,7 +73,7 @@ fn explained(page: &PageHandle, term: &'static Term, word: &str) -> Html {
             // No `button`: a comma after that may begin a line.
             <span role="button" tabindex="0" aria-label={[word, ": ", meaning].concat()}>{ word.to_owned() }</span>
             <span class="meaning" role="tooltip">
-                <b>{ page.lang.told(term.name) }</b>{ " " }{ meaning }{ " " }{ show }
+                <b>{ term.title(page.lang) }</b>{ " " }{ meaning }{ " " }{ show }
             </span>
         </span>
     }

@@ -83,7 +83,7 @@ struct Key {
 
 impl Ring {
     /// Makes the ring in `parent`; it follows the run from now on. `None`: the browser can't draw it.
-    pub fn new(parent: &Element, run: &RunHandle) -> Option<Self> {
+    pub fn new(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
         let document = parent.owner_document()?;
         let element: HtmlElement = document.create_element("div").ok()?.unchecked_into();
         element.set_class_name("board");
@@ -99,7 +99,7 @@ impl Ring {
             text: 1.0,
             moving: Moving::default(),
             painted: None,
-            lang: Lang::default(),
+            lang,
             marked: Marked::default(),
             layout: None,
             drawn: None,
@@ -115,7 +115,7 @@ impl Ring {
             alone: Cell::default(),
             watches: RefCell::new(None),
         }));
-        ring.0.name(Lang::default());
+        ring.0.name(lang);
         ring.watch();
         Some(ring)
     }

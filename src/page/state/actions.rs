@@ -5,7 +5,7 @@ use monscope_core::scenario::gallery::Entry;
 use monscope_core::scenario::{Action, HealLink, How, Scenario};
 use monscope_core::view::menu;
 use monscope_core::view::still::title;
-use monscope_core::view::wording::{Phrase, Said, Val};
+use monscope_core::view::wording::{Phrase, Said};
 
 use super::PageHandle;
 use super::ui_state::{Change, Menu, Tool};
@@ -17,8 +17,7 @@ impl PageHandle {
         self.forget_future();
         if let Err(bad) = self.run.act(action) {
             let what = Said::from(bad).text(self.lang);
-            let values = [("what", Val::Text(&what))];
-            self.notify(true, self.lang.line(Phrase::NoticeNot, &values));
+            self.notify(true, Phrase::NoticeNot.with("what", &what).line(self.lang));
         }
     }
 
@@ -125,7 +124,7 @@ impl PageHandle {
     pub fn run_before(&self) -> Option<String> {
         self.run.replaced(|scenario| {
             let title = title(scenario, self.lang);
-            self.lang.text(Phrase::BackTo, &[("title", Val::Text(title))])
+            Phrase::BackTo.with("title", title).text(self.lang)
         })
     }
 }

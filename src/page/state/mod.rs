@@ -7,7 +7,7 @@ mod ui_state;
 use std::ops::Deref;
 
 use monscope_core::mon::MonId;
-use monscope_core::view::wording::{Line, Phrase, Val};
+use monscope_core::view::wording::{Line, Phrase};
 use yew::prelude::*;
 
 pub use run::{Held, Painting, Revision, RunHandle, kept};
@@ -69,7 +69,7 @@ impl PageHandle {
     /// The same with it.
     pub fn full_name(&self, mon: MonId) -> String {
         let name = self.name(mon);
-        self.lang.text(Phrase::Mon, &[("mon", Val::Text(&name))])
+        Phrase::Mon.with("mon", &name).text(self.lang)
     }
 
     /// The full names of all monitors, in the order of their ids.

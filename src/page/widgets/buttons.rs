@@ -1,6 +1,6 @@
 //! Buttons, and choices between a few things.
 
-use monscope_core::view::wording::{Lang, Phrase, Val};
+use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -51,12 +51,11 @@ pub fn select(
 
 /// The tip of a control: its name, its key and what it does.
 pub fn tip(lang: Lang, tool: Phrase, key: &str, what: Phrase) -> String {
-    let (tool, what) = (Val::Text(lang.say(tool)), Val::Text(lang.say(what)));
-    lang.text(Phrase::ToolTip, &[("tool", tool), ("key", Val::Text(key)), ("what", what)])
+    let (tool, what) = (lang.say(tool), lang.say(what));
+    Phrase::ToolTip.with("tool", tool).with("key", key).with("what", what).text(lang)
 }
 
 /// What a control does, with its key.
 pub fn with_key(lang: Lang, what: &str, key: &str) -> String {
-    let values = [("what", Val::Text(what)), ("key", Val::Text(key))];
-    lang.text(Phrase::TipKey, &values)
+    Phrase::TipKey.with("what", what).with("key", key).text(lang)
 }

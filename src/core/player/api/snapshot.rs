@@ -141,6 +141,15 @@ pub struct ViolationView {
     pub events: Vec<u32>,
 }
 
+impl ViolationView {
+    /// Replaces the English `text` with its translation.
+    pub fn translate(&mut self, lang: Lang) {
+        if let Some(property) = Property::ALL.into_iter().find(|property| property.id() == self.property) {
+            self.text = lang.broken(property);
+        }
+    }
+}
+
 #[derive(Clone, Debug, Serialize)]
 pub struct EventView {
     pub id: u32,

@@ -6,7 +6,6 @@ use super::{Case, Show};
 use crate::mon::{MonId, Span};
 use crate::scenario::Action;
 use crate::text::Phrase;
-use crate::view::wording::Val;
 
 /// A daemon that is restarted is back after about so long.
 const RESTART: Span = Span::from_secs(5);
@@ -54,7 +53,7 @@ fn of(case: &Case<'_>, mon: MonId, fatal: bool) -> Loss {
     let text = match (restart_for, stop_for.filter(|_| !fatal)) {
         (Some(restart), Some(stop)) => {
             let [restart, stop] = [restart, stop].map(|span| lang.span_whole(span));
-            lang.text(Phrase::DiagnosisRestart, &[("restart", Val::Text(&restart)), ("stop", Val::Text(&stop))])
+            Phrase::DiagnosisRestart.with("restart", &restart).with("stop", &stop).text(lang)
         }
         _ => lang.owned(Phrase::DiagnosisRestartFatal),
     };
@@ -86,14 +85,14 @@ pub(super) fn notes(case: &Case<'_>, leader: MonId, spare: usize) -> Vec<String>
             let there: Vec<MonId> = living.iter().filter(|other| place_of(other) == place).copied().collect();
             if there.len() > 1.max(spare) && !place.is_empty() && !seen.contains(&place) {
                 let mons = case.lang.list(&case.names(&there));
-                notes.push(case.lang.text(phrase, &[("mons", Val::Text(&mons)), ("place", Val::Text(&place))]));
+                notes.push(phrase.with("mons", &mons).with("place", &place).text(case.lang));
                 seen.push(place);
             }
         }
     }
     if spare > 0 {
         let mons = case.names(&in_order(case, leader)).join(case.lang.say(Phrase::ListComma));
-        notes.push(case.lang.text(Phrase::DiagnosisOrder, &[("mons", Val::Text(&mons))]));
+        notes.push(Phrase::DiagnosisOrder.with("mons", &mons).text(case.lang));
     }
     notes
 }

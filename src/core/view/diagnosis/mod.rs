@@ -8,7 +8,7 @@ mod outside;
 
 use serde::Serialize;
 
-use super::wording::{Lang, Phrase, Val};
+use super::wording::{Lang, Phrase};
 use crate::mon::{MonId, Span, State};
 use crate::player::trial::Calm;
 use crate::scenario::{Action, Led, MonSpec, Origin, Scenario, Strategy};
@@ -106,7 +106,7 @@ impl Case<'_> {
     }
 
     fn name(&self, mon: MonId) -> String {
-        self.lang.text(Phrase::Mon, &[("mon", Val::Text(&self.spec(mon).name))])
+        Phrase::Mon.with("mon", &self.spec(mon).name).text(self.lang)
     }
 
     fn names(&self, mons: &[MonId]) -> Vec<String> {
@@ -127,7 +127,7 @@ impl Case<'_> {
     fn show(&self, label: Phrase, mons: &[MonId], deeds: &[(Span, Action)]) -> Show {
         let names = self.lang.list(&self.names(mons));
         Show {
-            label: self.lang.text(label, &[("mons", Val::Text(&names))]),
+            label: label.with("mons", &names).text(self.lang),
             scenario: self.calm.document(deeds).to_text(),
             at_ms: self.calm.at().since(crate::mon::Time::ZERO).0.saturating_sub(BEFORE.0) / 1_000,
         }
@@ -179,16 +179,16 @@ impl Case<'_> {
                 ..counts
             };
         }
-        let count = |n: usize| Val::Num(n as u64);
+        let count = |n: usize| n as u64;
         let few = if alive == 1 { Phrase::DiagnosisAlone } else { Phrase::DiagnosisFew };
-        let few = lang.text(few, &[("alive", count(alive)), ("all", count(all)), ("need", count(needed))]);
+        let few = few.with("alive", count(alive)).with("all", count(all)).with("need", count(needed)).text(lang);
         let (start, mons) = match (missing, silent.len()) {
             (missing, count) if missing == count => (Phrase::DiagnosisStartAll, lang.list(&self.names(&silent))),
             (1, 2) => (Phrase::DiagnosisStartEither, self.any_of(&silent)),
             (1, _) => (Phrase::DiagnosisStartAny, self.any_of(&silent)),
             _ => (Phrase::DiagnosisStartSome, lang.list(&self.names(&silent))),
         };
-        let start = lang.text(start, &[("mons", Val::Text(&mons)), ("count", count(missing))]);
+        let start = start.with("mons", &mons).with("count", count(missing)).text(lang);
         let checks = checks::investigate(self, &silent);
         Diagnosis {
             says: vec![few, self.describe_unheard(&silent, needed), start],
@@ -211,8 +211,11 @@ impl Case<'_> {
         let text = match outcome.leads {
             Some(leader) => {
                 let span = self.lang.span_whole(outcome.outage);
-                let values = [("mon", self.name(leader)), ("span", span), ("mons", started)];
-                self.lang.text(Phrase::DiagnosisCure, &values.each_ref().map(|(name, text)| (*name, Val::Text(text))))
+                Phrase::DiagnosisCure
+                    .with("mon", self.name(leader))
+                    .with("span", span)
+                    .with("mons", started)
+                    .text(self.lang)
             }
             None => Phrase::DiagnosisNoCure.with("mons", started).text(self.lang),
         };
@@ -227,9 +230,9 @@ impl Case<'_> {
     /// Nobody led when it was printed, though enough monitors may run.
     fn not_yet(&self, leader: MonId, counts: Diagnosis) -> Diagnosis {
         let lang = self.lang;
-        let (mon, need) = (self.name(leader), Val::Num(counts.needed as u64));
+        let (mon, need) = (self.name(leader), counts.needed as u64);
         let would = if counts.needed == 1 { Phrase::DiagnosisWouldLeadAlone } else { Phrase::DiagnosisWouldLead };
-        let would = lang.text(would, &[("mon", Val::Text(&mon)), ("need", need)]);
+        let would = would.with("mon", &mon).with("need", need).text(lang);
         let unheard = self.living().into_iter().filter(|mon| !outside::answered(self, *mon));
         let checks = checks::query(self, &unheard.collect::<Vec<_>>());
         let answered = self.living().into_iter().filter(|mon| outside::answered(self, *mon)).count();
@@ -250,7 +253,7 @@ impl Case<'_> {
     fn not_known(&self) -> String {
         let copies = |mon: &MonId| self.spec(*mon).state == Some(State::Synchronizing);
         match self.living().into_iter().find(copies) {
-            Some(mon) => self.lang.text(Phrase::DiagnosisCopies, &[("mon", Val::Text(&self.name(mon)))]),
+            Some(mon) => Phrase::DiagnosisCopies.with("mon", self.name(mon)).text(self.lang),
             None => Phrase::DiagnosisNobody.with("mons", self.observers()).text(self.lang),
         }
     }
@@ -262,24 +265,24 @@ impl Case<'_> {
             Strategy::Disallow => Phrase::DiagnosisLowestAllowed,
             Strategy::Connectivity => Phrase::DiagnosisBestHeard,
         };
-        let count = |n: usize| Val::Num(n as u64);
+        let count = |n: usize| n as u64;
         let name = self.name(leader);
-        let values = [("mon", Val::Text(&name)), ("alive", count(counts.alive)), ("all", count(counts.monitors))];
-        let leads = lang.text(why, &values);
+        let leads =
+            why.with("mon", &name).with("alive", count(counts.alive)).with("all", count(counts.monitors)).text(lang);
         let spare = counts.alive.saturating_sub(counts.needed);
         let bears = match spare {
             0 => Phrase::DiagnosisNoSpare,
             1 => Phrase::DiagnosisSpareOne,
             _ => Phrase::DiagnosisSpare,
         };
-        let bears = lang.text(bears, &[("spare", count(spare)), ("fatal", count(spare + 1))]);
+        let bears = bears.with("spare", count(spare)).with("fatal", count(spare + 1)).text(lang);
         let unheard: Vec<MonId> = self.silent.iter().copied().filter(|mon| !outside::answered(self, *mon)).collect();
         let mut checks = checks::investigate(self, &unheard);
         checks.extend(checks::guard_stop(self, leader));
         let mut notes = losses::notes(self, leader, spare);
         if !self.silent.is_empty() {
             let mons = lang.list(&self.names(self.silent));
-            notes.insert(0, lang.text(Phrase::DiagnosisSeat, &[("mons", Val::Text(&mons))]));
+            notes.insert(0, Phrase::DiagnosisSeat.with("mons", &mons).text(lang));
         }
         let fits = if self.silent.is_empty() { Phrase::ClinicRestart } else { Phrase::ClinicOutside };
         Diagnosis {

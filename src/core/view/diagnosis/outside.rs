@@ -7,7 +7,6 @@ use crate::mon::{MonId, Span, State};
 use crate::scenario::{Action, Starts};
 use crate::shell::Command;
 use crate::text::Phrase;
-use crate::view::wording::Val;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Outside {
@@ -75,7 +74,7 @@ fn of(case: &Case<'_>, mon: MonId) -> Outside {
         let settles = case.calm.try_out(&deeds).settles;
         let back = if settles < Span::from_secs(1) { Phrase::DiagnosisBackSoon } else { Phrase::DiagnosisBack };
         let span = case.lang.span_whole(settles);
-        case.lang.text(back, &[("what", Val::Text(&text)), ("span", Val::Text(&span))])
+        back.with("what", &text).with("span", &span).text(case.lang)
     } else {
         text
     };
@@ -100,37 +99,47 @@ fn stranger(case: &Case<'_>, mon: MonId) -> Outside {
 /// It runs, so what keeps it out? The first reason that fits would be enough.
 fn why(case: &Case<'_>, mon: MonId) -> (Reason, String) {
     let (scenario, spec) = (case.scenario, case.spec(mon));
-    let say = |phrase, values: &[(&'static str, Val<'_>)]| case.lang.text(phrase, values);
     if let Some(own) = &spec.fsid {
         let others = scenario.fsid.as_deref().unwrap_or("…");
-        let values = [("own", Val::Text(short(own))), ("others", Val::Text(short(others)))];
-        return (Reason::AnotherCluster, say(Phrase::DiagnosisAnotherCluster, &values));
+        return (
+            Reason::AnotherCluster,
+            Phrase::DiagnosisAnotherCluster.with("own", short(own)).with("others", short(others)).text(case.lang),
+        );
     }
     if spec.own_map == [mon] && scenario.seats() > 1 {
-        return (Reason::Alone, say(Phrase::DiagnosisOwnMap, &[]));
+        return (Reason::Alone, case.lang.owned(Phrase::DiagnosisOwnMap));
     }
     if let Some(own) = &spec.public_addr {
-        let values = [("own", Val::Text(own)), ("others", Val::Text(&spec.addr))];
-        return (Reason::AnotherAddress, say(Phrase::DiagnosisAnotherAddress, &values));
+        return (
+            Reason::AnotherAddress,
+            Phrase::DiagnosisAnotherAddress.with("own", own).with("others", &spec.addr).text(case.lang),
+        );
     }
     if let (Some(own), Some(least)) = (spec.release, scenario.min_release)
         && is_too_old(case, mon)
     {
-        let values = [("own", Val::Text(own.name())), ("least", Val::Text(least.name()))];
-        return (Reason::TooOld, say(Phrase::DiagnosisTooOld, &values));
+        return (
+            Reason::TooOld,
+            Phrase::DiagnosisTooOld.with("own", own.name()).with("least", least.name()).text(case.lang),
+        );
     }
     if spec.state == Some(State::Synchronizing) {
-        return (Reason::Synchronizing, say(Phrase::DiagnosisSynchronizing, &[]));
+        return (Reason::Synchronizing, case.lang.owned(Phrase::DiagnosisSynchronizing));
     }
     if let Some(own) = spec.monmap_epoch.filter(|own| *own < scenario.monmap_epoch) {
-        let values = [("own", Val::Num(own.into())), ("others", Val::Num(scenario.monmap_epoch.into()))];
-        return (Reason::OlderMap, say(Phrase::DiagnosisOlderMap, &values));
+        return (
+            Reason::OlderMap,
+            Phrase::DiagnosisOlderMap
+                .with("own", u64::from(own))
+                .with("others", u64::from(scenario.monmap_epoch))
+                .text(case.lang),
+        );
     }
     if spec.state == Some(State::Electing) && case.calm.leader().is_some() {
         let command = Command::QuorumEnter.for_packages(&checks::target(case, mon));
-        return (Reason::LeftQuorum, say(Phrase::DiagnosisLeft, &[("command", Val::Text(&command))]));
+        return (Reason::LeftQuorum, Phrase::DiagnosisLeft.with("command", &command).text(case.lang));
     }
-    (Reason::Probing, say(Phrase::DiagnosisProbing, &[]))
+    (Reason::Probing, case.lang.owned(Phrase::DiagnosisProbing))
 }
 
 /// The first part of an fsid is enough to tell two apart.

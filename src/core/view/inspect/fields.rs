@@ -8,7 +8,7 @@ use crate::player::Player;
 use crate::scenario::{By, Scripted};
 use crate::sim::Event;
 use crate::view::wording::template::decimal;
-use crate::view::wording::{Lang, Line, Phrase, Role, Val};
+use crate::view::wording::{Lang, Line, Phrase, Role, hundredths, thousandths};
 
 use crate::view::verdict::{Telling, action};
 
@@ -26,8 +26,8 @@ pub struct Names<'a> {
 
 impl Names<'_> {
     pub fn mon(&self, mon: MonId) -> String {
-        let name = Val::Text(name(self.player, mon));
-        self.lang.text(Phrase::Mon, &[("mon", name)])
+        let name = name(self.player, mon);
+        Phrase::Mon.with("mon", name).text(self.lang)
     }
 
     pub fn rank(&self, map: &MonMap, rank: Rank) -> Option<String> {
@@ -118,7 +118,7 @@ fn told(lang: Lang, was: &Field, is: &Field) -> Line {
         "" => field.value.clone(),
         who => [&field.value, " (", who, ")"].concat(),
     };
-    lang.line(Phrase::WhyChange, &[("before", Val::Text(&with(was))), ("after", Val::Text(&with(is)))])
+    Phrase::WhyChange.with("before", with(was)).with("after", with(is)).line(lang)
 }
 
 fn timer_story(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: Time) -> Option<Story> {
@@ -128,21 +128,18 @@ fn timer_story(lang: Lang, timer: Timer, before: &Monitor, after: &Monitor, at: 
     }
     let left = |armed: crate::mon::monitor::Armed| {
         let left = Span(armed.at.0.saturating_sub(at.0));
-        let span = lang.text(Phrase::Seconds, &[("n", Val::Hundredths(left.0))]);
+        let span = Phrase::Seconds.with("n", hundredths(left.0)).text(lang);
         (left, span)
     };
     let was = was.map(left).map_or_else(
         || lang.owned(Phrase::WhyTimerOff),
         |(left, span)| match left {
             Span::ZERO => lang.owned(Phrase::WhyTimerOut),
-            _ => lang.text(Phrase::WhyTimerLeft, &[("span", Val::Text(&span))]),
+            _ => Phrase::WhyTimerLeft.with("span", &span).text(lang),
         },
     );
     let is = is.map(left).map_or_else(|| lang.owned(Phrase::WhyTimerOff), |(_, span)| span);
-    Some(Story {
-        name: timer_name(timer),
-        words: lang.line(Phrase::WhyChange, &[("before", Val::Text(&was)), ("after", Val::Text(&is))]),
-    })
+    Some(Story { name: timer_name(timer), words: Phrase::WhyChange.with("before", &was).with("after", &is).line(lang) })
 }
 
 pub const fn timer_name(timer: Timer) -> &'static str {
@@ -219,8 +216,8 @@ impl FieldWriter<'_> {
         self.say(Home::Disk, STORED_EPOCH, epoch, parity);
         self.flag(Home::Disk, "joined", store.joined);
         let map = store.latest_map();
-        let members = [("epoch", Val::Num(map.epoch.into())), ("n", Val::Num(map.len() as u64))];
-        let members = self.names.lang.text(Phrase::FieldMap, &members);
+        let with_values = |phrase: Phrase| phrase.with("epoch", u64::from(map.epoch)).with("n", map.len() as u64);
+        let members = with_values(Phrase::FieldMap).text(self.names.lang);
         self.say(Home::Disk, "monmap", members, String::new());
         let paxos = &store.paxos;
         self.on_disk("first_committed", paxos.first_committed);
@@ -228,8 +225,8 @@ impl FieldWriter<'_> {
         self.on_disk("last_pn", paxos.last_pn);
         let promised = promised_to(paxos.accepted_pn);
         let promised = promised.and_then(|rank| self.names.rank(&self.m.monmap, rank));
-        let note = promised
-            .map_or_else(String::new, |mon| self.names.lang.text(Phrase::FieldPromised, &[("mon", Val::Text(&mon))]));
+        let note =
+            promised.map_or_else(String::new, |mon| Phrase::FieldPromised.with("mon", &mon).text(self.names.lang));
         self.say(Home::Disk, "accepted_pn", decimal(paxos.accepted_pn), note);
         if let Some(accepted) = &paxos.accepted {
             self.on_disk("pending_v", accepted.version);
@@ -292,7 +289,7 @@ impl FieldWriter<'_> {
         self.ranks("acked_lease", paxos.acked_lease);
         let lease = match paxos.lease_expire {
             Time::ZERO => self.phrase(Phrase::FieldNoLease),
-            end => self.names.lang.text(Phrase::FieldUntil, &[("at", Val::Millis(end.0))]),
+            end => Phrase::FieldUntil.with("at", thousandths(end.0)).text(self.names.lang),
         };
         self.in_memory("lease_expire", lease);
     }

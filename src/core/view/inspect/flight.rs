@@ -8,7 +8,7 @@ use crate::sim::{Event, EventKind};
 use crate::view::draw::glyph;
 use crate::view::draw::glyph::Glyph;
 use crate::view::log;
-use crate::view::wording::{Lang, Line, Phrase, Val};
+use crate::view::wording::{Lang, Line, Phrase};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Told {
@@ -40,14 +40,11 @@ pub fn find(player: &Player, id: u32) -> Option<&Flight> {
 pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
     let flight = find(player, id)?;
     let message = name(flight, lang);
-    let what = lang.line(
-        Phrase::FlightWhat,
-        &[
-            ("message", Val::Text(&message)),
-            ("mon", Val::Text(super::fields::name(player, flight.message.from))),
-            ("peer", Val::Text(super::fields::name(player, flight.to))),
-        ],
-    );
+    let what = Phrase::FlightWhat
+        .with("message", &message)
+        .with("mon", super::fields::name(player, flight.message.from))
+        .with("peer", super::fields::name(player, flight.to))
+        .line(lang);
     let (lands, branches) = landing(player, flight, lang);
     Some(Told { icon: glyph::of(flight.message.body.kind()), what, lands, branches })
 }
@@ -65,14 +62,11 @@ pub fn coming(player: &Player, most: usize, lang: Lang) -> (Vec<Coming>, usize) 
         Coming {
             id: flight.sent_by.get(),
             icon: glyph::of(flight.message.body.kind()),
-            words: lang.line(
-                Phrase::FlightShort,
-                &[
-                    ("message", Val::Text(&message)),
-                    ("from", Val::Text(&log::short_name(player, flight.message.from))),
-                    ("to", Val::Text(&log::short_name(player, flight.to))),
-                ],
-            ),
+            words: Phrase::FlightShort
+                .with("message", &message)
+                .with("from", log::short_name(player, flight.message.from))
+                .with("to", log::short_name(player, flight.to))
+                .line(lang),
             due: match flight.due {
                 Some(due) => lang.span_fine(due.since(player.now())),
                 None => lang.owned(Phrase::InspectHeld),
@@ -96,14 +90,13 @@ fn name(flight: &Flight, lang: Lang) -> String {
         Some(_) => Phrase::LogMessage,
         None => Phrase::LogMessageAlone,
     };
-    let values = [("kind", Val::Text(lang.kind(kind))), ("epoch", Val::Num(epoch.unwrap_or_default().into()))];
-    lang.text(phrase, &values)
+    phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(epoch.unwrap_or_default())).text(lang)
 }
 
 /// When it lands and what comes of that, and the branches taken.
 fn landing(player: &Player, flight: &Flight, lang: Lang) -> (String, String) {
-    let peer = [("peer", Val::Text(super::fields::name(player, flight.to)))];
-    let alone = |phrase| (lang.text(phrase, &peer), String::new());
+    let alone =
+        |phrase: Phrase| (phrase.with("peer", super::fields::name(player, flight.to)).text(lang), String::new());
     let Some(due) = flight.due else {
         let link = player.world().wire().link(flight.message.from, flight.to);
         let keeps = player.world().wire().session() == Session::Lossless;
@@ -128,6 +121,5 @@ fn landing(player: &Player, flight: &Flight, lang: Lang) -> (String, String) {
         (_, true) => Phrase::FlightLands,
         (_, false) => Phrase::FlightLandsAnd,
     };
-    let values = [("left", Val::Text(&left)), ("what", Val::Text(&outcome))];
-    (lang.text(phrase, &values), log::branches(end))
+    (phrase.with("left", &left).with("what", &outcome).text(lang), log::branches(end))
 }

@@ -8,7 +8,7 @@ use super::draw::glyph;
 use super::draw::glyph::Glyph;
 use super::log::is_essential;
 use super::wording::template::decimal;
-use super::wording::{Lang, Line, Phrase, Role, Tone, Val};
+use super::wording::{Lang, Line, Phrase, Role, Tone, hundredths};
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
 use crate::player::Player;
@@ -169,15 +169,11 @@ impl Inspector<'_> {
         } else {
             self.lang.state(self.m.state)
         };
-        self.lang.line(
-            Phrase::InspectAbout,
-            &[
-                ("rank", Val::Text(&self.rank_words())),
-                ("addr", Val::Text(spec.map_or("", |spec| &spec.addr))),
-                ("state", Val::Text(state)),
-                ("tone", Val::Hue(Tone::of(self.m.state))),
-            ],
-        )
+        Phrase::InspectAbout
+            .with("rank", self.rank_words())
+            .with("addr", spec.map_or("", |spec| &spec.addr))
+            .with("state", state)
+            .toned_line(Tone::of(self.m.state), self.lang)
     }
 
     // -- beliefs
@@ -229,7 +225,7 @@ impl Inspector<'_> {
         let newest = living().map(|m| m.elector.epoch()).max().unwrap_or(0);
         let own = self.m.elector.epoch();
         let at: Vec<String> = living().filter(|m| m.elector.epoch() == newest).map(|m| self.names.mon(m.id)).collect();
-        let at = self.lang.text(Phrase::InspectAt, &[("mons", Val::Text(&self.lang.list(&at)))]);
+        let at = Phrase::InspectAt.with("mons", self.lang.list(&at)).text(self.lang);
         self.belief(
             Phrase::InspectEpoch,
             decimal(own.into()),
@@ -256,16 +252,13 @@ impl Inspector<'_> {
             }
         }
         let need = m.monmap.majority() as u64;
-        let votes = [("votes", Val::Num(voters.len() as u64)), ("need", Val::Num(need))];
-        let believes = self.lang.text(Phrase::InspectVotesOf, &votes);
+        let with_values = |phrase: Phrase| phrase.with("votes", voters.len() as u64).with("need", need);
+        let believes = with_values(Phrase::InspectVotesOf).text(self.lang);
         let kept = voters.len() - moved.len();
         let truth = if moved.is_empty() {
             believes.clone()
         } else {
-            self.lang.text(
-                Phrase::InspectMoved,
-                &[("votes", Val::Num(kept as u64)), ("mons", Val::Text(&self.lang.list(&moved)))],
-            )
+            Phrase::InspectMoved.with("votes", kept as u64).with("mons", self.lang.list(&moved)).text(self.lang)
         };
         self.belief(Phrase::InspectVotes, believes, &truth, "")
     }
@@ -284,9 +277,7 @@ impl Inspector<'_> {
         let known = |field: Field| {
             let was = was(&field);
             let note = match was {
-                Some(was) => {
-                    self.lang.text(Phrase::InspectWas, &[("was", Val::Text(&was.value)), ("ago", Val::Text(&ago))])
-                }
+                Some(was) => Phrase::InspectWas.with("was", &was.value).with("ago", &ago).text(self.lang),
                 None if field.note.is_empty() => field.who,
                 None => field.note,
             };
@@ -302,8 +293,7 @@ impl Inspector<'_> {
             let words = match (armed, left) {
                 (Some(armed), Some(left)) => {
                     let length = self.lang.span_whole(armed.length);
-                    let values = [("left", Val::Hundredths(left.0)), ("length", Val::Text(&length))];
-                    self.lang.text(Phrase::InspectLeft, &values)
+                    Phrase::InspectLeft.with("left", hundredths(left.0)).with("length", &length).text(self.lang)
                 }
                 _ => self.lang.owned(Phrase::InspectOff),
             };
@@ -347,20 +337,18 @@ impl Inspector<'_> {
             let other = if mine { flight.to } else { flight.message.from };
             let epoch = flight.message.body.epoch().filter(|_| glyph::shows_epoch(kind));
             let epoch = epoch.map_or_else(String::new, |epoch| decimal(epoch.into()));
-            let words = self.lang.text(
-                if mine { Phrase::InspectGoing } else { Phrase::InspectComing },
-                &[
-                    ("kind", Val::Text(self.lang.kind(kind))),
-                    ("epoch", Val::Text(&epoch)),
-                    ("mon", Val::Text(&self.names.mon(other))),
-                ],
-            );
+            let phrase = if mine { Phrase::InspectGoing } else { Phrase::InspectComing };
+            let words = phrase
+                .with("kind", self.lang.kind(kind))
+                .with("epoch", &epoch)
+                .with("mon", self.names.mon(other))
+                .text(self.lang);
             let lands =
                 foreseen.iter().find(|event| event.kind == EventKind::Deliver && event.cause == Some(flight.sent_by));
             let due = match flight.due {
                 Some(due) => {
                     let left = self.lang.span_fine(due.since(self.now()));
-                    self.lang.text(Phrase::InspectDue, &[("left", Val::Text(&left))])
+                    Phrase::InspectDue.with("left", &left).text(self.lang)
                 }
                 None => self.lang.owned(Phrase::InspectHeld),
             };
@@ -371,14 +359,11 @@ impl Inspector<'_> {
                 due,
             }
         };
-        let count = self.lang.text(
-            Phrase::InspectWireCount,
-            &[
-                ("n", Val::Num(to_me as u64)),
-                ("mon", Val::Text(&self.names.mon(me))),
-                ("own", Val::Num((flights.len() - to_me) as u64)),
-            ],
-        );
+        let count = Phrase::InspectWireCount
+            .with("n", to_me as u64)
+            .with("mon", self.names.mon(me))
+            .with("own", (flights.len() - to_me) as u64)
+            .text(self.lang);
         (flights.iter().map(coming).collect(), count)
     }
 

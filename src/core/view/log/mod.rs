@@ -10,7 +10,7 @@ use super::draw::glyph;
 use super::draw::glyph::{Glyph, Paint};
 use super::verdict::{Telling, action};
 use super::wording::template::decimal;
-use super::wording::{Lang, Line, Phrase, Role, Val};
+use super::wording::{Lang, Line, Phrase, Role, thousandths};
 use crate::mon::branches::VOTE;
 use crate::mon::{Branch, Kind, MonId, RankSet, Span, State, Time};
 use crate::player::Player;
@@ -155,14 +155,19 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
     let mut words = teller.words();
     let outcome = teller.outcome();
     if !outcome.is_empty() {
-        words.append(&lang.line(Phrase::LogOutcome, &[("what", Val::Text(&outcome))]));
+        words.append(&Phrase::LogOutcome.with("what", &outcome).line(lang));
     }
     if event.kind.is_handled() && event.epoch != event.epoch_before && event.epoch_before > 0 {
-        let epochs = [("before", Val::Num(event.epoch_before.into())), ("after", Val::Num(event.epoch.into()))];
-        words.push(Role::Dim, &lang.text(Phrase::LogEpoch, &epochs));
+        words.push(
+            Role::Dim,
+            &Phrase::LogEpoch
+                .with("before", u64::from(event.epoch_before))
+                .with("after", u64::from(event.epoch))
+                .text(lang),
+        );
     }
     LogLine {
-        at: lang.text(Phrase::LogAt, &[("at", Val::Millis(event.at.0))]),
+        at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
         event: event.id,
         mon: event.mon.map(|mon| (teller.name(mon), state_after(event))),
         icon: icon(event),
@@ -202,10 +207,8 @@ pub fn message(lang: Lang, event: &Event) -> String {
         return String::new();
     };
     let epoch = glyph::shows_epoch(kind) && event.message_epoch > 0;
-    lang.text(
-        if epoch { Phrase::LogMessage } else { Phrase::LogMessageAlone },
-        &[("kind", Val::Text(lang.kind(kind))), ("epoch", Val::Num(event.message_epoch.into()))],
-    )
+    let phrase = if epoch { Phrase::LogMessage } else { Phrase::LogMessageAlone };
+    phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(event.message_epoch)).text(lang)
 }
 
 pub fn icon(event: &Event) -> Option<Glyph> {
@@ -272,16 +275,13 @@ impl LineWriter<'_> {
             EventKind::Send | EventKind::State | EventKind::Epoch => return Line::default(),
         };
         let (message, quorum) = (message(self.lang, event), event.quorum.to_string());
-        self.lang.line(
-            phrase,
-            &[
-                ("message", Val::Text(&message)),
-                ("peer", Val::Text(&self.peer())),
-                ("epoch", Val::Num(event.epoch.into())),
-                ("quorum", Val::Text(&quorum)),
-                ("branch", Val::Text(event.branch().map_or("", Branch::id))),
-            ],
-        )
+        phrase
+            .with("message", &message)
+            .with("peer", self.peer())
+            .with("epoch", u64::from(event.epoch))
+            .with("quorum", &quorum)
+            .with("branch", event.branch().map_or("", Branch::id))
+            .line(self.lang)
     }
 
     fn command(&self) -> Phrase {
@@ -308,7 +308,7 @@ impl LineWriter<'_> {
             By::User => Phrase::LogYou,
             By::Author => Phrase::LogScript,
         };
-        self.lang.line(phrase, &[("what", Val::Text(&what))])
+        phrase.with("what", &what).line(self.lang)
     }
 
     fn timer(&self) -> Line {
@@ -318,14 +318,13 @@ impl LineWriter<'_> {
         let armed = self.event.cause.and_then(|cause| self.player.known_event(cause));
         let length = armed.map(|armed| self.lang.span_whole(self.event.at.since(armed.at)));
         let length = length.unwrap_or_default();
-        self.lang.line(self.lang.timer(timer), &[("length", Val::Text(&length))])
+        self.lang.timer(timer).with("length", &length).line(self.lang)
     }
 
     fn violation(&self) -> Line {
         let property = Property::ALL.get(self.event.index as usize);
         let (what, why) = property.map_or(("?", ""), |property| (property.id(), self.lang.broken(*property)));
-        let values = [("what", Val::Text(what)), ("why", Val::Text(why))];
-        self.lang.line(Phrase::LogViolation, &values)
+        Phrase::LogViolation.with("what", what).with("why", why).line(self.lang)
     }
 
     /// What became of it, in a few words.
@@ -366,7 +365,7 @@ impl LineWriter<'_> {
             v if v > need => Phrase::OutcomeVoteMore,
             _ => Phrase::OutcomeVote,
         };
-        self.lang.text(phrase, &[("votes", Val::Num(votes as u64)), ("need", Val::Num(need as u64))])
+        phrase.with("votes", votes as u64).with("need", need as u64).text(self.lang)
     }
 }
 

@@ -12,7 +12,7 @@ use super::inspect::flight;
 use super::stage::label::{Detail, state_line};
 use super::stage::scene_of_player::mon_scene;
 use super::verdict::{loss_words, range_words};
-use super::wording::{Lang, Line, Phrase, Role, Val};
+use super::wording::{Lang, Line, Phrase, Role};
 use crate::mon::{MonId, Monitor, Span};
 use crate::player::Player;
 use crate::scenario::{Action, Address, Deed, HealLink, How, Session, Share, Starts, Strategy};
@@ -92,12 +92,12 @@ struct Look<'a> {
 pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     let look = Look { player, lang };
     let m = player.world().monitors().get(id.index())?;
-    let mon = [("mon", Val::Text(name(player, id)))];
-    let mut title = lang.line(Phrase::MenuMonTitle, &mon);
+    let with_values = |phrase: Phrase| phrase.with("mon", name(player, id));
+    let mut title = with_values(Phrase::MenuMonTitle).line(lang);
     title.append(&state_line(&mon_scene(player, m), Detail::Full, lang));
     let groups = [look.process(m), look.quorum(m), look.commits(m), look.links(id)];
     Some(Menu {
-        name: lang.text(Phrase::MenuMonitor, &mon),
+        name: with_values(Phrase::MenuMonitor).text(lang),
         title,
         groups: groups.into_iter().chain(look.what_if(&[id])).collect(),
         ..Menu::default()
@@ -107,12 +107,12 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
 pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
     let look = Look { player, lang };
     let (a, b) = (a.min(b), a.max(b));
-    let ends = look.ends(Some(a), Some(b));
+    let with_ends = |phrase| look.with_ends(phrase, Some(a), Some(b));
     let mut title = Line::default();
-    title.push(Role::Strong, &lang.text(Phrase::PageLink, &ends));
+    title.push(Role::Strong, &with_ends(Phrase::PageLink));
     let groups = [look.cuts(a, b), look.latencies(a, b), look.losses(a, b)];
     Menu {
-        name: lang.text(Phrase::MenuLink, &ends),
+        name: with_ends(Phrase::MenuLink),
         title,
         groups: groups.into_iter().chain(look.what_if(&[a, b])).collect(),
         ..Menu::default()
@@ -122,9 +122,8 @@ pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
 /// What can be done with the message that was sent by the event of that id. `None`: it isn't on its way any more.
 pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
     let told = flight::told(player, id, lang)?;
-    let message = [("message", Val::Text(&told.what.text()))];
     Some(Menu {
-        name: lang.text(Phrase::MenuMessage, &message),
+        name: Phrase::MenuMessage.with("message", told.what.text()).text(lang),
         icon: Some(told.icon),
         title: told.what,
         about: told.lands,
@@ -135,7 +134,7 @@ pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
 
 pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
     let look = Look { player, lang };
-    let full = |id: &MonId| lang.text(Phrase::Mon, &[("mon", Val::Text(name(player, *id)))]);
+    let full = |id: &MonId| Phrase::Mon.with("mon", name(player, *id)).text(lang);
     let names = lang.list(&mons.iter().map(full).collect::<Vec<_>>());
     let mut title = Line::default();
     title.push(Role::Strong, &names);
@@ -158,7 +157,7 @@ pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
         pause,
     ]);
     Menu {
-        name: lang.text(Phrase::MenuSeveral, &[("mons", Val::Text(&names))]),
+        name: Phrase::MenuSeveral.with("mons", &names).text(lang),
         title,
         groups: std::iter::once(acts).chain(look.what_if(mons)).collect(),
         ..Menu::default()
@@ -206,16 +205,16 @@ impl Look<'_> {
         self.lang.say(phrase)
     }
 
-    fn ends(&self, mon: Option<MonId>, peer: Option<MonId>) -> [(&'static str, Val<'_>); 2] {
-        let name = |mon: Option<MonId>| Val::Text(mon.map_or("", |mon| name(self.player, mon)));
-        [("mon", name(mon)), ("peer", name(peer))]
+    fn with_ends(&self, phrase: Phrase, mon: Option<MonId>, peer: Option<MonId>) -> String {
+        let name = |mon: Option<MonId>| mon.map_or("", |mon| name(self.player, mon));
+        phrase.with("mon", name(mon)).with("peer", name(peer)).text(self.lang)
     }
 
     /// An action, in its own words.
     fn act(&self, action: Action) -> Item {
         let [.., words] = action.told();
         let (mon, peer) = action.about();
-        let words = self.lang.text(words, &self.ends(mon, peer));
+        let words = self.with_ends(words, mon, peer);
         Item::new(words, Does::Act(action))
     }
 
@@ -248,7 +247,7 @@ impl Look<'_> {
             (true, Some(_)) => Phrase::RefusedPaused,
             (true, None) => return String::new(),
         };
-        self.lang.text(phrase, &self.ends(Some(m.id), None))
+        self.with_ends(phrase, Some(m.id), None)
     }
 
     // -- a monitor
@@ -372,8 +371,7 @@ impl Look<'_> {
         let before = before.count() as u64;
         let mut deliver = self.act(deed(Deed::Deliver));
         if wire.session() != Session::Lossy && before > 0 {
-            let n = [("n", Val::Num(before))];
-            deliver.words = self.lang.text(Phrase::MenuDeliverWith, &n);
+            deliver.words = Phrase::MenuDeliverWith.with("n", before).text(self.lang);
         }
         let delay = |span: Span| (self.lang.span_fine(span), deed(Deed::Delay(span)));
         let at_once = [self.act(deed(Deed::Drop)), self.act(deed(Deed::Duplicate)), deliver];

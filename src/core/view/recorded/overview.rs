@@ -5,8 +5,9 @@ use serde::Serialize;
 use super::story::Proof;
 use super::{Known, Recorded};
 use crate::logs::Finding;
-use crate::text::{Lang, Phrase};
+use crate::text::{Arg, Lang, Phrase};
 use crate::view::draw::text_width::{SAMPLE, text_width};
+use crate::view::wording::{Line, Role};
 
 /// So many findings are told: what matters most comes first.
 const FINDINGS_MAX: usize = 60;
@@ -21,6 +22,10 @@ pub struct Overview {
     pub remarks: Vec<String>,
     /// How many elections, and whether that is normal.
     pub head: String,
+    /// The part of `head` that is shown as a heading.
+    pub headline: String,
+    /// The rest of `head`.
+    pub detail: String,
     pub findings: Vec<Found>,
     pub end_ms: u64,
     pub words: Words,
@@ -34,6 +39,8 @@ pub struct Found {
     pub text: String,
     /// What to check next.
     pub next: Option<String>,
+    /// The shell command in `next`, for copying.
+    pub command: Option<String>,
     /// From when to when it must have happened.
     pub at_ms: [u64; 2],
     pub lines: Vec<Proof>,
@@ -110,10 +117,16 @@ impl Recorded {
         let read = read.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end));
         let cut = is_cut.then(|| lang.say(Phrase::RecordedStopped).to_owned());
         let (head, findings) = run.findings.split_first().unzip();
+        let head = head.map(|head: &Finding| head.text.line(lang)).unwrap_or_default();
+        // A summary without a strong part is all heading.
+        let (headline, detail): (Vec<_>, Vec<_>) =
+            head.0.iter().cloned().partition(|run| run.role == Role::Strong || head.0.len() == 1);
         Overview {
             read: read.text(lang),
             remarks: run.remarks.iter().map(|said| said.text(lang)).chain(cut).collect(),
-            head: head.map(|head: &Finding| head.text.text(lang)).unwrap_or_default(),
+            head: head.text(),
+            headline: Line(headline).text(),
+            detail: Line(detail).text().trim().to_owned(),
             findings: findings
                 .unwrap_or_default()
                 .iter()
@@ -131,6 +144,10 @@ impl Recorded {
             known: found.is.into(),
             text: found.text.text(lang),
             next: found.next.as_ref().map(|next| next.text(lang)),
+            command: match found.next.as_ref().and_then(|next| next.value("command")) {
+                Some(Arg::Text(command)) => Some(command.clone()),
+                _ => None,
+            },
             at_ms: [found.when.from, found.when.to].map(|at| self.time(at).0 / 1_000),
             lines: found.lines.iter().take(LINES_MAX).map(|line| self.proof(*line)).collect(),
         }

@@ -16,7 +16,7 @@ use crate::view::timeline::facts::Step;
 use crate::view::timeline::picture::GUTTER;
 use crate::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_MIN};
 use crate::view::timeline::{Facts, Folding, Heights, Landmark, Notes, Room, Scale, Strip};
-use crate::view::wording::{Line, Val};
+use crate::view::wording::Line;
 
 /// How long an election usually takes: so much time is as wide as a message of a simulated run.
 const USUAL: Span = Span::from_secs(2);
@@ -288,7 +288,7 @@ impl Draw<'_> {
     fn names(&self, out: &mut Vec<Shape>) {
         let look = Type::new("ink-2", 12.0).anchor(Anchor::End);
         for (id, mon) in (0..).zip(&self.recorded.mons) {
-            let name = self.lang.line(Phrase::Mon, &[("mon", Val::Text(self.recorded.run.name(*mon)))]);
+            let name = Phrase::Mon.with("mon", self.recorded.run.name(*mon)).line(self.lang);
             out.push(Shape::text(name, (-8.0, HEAD + self.heights.lane(MonId(id)) + 4.0), look));
         }
     }

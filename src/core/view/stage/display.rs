@@ -10,7 +10,7 @@ use crate::scenario::StateName;
 use crate::view::draw::hand;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type, glyph};
-use crate::view::wording::{Lang, Line, Phrase, Val};
+use crate::view::wording::{Lang, Line, Phrase};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StagePicture {
@@ -266,13 +266,12 @@ impl Draw<'_> {
         let kinds = Kind::ALL.into_iter();
         let kinds = kinds.filter(|kind| lost & 1 << *kind as u32 != 0);
         let kinds: Vec<_> = kinds.map(|kind| self.lang.kind(kind)).collect();
-        let values = [
-            ("mon", Val::Text(name(a.min(b)))),
-            ("peer", Val::Text(name(a.max(b)))),
-            ("to", Val::Text(name(to))),
-            ("messages", Val::Text(&self.lang.list(&kinds))),
-        ];
-        self.lang.text(phrase, &values)
+        phrase
+            .with("mon", name(a.min(b)))
+            .with("peer", name(a.max(b)))
+            .with("to", name(to))
+            .with("messages", self.lang.list(&kinds))
+            .text(self.lang)
     }
 
     /// The outline of one side of a partition: points of a circle are in convex order already.
@@ -358,14 +357,6 @@ impl Draw<'_> {
         let lang = self.lang;
         let quorum = mon.quorum.to_string();
         let peer = mon.leader_acked.and_then(|rank| self.by_rank(rank));
-        let values = [
-            ("mon", Val::Text(&mon.name)),
-            ("rank", Val::Num(mon.rank.map_or(0, |rank| rank.0.into()))),
-            ("state", Val::Text(state_word(mon, lang))),
-            ("epoch", Val::Num(mon.epoch.unwrap_or_default().into())),
-            ("quorum", Val::Text(&quorum)),
-            ("peer", Val::Text(peer.map_or("", |peer| &peer.name))),
-        ];
         let without_epoch = mon.state == Some(StateName::Down) || mon.epoch.is_none();
         let mut parts = vec![match mon.rank {
             Some(_) if without_epoch => Phrase::PageMonitorDown,
@@ -382,7 +373,18 @@ impl Draw<'_> {
             parts.push(Phrase::PageMonitorPaused);
         }
         let parts = parts.into_iter();
-        parts.map(|phrase| lang.text(phrase, &values)).collect()
+        parts
+            .map(|phrase| {
+                phrase
+                    .with("mon", &mon.name)
+                    .with("rank", mon.rank.map_or(0, |rank| rank.0.into()))
+                    .with("state", state_word(mon, lang))
+                    .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
+                    .with("quorum", &quorum)
+                    .with("peer", peer.map_or("", |peer| &peer.name))
+                    .text(lang)
+            })
+            .collect()
     }
 }
 

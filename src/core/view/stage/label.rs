@@ -4,7 +4,7 @@ use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, Rank, Span};
 use crate::scenario::StateName;
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::{Lang, Line, Phrase, Role, Tone, Val};
+use crate::view::wording::{Lang, Line, Phrase, Role, Tone, thousandths};
 
 /// How much is said beside the discs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -132,7 +132,7 @@ pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
         Detail::Full | Detail::Short | Detail::Tiny => {}
     }
     let lang = around.lang;
-    label.add(true, lang.line(Phrase::Mon, &[("mon", Val::Text(&mon.name))]));
+    label.add(true, Phrase::Mon.with("mon", &mon.name).line(lang));
     let crowded = detail == Detail::Tiny && around.all() > 5;
     if crowded && votes(mon).is_some() {
         label.add(false, waits_for(mon, detail, around));
@@ -190,14 +190,10 @@ pub(in crate::view) fn state_line(mon: &MonScene, detail: Detail, lang: Lang) ->
         Detail::Tiny => Phrase::TinyEpoch,
         _ => Phrase::ShortState,
     };
-    lang.line(
-        phrase,
-        &[
-            ("state", Val::Text(state_word(mon, lang))),
-            ("epoch", Val::Num(mon.epoch.unwrap_or_default().into())),
-            ("tone", Val::Hue(tone(mon))),
-        ],
-    )
+    phrase
+        .with("state", state_word(mon, lang))
+        .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
+        .toned_line(tone(mon), lang)
 }
 
 /// The last line: what it waits for, or what it has.
@@ -234,18 +230,14 @@ fn waits_for(mon: &MonScene, detail: Detail, around: Around<'_>) -> Line {
         StateName::Electing if left.is_some() => Phrase::LabelWaits,
         _ => return Line::default(),
     };
-    lang.line(
-        phrase,
-        &[
-            ("left", Val::Text(left.unwrap_or_default())),
-            ("votes", Val::Num(mon.acked_me.len() as u64)),
-            ("found", Val::Num(mon.outside_quorum as u64)),
-            ("need", Val::Num(around.need() as u64)),
-            ("quorum", Val::Text(&quorum)),
-            ("mon", Val::Text(acked.unwrap_or_default())),
-            ("tone", Val::Hue(tone(mon))),
-        ],
-    )
+    phrase
+        .with("left", left.unwrap_or_default())
+        .with("votes", mon.acked_me.len() as u64)
+        .with("found", mon.outside_quorum as u64)
+        .with("need", around.need() as u64)
+        .with("quorum", &quorum)
+        .with("mon", acked.unwrap_or_default())
+        .toned_line(tone(mon), lang)
 }
 
 fn down_line(mon: &MonScene, full: bool, lang: Lang) -> Line {
@@ -257,12 +249,12 @@ fn down_line(mon: &MonScene, full: bool, lang: Lang) -> Line {
         d if d.since.0 == 0 => Phrase::LabelNotBooted,
         _ => Phrase::LabelStopped,
     };
-    lang.line(phrase, &[("at", Val::Millis(down.since.0))])
+    phrase.with("at", thousandths(down.since.0)).line(lang)
 }
 
 fn name_and_exceptions(mon: &MonScene, around: Around<'_>) -> Line {
     let lang = around.lang;
-    let mut line = lang.line(Phrase::Mon, &[("mon", Val::Text(&mon.name))]);
+    let mut line = Phrase::Mon.with("mon", &mon.name).line(lang);
     let phrase = match mon.state {
         Some(StateName::Synchronizing) => Phrase::NameSync,
         // The mark in its disc says it.
@@ -273,15 +265,12 @@ fn name_and_exceptions(mon: &MonScene, around: Around<'_>) -> Line {
         _ if mon.epoch.is_some_and(|epoch| epoch != around.usual_epoch) => Phrase::NameEpoch,
         _ => return line,
     };
-    let more = lang.text(
-        phrase,
-        &[
-            ("votes", Val::Num(mon.acked_me.len() as u64)),
-            ("need", Val::Num(around.need() as u64)),
-            ("epoch", Val::Num(mon.epoch.unwrap_or_default().into())),
-            ("state", Val::Text(state_word(mon, lang))),
-        ],
-    );
+    let more = phrase
+        .with("votes", mon.acked_me.len() as u64)
+        .with("need", around.need() as u64)
+        .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
+        .with("state", state_word(mon, lang))
+        .text(lang);
     line.push(Role::Dim, &more);
     line
 }

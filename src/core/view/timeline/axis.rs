@@ -6,8 +6,8 @@ use super::scale::{Part, SUB};
 use crate::mon::{Span, Time};
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
+use crate::view::wording::Phrase;
 use crate::view::wording::template::push_fixed;
-use crate::view::wording::{Phrase, Val};
 
 /// The least room from one labelled tick to the next, in pixels.
 const LABEL: f32 = 84.0;
@@ -66,7 +66,7 @@ impl Strip<'_> {
             }
             picture.stroke(Layer::Axis, [x, y, x, y + 5.0]);
             let seconds = self.scale.time(n * step).0 / 1_000_000;
-            let words = self.lang.text(Phrase::Seconds, &[("n", Val::Num(seconds))]);
+            let words = Phrase::Seconds.with("n", seconds).text(self.lang);
             let half = text_width(&words, 11.0, false, self.room.text) / 2.0;
             if self.is_in_sight(x - half, x + half) {
                 picture.text((x, y + 15.0), Anchor::Middle, TextLook::Tick, words);
@@ -136,7 +136,7 @@ impl Strip<'_> {
                 return;
             }
             let number = seconds(at, Span(step));
-            let words = self.lang.text(Phrase::Seconds, &[("n", Val::Text(&number))]);
+            let words = Phrase::Seconds.with("n", &number).text(self.lang);
             let half = text_width(&words, 11.0, false, self.room.text) / 2.0 + 3.0;
             // The very first one has no room to its left.
             let middle = if at == Time::ZERO { x + half } else { x };
@@ -173,7 +173,7 @@ impl Strip<'_> {
             return None;
         }
         let length = self.lang.span_left(part.to.since(part.from));
-        let length = self.lang.text(Phrase::StripLater, &[("span", Val::Text(&length))]);
+        let length = Phrase::StripLater.with("span", &length).text(self.lang);
         let wide = text_width(&length, 11.0, false, self.room.text) + 6.0;
         (wide < width).then_some((length, wide))
     }

@@ -7,7 +7,7 @@ use super::{FOOT, Family, Strip};
 use crate::mon::{MonId, Span, State, Time};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Point};
-use crate::view::wording::{Phrase, Val};
+use crate::view::wording::Phrase;
 
 /// How far a label reaches beyond its mark at most, in pixels.
 const LABEL: f32 = 260.0;
@@ -151,7 +151,7 @@ impl Strip<'_> {
         let (left, right) = self.in_sight(stretch);
         let say = |span: Span| {
             let span = self.lang.span(span);
-            let full = self.lang.text(Phrase::StripOutage, &[("span", Val::Text(&span))]);
+            let full = Phrase::StripOutage.with("span", &span).text(self.lang);
             [full, span]
         };
         let running = || [self.lang.owned(Phrase::StripOutageNow), String::new()];

@@ -10,7 +10,7 @@ use crate::sim::invariants::Property;
 use crate::sim::trace::MARKS_KEPT;
 use crate::sim::{Event, EventId, EventKind};
 use crate::view::verdict::{Telling, action};
-use crate::view::wording::{Lang, Phrase, Val};
+use crate::view::wording::{Lang, Phrase};
 
 /// The facts of a player's run, nothing read yet.
 pub fn facts_of(player: &Player) -> Facts {
@@ -188,12 +188,11 @@ impl Notes for Player {
                     Some(_) => Phrase::StripLeads,
                     None => Phrase::StripLeadsMany,
                 };
-                let values = [
-                    ("mon", Val::Text(event.mon.as_ref().map_or("?", name))),
-                    ("quorum", Val::Text(&names.unwrap_or_default())),
-                    ("n", Val::Num(event.quorum.len() as u64)),
-                ];
-                lang.text(phrase, &values)
+                phrase
+                    .with("mon", event.mon.as_ref().map_or("?", name))
+                    .with("quorum", names.unwrap_or_default())
+                    .with("n", event.quorum.len() as u64)
+                    .text(lang)
             }
             MarkKind::Deed => {
                 let Some(entry) = self.script().get(event.index as usize) else {
@@ -208,7 +207,7 @@ impl Notes for Player {
             MarkKind::Violation => {
                 let property = Property::ALL.get(event.index as usize);
                 let id = property.map_or("?", |property| property.id());
-                lang.text(Phrase::LogViolation, &[("what", Val::Text(id))])
+                Phrase::LogViolation.with("what", id).text(lang)
             }
             MarkKind::End => lang.owned(Phrase::LogExits),
         }

@@ -5,7 +5,7 @@ use crate::mon::{Kind, MonId, State};
 use crate::view::draw::glyph::CROWN;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
-use crate::view::wording::{Line, Phrase, Val};
+use crate::view::wording::{Line, Phrase};
 
 /// What is painted by one pen. They are used in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -252,7 +252,7 @@ impl Strip<'_> {
         let look = Type::new("ink-2", 12.0).anchor(Anchor::End);
         let names = self.facts.names.iter().zip(0..);
         for (name, id) in names.filter(|_| h.pitch >= NAMED_FROM) {
-            let name = self.lang.line(Phrase::Mon, &[("mon", Val::Text(name))]);
+            let name = Phrase::Mon.with("mon", name).line(self.lang);
             out.push(Shape::text(name, (-8.0, h.lane(MonId(id)) + 4.0), look));
         }
         out.iter_mut().for_each(|shape| shape.move_by(GUTTER, 0.0));

@@ -10,7 +10,7 @@ use crate::player::Player;
 use crate::sim::{Event, EventKind};
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
-use crate::view::wording::{Phrase, Val};
+use crate::view::wording::Phrase;
 
 /// Shorter waits need no explanation.
 const WORTH: Span = Span::from_secs(1);
@@ -170,7 +170,7 @@ impl Strip<'_> {
         let name = |mon: &MonId| {
             let name = self.facts.names.get(mon.index());
             let name = name.map_or("?", String::as_str);
-            self.lang.text(Phrase::Mon, &[("mon", Val::Text(name))])
+            Phrase::Mon.with("mon", name).text(self.lang)
         };
         let missing: Vec<String> = wait.missing.iter().map(name).collect();
         let phrase = match (wait.timer, missing.len()) {
@@ -183,7 +183,6 @@ impl Strip<'_> {
             _ => Phrase::WaitAnswer,
         };
         let mons = self.lang.list(&missing);
-        let values = [("span", Val::Text(span)), ("mons", Val::Text(&mons))];
-        self.lang.text(phrase, &values)
+        phrase.with("span", span).with("mons", &mons).text(self.lang)
     }
 }

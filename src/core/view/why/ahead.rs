@@ -4,7 +4,7 @@ use crate::mon::{MonId, Span, Time, Timer};
 use crate::player::Player;
 use crate::sim::EventKind;
 use crate::view::inspect::fields::Names;
-use crate::view::wording::{Lang, Phrase, Val};
+use crate::view::wording::{Lang, Phrase};
 
 use super::answer::{LONG, Look};
 
@@ -82,13 +82,14 @@ impl Ahead {
         let (at, phrase) = noticed.unwrap_or((self.end, self.phrase));
         let [wait, later] = [at.since(now), self.end.since(at)]
             .map(|span| if span < LONG { lang.span(span) } else { lang.span_whole(span) });
-        let values = [
-            ("mon", Val::Text(self.led.as_str())),
-            ("next", Val::Text(&self.next)),
-            ("wait", Val::Text(&wait)),
-            ("later", Val::Text(&later)),
-            ("why", Val::Text(&self.why)),
-        ];
-        (now < self.end).then(|| lang.text(phrase, &values))
+        (now < self.end).then(|| {
+            phrase
+                .with("mon", self.led.as_str())
+                .with("next", &self.next)
+                .with("wait", &wait)
+                .with("later", &later)
+                .with("why", &self.why)
+                .text(lang)
+        })
     }
 }

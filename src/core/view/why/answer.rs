@@ -5,7 +5,7 @@ use crate::player::Player;
 use crate::scenario::Strategy;
 use crate::sim::{Event, EventKind, World};
 use crate::view::inspect::fields::Names;
-use crate::view::wording::{Lang, Phrase, Val};
+use crate::view::wording::{Lang, Phrase, tenths};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InShort {
@@ -24,10 +24,9 @@ pub fn answer(player: &Player, lang: Lang) -> InShort {
     let look = Look { names, world };
     match world.serving().map(|leader| world.monitor(leader)) {
         Some(leader) => InShort { sentence: look.leads(leader), more: look.since(leader) },
-        None => InShort {
-            sentence: lang.text(Phrase::AnswerNone, &[("why", Val::Text(&look.why_none()))]),
-            more: look.since_none(),
-        },
+        None => {
+            InShort { sentence: Phrase::AnswerNone.with("why", look.why_none()).text(lang), more: look.since_none() }
+        }
     }
 }
 
@@ -37,10 +36,6 @@ pub(super) struct Look<'a> {
 }
 
 impl Look<'_> {
-    fn text(&self, phrase: Phrase, values: &[(&'static str, Val<'_>)]) -> String {
-        self.names.lang.text(phrase, values)
-    }
-
     fn list(&self, mons: &[MonId]) -> String {
         let names = mons.iter().map(|mon| self.names.mon(*mon));
         self.names.lang.list(&names.collect::<Vec<_>>())
@@ -80,7 +75,7 @@ impl Look<'_> {
         let why = passed.iter().map(|mon| self.passed_over(*mon, leader));
         let why = self.names.lang.list(&why.collect::<Vec<_>>());
         let mon = self.names.mon(leader.id);
-        self.text(phrase, &[("mon", Val::Text(&mon)), ("why", Val::Text(&why))])
+        phrase.with("mon", &mon).with("why", &why).text(self.names.lang)
     }
 
     /// Why a monitor of a lower rank doesn't lead: `mon.a is paused`.
@@ -96,7 +91,7 @@ impl Look<'_> {
             () if !self.hear_each_other(mon, leader.id) => Phrase::AnswerCut,
             () => Phrase::AnswerAway,
         };
-        self.text(phrase, &[("mon", Val::Text(&self.names.mon(mon)))])
+        phrase.with("mon", self.names.mon(mon)).text(self.names.lang)
     }
 
     fn since(&self, leader: &Monitor) -> String {
@@ -116,14 +111,13 @@ impl Look<'_> {
             .filter(|(reign, _)| reign.at.since(won.at) < LONG)
             .map(|(reign, none)| (none.at, reign.at.since(none.at)))
             .filter(|(_, span)| *span >= LONG);
-        let at = ("at", Val::Tenths(won.at.0));
+        let at = tenths(won.at.0);
         let Some((begun, span)) = took else {
-            return self.text(Phrase::AnswerSince, &[at]);
+            return Phrase::AnswerSince.with("at", at).text(self.names.lang);
         };
         let waits = self.names.lang.list(&self.waits(won, begun));
         let span = self.names.lang.span_whole(span);
-        let values = [at, ("span", Val::Text(&span)), ("waits", Val::Text(&waits))];
-        self.text(Phrase::AnswerTook, &values)
+        Phrase::AnswerTook.with("at", at).with("span", &span).with("waits", &waits).text(self.names.lang)
     }
 
     /// What the time from an instant up to a victory was spent on, in order.
@@ -152,15 +146,12 @@ impl Look<'_> {
                 Some(m) => self.ranked(m, without(RankSet::below(m.monmap.len()), won.quorum)),
                 None => Vec::new(),
             };
-            self.text(
-                *phrase,
-                &[
-                    ("span", Val::Text(&span)),
-                    ("mon", Val::Text(&mon.unwrap_or_default())),
-                    ("mons", Val::Text(&self.list(&silent))),
-                    ("what", Val::Text(&self.names.deed(event))),
-                ],
-            )
+            phrase
+                .with("span", &span)
+                .with("mon", mon.unwrap_or_default())
+                .with("mons", self.list(&silent))
+                .with("what", self.names.deed(event))
+                .text(self.names.lang)
         })
         .collect()
     }
@@ -179,7 +170,7 @@ impl Look<'_> {
             None => Phrase::AnswerBeganAlone,
         };
         let what = what.unwrap_or_default();
-        self.text(phrase, &[("at", Val::Tenths(since.0)), ("what", Val::Text(&what))])
+        phrase.with("at", tenths(since.0)).with("what", &what).text(self.names.lang)
     }
 
     /// Why no map can be updated, as a clause.
@@ -203,8 +194,7 @@ impl Look<'_> {
                 None => (Phrase::NoneProbing, 0),
             },
         };
-        let values = [("n", Val::Num(n as u64)), ("all", Val::Num(map.len() as u64)), ("need", Val::Num(need as u64))];
-        self.text(phrase, &values)
+        phrase.with("n", n as u64).with("all", map.len() as u64).with("need", need as u64).text(self.names.lang)
     }
 
     /// How many of these can reach each other, if only through others.
@@ -237,14 +227,14 @@ impl Look<'_> {
             if leader.iter().any(|mon| self.runs(*mon) && self.hear_each_other(*mon, first.id)) {
                 // It has left them, and told them so.
                 let (need, all) = (first.monmap.majority() as u64, first.monmap.len() as u64);
-                return Some(self.text(Phrase::NoneElecting, &[("need", Val::Num(need)), ("all", Val::Num(all))]));
+                return Some(Phrase::NoneElecting.with("need", need).with("all", all).text(self.names.lang));
             }
             let mon = self.list(&leader);
-            let at = Val::Tenths(first.armed(Timer::LeaseTimeout)?.at.0);
+            let at = tenths(first.armed(Timer::LeaseTimeout)?.at.0);
             // A pending write has revoked the lease, so there is no expiry to name.
             let expiry = first.paxos.lease_expire.0;
             let phrase = if expiry == 0 { Phrase::NoneMissed } else { Phrase::NoneMissedLease };
-            return Some(self.text(phrase, &[("mon", Val::Text(&mon)), ("at", at), ("expiry", Val::Tenths(expiry))]));
+            return Some(phrase.with("mon", &mon).with("at", at).with("expiry", tenths(expiry)).text(self.names.lang));
         }
         let votes = |m: &&Monitor| m.elector.voters().len();
         let mut electing = monitors().filter(|m| m.state == State::Electing);
@@ -261,16 +251,15 @@ impl Look<'_> {
             Some(_) => Phrase::NoneWaits,
             None => Phrase::NoneElecting,
         };
-        Some(self.text(
-            phrase,
-            &[
-                ("mon", Val::Text(&self.names.mon(m.id))),
-                ("mons", Val::Text(&missing)),
-                ("at", Val::Tenths(timer.map_or(0, |timer| timer.at.0))),
-                ("need", Val::Num(need as u64)),
-                ("all", Val::Num(all as u64)),
-            ],
-        ))
+        Some(
+            phrase
+                .with("mon", self.names.mon(m.id))
+                .with("mons", &missing)
+                .with("at", tenths(timer.map_or(0, |timer| timer.at.0)))
+                .with("need", need as u64)
+                .with("all", all as u64)
+                .text(self.names.lang),
+        )
     }
 
     /// Whom of its quorum a leader lacks.
@@ -281,7 +270,7 @@ impl Look<'_> {
         let gone: Vec<MonId> = members.into_iter().filter(gone).collect();
         let phrase = if gone.is_empty() { Phrase::NoneFollow } else { Phrase::NoneLost };
         let (mon, mons) = (self.names.mon(leader.id), self.list(&gone));
-        self.text(phrase, &[("mon", Val::Text(&mon)), ("mons", Val::Text(&mons))])
+        phrase.with("mon", &mon).with("mons", &mons).text(self.names.lang)
     }
 }
 

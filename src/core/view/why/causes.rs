@@ -6,7 +6,7 @@ use crate::sim::{Event, EventId, EventKind};
 use crate::view::draw::glyph::Glyph;
 use crate::view::inspect::fields::Names;
 use crate::view::log;
-use crate::view::wording::{Lang, Phrase, Val};
+use crate::view::wording::{Lang, Phrase, thousandths};
 
 use super::subject;
 
@@ -120,7 +120,7 @@ fn told(names: Names<'_>, event: &Event, missing: bool) -> Cause {
     let lang = names.lang;
     Cause {
         event: event.id,
-        at: lang.text(Phrase::LogAt, &[("at", Val::Millis(event.at.0))]),
+        at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
         icon: log::icon(event),
         words: words(names, event, missing),
         branch: event.branch(),
@@ -151,14 +151,11 @@ fn words(names: Names<'_>, event: &Event, missing: bool) -> String {
         Phrase::WhyDid => log::line(names.player, event, lang).words.text(),
         _ => String::new(),
     };
-    lang.text(
-        phrase,
-        &[
-            ("mon", Val::Text(&mon)),
-            ("peer", Val::Text(&peer)),
-            ("message", Val::Text(&log::message(lang, event))),
-            ("length", Val::Text(&length.unwrap_or_default())),
-            ("what", Val::Text(&what)),
-        ],
-    )
+    phrase
+        .with("mon", &mon)
+        .with("peer", &peer)
+        .with("message", log::message(lang, event))
+        .with("length", length.unwrap_or_default())
+        .with("what", &what)
+        .text(lang)
 }

@@ -23,7 +23,7 @@ use super::draw::glyph::Glyph;
 use super::inspect::fields::{Names, Story, changes};
 use super::log;
 use super::wording::branches::Entry;
-use super::wording::{Lang, Line, Phrase, Role, Val};
+use super::wording::{Lang, Line, Phrase, Role, thousandths};
 #[doc(hidden)]
 #[allow(deprecated, reason = "released path")]
 pub use crate::compat::text::why;
@@ -150,7 +150,7 @@ fn head(names: Names<'_>, event: &Event) -> Head {
         }
         _ => {
             let what = log::line(player, event, lang).words.text();
-            let before = lang.text(Phrase::WhyDid, &[("mon", Val::Text(&who)), ("what", Val::Text(&what))]);
+            let before = Phrase::WhyDid.with("mon", &who).with("what", &what).text(lang);
             return Head { before, ..Head::default() };
         }
     };
@@ -161,15 +161,15 @@ fn head(names: Names<'_>, event: &Event) -> Head {
 /// `at 25.479 s, 36 ms after it was sent`.
 fn when(names: Names<'_>, event: &Event) -> String {
     let lang = names.lang;
-    let since = |phrase, cause: &Event| {
+    let since = |phrase: Phrase, cause: &Event| {
         let span = lang.span_fine(event.at.since(cause.at));
-        lang.text(phrase, &[("at", Val::Millis(event.at.0)), ("span", Val::Text(&span))])
+        phrase.with("at", thousandths(event.at.0)).with("span", &span).text(lang)
     };
     let cause = event.cause.and_then(|cause| names.player.known_event(cause));
     match (event.kind, cause) {
         (EventKind::Deliver, Some(sent)) => since(Phrase::WhyAfterSent, sent),
         (EventKind::Timer, Some(armed)) => since(Phrase::WhyAfterSet, armed),
-        _ => lang.text(Phrase::WhyAt, &[("at", Val::Millis(event.at.0))]),
+        _ => Phrase::WhyAt.with("at", thousandths(event.at.0)).text(lang),
     }
 }
 
@@ -212,7 +212,7 @@ fn lost(names: Names<'_>, event: &Event) -> Line {
         None => return Line::default(),
     };
     let peer = event.peer.map(|peer| names.mon(peer)).unwrap_or_default();
-    names.lang.line(phrase, &[("peer", Val::Text(&peer))])
+    phrase.with("peer", &peer).line(names.lang)
 }
 
 fn step_lines(values: &Values<'_>, reference: BranchTexts<'_>) -> Vec<StepLine> {

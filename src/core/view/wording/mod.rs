@@ -115,31 +115,31 @@ impl Lang {
 
     /// A length of time for people: `0.04 s`, `12.5 s`.
     pub fn span(self, span: Span) -> String {
-        let value = if span.0 < 1_000_000 { Val::Hundredths(span.0) } else { Val::Tenths(span.0) };
-        self.text(Phrase::Seconds, &[("n", value)])
+        let value = if span.0 < 1_000_000 { hundredths(span.0) } else { tenths(span.0) };
+        Phrase::Seconds.with("n", value).text(self)
     }
 
     /// A length of time where milliseconds matter: `36 ms`, `5.98 s`.
     pub fn span_fine(self, span: Span) -> String {
         if span.0 < 1_000_000 {
             let ms = (span.0 + 500) / 1_000;
-            return self.text(Phrase::Millis, &[("n", Val::Num(ms))]);
+            return Phrase::Millis.with("n", ms).text(self);
         }
         if span.0.is_multiple_of(1_000_000) {
             return self.span_whole(span);
         }
-        self.text(Phrase::Seconds, &[("n", Val::Hundredths(span.0))])
+        Phrase::Seconds.with("n", hundredths(span.0)).text(self)
     }
 
     /// What is left of a timer: `5.0 s`.
     pub fn span_left(self, span: Span) -> String {
-        self.text(Phrase::Seconds, &[("n", Val::Tenths(span.0))])
+        Phrase::Seconds.with("n", tenths(span.0)).text(self)
     }
 
     /// A length of time in whole seconds, where it is one: `10 s`, `2.5 s`.
     pub fn span_whole(self, span: Span) -> String {
         if (span.0 + 50_000) % 1_000_000 < 100_000 {
-            return self.text(Phrase::Seconds, &[("n", Val::Num((span.0 + 50_000) / 1_000_000))]);
+            return Phrase::Seconds.with("n", (span.0 + 50_000) / 1_000_000).text(self);
         }
         self.span_left(span)
     }

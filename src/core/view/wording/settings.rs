@@ -1,6 +1,6 @@
 //! What can be set, in words: what each setting is called, and what it does, in a line.
 
-use super::{Lang, Phrase, Val};
+use super::{Lang, Phrase};
 use crate::mon::release::options::Unit;
 use crate::scenario::settings::{Group, Setting, Wrong};
 
@@ -37,12 +37,11 @@ impl Lang {
     }
 
     pub fn setting_wrong(self, wrong: &Wrong) -> String {
-        let about = |phrase, name: &str| self.line(phrase, &[("name", Val::Text(name))]).text();
+        let about = |phrase: Phrase, name: &str| phrase.with("name", name).text(self);
         match wrong {
             Wrong::Number(lowest, highest, decimals) => {
                 let phrase = if *decimals == 0 { Phrase::SetWrongWhole } else { Phrase::SetWrongNumber };
-                let values = [("lowest", Val::Text(lowest)), ("highest", Val::Text(highest))];
-                self.line(phrase, &values).text()
+                phrase.with("lowest", lowest).with("highest", highest).text(self)
             }
             Wrong::Order => self.say(Phrase::SetWrongOrder).to_owned(),
             Wrong::LosesNothing => self.say(Phrase::SetWrongLoss).to_owned(),

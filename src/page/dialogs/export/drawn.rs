@@ -13,6 +13,6 @@ use crate::page::state::{RunHandle, UiHandle};
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, moving: bool, page: &Element) -> Option<()> {
     let name = run.look(|player| run_name(player, ui.lang));
     let text = text_scale(&theme_of(page)?.font);
-    let made = scripts::make(moving, &scenario(run), &name, text, page, &HUES.join(" ")).await?;
+    let made = scripts::make(moving, &scenario(run), &name, text, page, &HUES.join(" "), ui.lang).await?;
     file::save_blob(&made, &(name + if moving { ".svg" } else { ".zip" }))
 }

@@ -8,7 +8,6 @@ use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
 use super::{ShareProps, folder, on_focus, use_copy, use_link, wishes};
-use crate::page::browser::words::attr;
 use crate::page::browser::{listen, use_element};
 use crate::page::state::{PageHandle, use_page};
 use crate::page::widgets::{Window, choice};
@@ -86,9 +85,9 @@ pub fn EmbedView(props: &ShareProps) -> Html {
             <div>{ choice(&names, *host, &choose) }</div>
             <p>{ hint.map_or("", |(.., hint)| lang.say(*hint)) }</p>
             <textarea rows="4" readonly=true spellcheck="false" autofocus=true
-                aria-label={attr(lang, Phrase::EmbedLines)} value={lines} onfocus={Callback::from(on_focus)} />
+                aria-label={lang.say(Phrase::EmbedLines)} value={lines} onfocus={Callback::from(on_focus)} />
             { copy }
-            <div role="group" aria-label={attr(lang, Phrase::EmbedPreview)} ref={place}>{ preview(&options) }</div>
+            <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={place}>{ preview(&options) }</div>
         </div>
     };
     html! { <Window title={lang.say(Phrase::EmbedTitle)} keeps=false>{ children }</Window> }

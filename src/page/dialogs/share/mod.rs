@@ -10,13 +10,12 @@ use monscope_core::player::Clock;
 use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
 use monscope_core::scenario::{Origin, read};
 use monscope_core::sim::EventId;
-use monscope_core::view::wording::{Line, Phrase, Val};
+use monscope_core::view::wording::{Line, Phrase, thousandths};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement, window};
 use yew::prelude::*;
 
-use crate::page::browser::words::{attr, say};
 use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
 use crate::page::panels;
 use crate::page::state::{Change, Dialog, PageHandle, RunHandle, Ui, UiHandle, use_page};
@@ -39,7 +38,7 @@ pub fn items(ui: &UiHandle) -> Html {
     html! {
         <>
             <button type="button" role="menuitem" tabindex="-1" onclick={present}>
-                { say(ui.lang, Phrase::StoryPresent) }</button>
+                { ui.lang.say(Phrase::StoryPresent) }</button>
             { openers(ui, "", Some("menuitem")) }
         </>
     }
@@ -68,7 +67,7 @@ pub fn way_out(page: &PageHandle) -> Html {
 
 /// The way to this moment in another language.
 pub fn other_language(page: &PageHandle) -> Html {
-    let (tag, name) = page.lang.say(Phrase::PageOtherLanguage).split_once(' ').unwrap_or_default();
+    let (tag, name) = (page.lang.say(Phrase::PageSwitchTag), page.lang.say(Phrase::PageSwitchName));
     way(page, "button", name, tag, None, name.into())
 }
 
@@ -157,7 +156,7 @@ pub fn point(options: &PageOptions, run: &RunHandle, ui: &mut Ui) {
 }
 
 /// A file of the page.
-const BESIDE: &str = "branches.en.txt";
+const BESIDE: &str = "monscope.sheet.txt";
 
 /// Does the standalone page lie beside the element? Tools that pack pages take only what the element needs, and give it
 /// other names.
@@ -227,7 +226,7 @@ fn use_copy(page: &PageHandle, text: &str) -> Html {
     html! {
         <div class="row">
             <span class="grow" role="status">{ says.map_or("", |(phrase, _)| page.lang.say(*phrase)) }</span>
-            <button type="button" class="solid" {onclick}>{ say(page.lang, Phrase::ShareCopy) }</button>
+            <button type="button" class="solid" {onclick}>{ page.lang.say(Phrase::ShareCopy) }</button>
         </div>
     }
 }
@@ -260,7 +259,7 @@ pub struct ShareProps {
 /// Gives the cluster on the stage neutral names, at this very moment of its run: all that is shared then has no others.
 async fn hide_names(page: PageHandle, then: Option<Dialog>) {
     let (document, (at, events)) = page.run.look(|player| (player.document().to_text(), player.moment()));
-    let opened = scripts::open(&document.into(), true, None).await;
+    let opened = scripts::open(&document.into(), true, None, page.lang).await;
     let Some(scenario) = opened.and_then(|opened| read(&opened.document()?).ok()) else {
         return page.notify(true, page.lang.plain(Phrase::ExportFailed));
     };
@@ -282,7 +281,7 @@ pub fn nameless(page: &PageHandle, role: Option<&'static str>, then: Option<Dial
     });
     html! {
         <button type="button" {role} tabindex={role.map(|_| "-1")} class={role.is_none().then_some("line")}
-            onclick={hide}>{ say(page.lang, Phrase::ShareNameless) }</button>
+            onclick={hide}>{ page.lang.say(Phrase::ShareNameless) }</button>
     }
 }
 
@@ -296,11 +295,11 @@ pub fn ShareView(props: &ShareProps) -> Html {
     let copy = use_copy(page, &link);
     let field = use_node_ref();
     use_element(&field, link.clone(), |field: Element| select(&field));
-    let at = Val::Millis(options.at.unwrap_or(Time::ZERO).0);
+    let at = thousandths(options.at.unwrap_or(Time::ZERO).0);
     let children = html! {
         <div class="paste">
-            <p>{ lang.text(Phrase::ShareWhat, &[("time", at)]) }</p>
-            <input type="text" readonly=true autofocus=true aria-label={attr(lang, Phrase::ShareLink)} ref={field}
+            <p>{ Phrase::ShareWhat.with("time", at).text(lang) }</p>
+            <input type="text" readonly=true autofocus=true aria-label={lang.say(Phrase::ShareLink)} ref={field}
                 value={link} onfocus={Callback::from(on_focus)} />
             { copy }
             { nameless(page, None, Some(Dialog::Share)) }

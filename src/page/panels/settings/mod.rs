@@ -10,12 +10,11 @@ use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Left, Setting, Settings};
 use monscope_core::view::verdict::{Telling, action as told};
-use monscope_core::view::wording::{Line, Phrase, Val};
+use monscope_core::view::wording::{Line, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::page::browser::words::attr;
 use crate::page::state::{Change, Notice, PageHandle, use_page};
 use crate::page::widgets::use_borrowed_focus;
 use view::SettingsForm;
@@ -94,7 +93,7 @@ fn Beside(props: &BesideProps) -> Html {
         }
     });
     html! {
-        <section class="settings" aria-label={attr(page.lang, Phrase::SetTitle)} ref={node} {onkeydown}>
+        <section class="settings" aria-label={page.lang.say(Phrase::SetTitle)} ref={node} {onkeydown}>
             { props.children.clone() }
         </section>
     }
@@ -198,10 +197,10 @@ fn left_out(page: &PageHandle, left: &Left) -> Vec<Line> {
         let mut deeds: Vec<String> = named.map(|deed| told(&deed.action, &name, Telling::Command, lang)).collect();
         let more = left.script.len() - deeds.len();
         if more > 0 {
-            deeds.push(lang.text(Phrase::SetLeftMore, &[("n", Val::Num(more as u64))]));
+            deeds.push(Phrase::SetLeftMore.with("n", more as u64).text(lang));
         }
         let deeds = lang.list(&deeds);
-        lines.push(lang.line(Phrase::SetLeftScript, &[("deeds", Val::Text(&deeds))]));
+        lines.push(Phrase::SetLeftScript.with("deeds", &deeds).line(lang));
     }
     let also = [
         (left.rules, Phrase::SetLeftRules),

@@ -4,13 +4,12 @@ use monscope_core::mon::Edition;
 use monscope_core::scenario::Session;
 use monscope_core::scenario::settings::{Group, Kind, Setting, Settings, Wrong};
 use monscope_core::view::wording::template::decimal;
-use monscope_core::view::wording::{Lang, Phrase, Val};
+use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{Draft, Hands};
 use crate::page::browser::icon;
-use crate::page::browser::words::say;
 use crate::page::state::Change;
 use crate::page::widgets::icon_button;
 
@@ -42,14 +41,14 @@ impl SettingsForm<'_> {
         html! {
             <form {oninput} {onsubmit} novalidate=true>
                 <div class="head">
-                    <h2 tabindex="-1">{ say(lang, Phrase::SetTitle) }</h2>
+                    <h2 tabindex="-1">{ lang.say(Phrase::SetTitle) }</h2>
                     { self.way_back() }
                     { icon_button(icon::CROSS, lang.say(Phrase::PageClose), close) }
                 </div>
                 <div class="sets">{ for Group::ALL.iter().map(|group| self.group(*group)) }</div>
                 <div class="start">
                     if by_hand > 0 { { self.deeds(by_hand) } }
-                    <button class="solid">{ say(lang, Phrase::SetStart) }</button>
+                    <button class="solid">{ lang.say(Phrase::SetStart) }</button>
                     { self.another() }
                 </div>
             </form>
@@ -57,7 +56,7 @@ impl SettingsForm<'_> {
     }
 
     fn quiet(&self, words: Phrase, onclick: Callback<MouseEvent>) -> Html {
-        html! { <button type="button" class="quiet" {onclick}>{ say(self.lang, words) }</button> }
+        html! { <button type="button" class="quiet" {onclick}>{ self.lang.say(words) }</button> }
     }
 
     /// What was typed can be dropped; where nothing was, the run before can be had back.
@@ -76,23 +75,21 @@ impl SettingsForm<'_> {
     fn another(&self) -> Html {
         let mut next = self.draft.settings.clone();
         next.another_seed();
-        let seed = [("seed", Val::Text(next.text(Setting::Seed)))];
-        let title = self.lang.text(Phrase::SetAnother, &seed);
+        let title = Phrase::SetAnother.with("seed", next.text(Setting::Seed)).text(self.lang);
         let onclick = self.hands.on(|hands, event: MouseEvent| {
             hands.change(|draft| draft.settings.another_seed());
             hands.start(event.target_dyn_into());
         });
         html! {
             <button type="button" class="line" title={title.clone()} aria-label={title} {onclick}>
-                { icon::DIE.node() }{ say(self.lang, Phrase::SetAnotherShort) }</button>
+                { icon::DIE.node() }{ self.lang.say(Phrase::SetAnotherShort) }</button>
         }
     }
 
     fn deeds(&self, by_hand: usize) -> Html {
-        let count = [("n", Val::Num(by_hand as u64))];
         let words = match by_hand {
             1 => self.lang.owned(Phrase::SetByHandOne),
-            _ => self.lang.text(Phrase::SetByHand, &count),
+            _ => Phrase::SetByHand.with("n", by_hand as u64).text(self.lang),
         };
         html! {
             <label class="check"><input type="checkbox" name="deeds" checked={self.draft.with_deeds} />{ words }</label>
@@ -224,7 +221,7 @@ impl SettingsForm<'_> {
         let values: Vec<String> = all().map(back_to).collect();
         let value = [&values.join("–"), " ", lang.setting_unit(setting)].concat();
         let words = if setting.usual().is_some_and(|usual| !usual.is_empty()) {
-            lang.text(Phrase::SetUsual, &[("value", Val::Text(value.trim()))])
+            Phrase::SetUsual.with("value", value.trim()).text(lang)
         } else {
             lang.owned(Phrase::SetBack)
         };

@@ -14,7 +14,7 @@ use monscope_core::view::still::Window;
 use monscope_core::view::timeline::{Found, foot};
 use monscope_core::view::why::subject;
 use monscope_core::view::wording::template::decimal;
-use monscope_core::view::wording::{Lang, Phrase, Val};
+use monscope_core::view::wording::{Lang, Phrase, thousandths};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, PointerEvent, ShadowRoot, WheelEvent};
 use yew::prelude::*;
@@ -183,8 +183,7 @@ impl Hands {
         let ms = |at: Time| decimal(at.0 / 1_000);
         set(&self.lanes, "aria-valuemax", &ms(player.known_until()));
         set(&self.lanes, "aria-valuenow", &ms(player.now()));
-        let values = [("at", Val::Millis(player.now().0)), ("verdict", Val::Text(verdict))];
-        let text = lang.text(Phrase::StripNow, &values);
+        let text = Phrase::StripNow.with("at", thousandths(player.now().0)).with("verdict", verdict).text(lang);
         set(&self.lanes, "aria-valuetext", &text);
     }
 
