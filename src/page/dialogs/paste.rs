@@ -26,7 +26,7 @@ pub fn view(page: &PageHandle, text: &str) -> Html {
         let form = event.target_dyn_into::<Element>();
         let area = form.as_ref().and_then(|form| form.query_selector("textarea").ok()?);
         if let Some(area) = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()) {
-            take(page, &area.value(), form);
+            take(page, &area.value(), None, form);
         }
     });
     let onchange = page.on(|page, event: Event| {
@@ -56,12 +56,13 @@ pub fn view(page: &PageHandle, text: &str) -> Html {
 }
 
 /// Puts a document on the stage; what is there stays when it is a bad one. `at`: where on the page that was wanted.
-fn take(page: &PageHandle, document: &str, at: Option<Element>) {
+/// `file` is where the text came from: the worker needs its name.
+fn take(page: &PageHandle, document: &str, file: Option<Blob>, at: Option<Element>) {
     match read(document) {
         Ok(scenario) if scenario.origin == Origin::Written => put(page, scenario, Vec::new()),
         plain => {
             let page = page.clone();
-            let source = JsValue::from(document);
+            let source = file.map_or_else(|| JsValue::from(document), JsValue::from);
             spawn_local(async move { take_anything(&page, &source, plain, at).await });
         }
     }
@@ -110,7 +111,7 @@ fn open_files(page: &PageHandle, files: &FileList, at: Option<Element>) {
     spawn_local(async move {
         let text = if is_short { text(&file).await } else { None };
         match text.filter(|text| !text.contains(char::REPLACEMENT_CHARACTER)) {
-            Some(text) => take(&page, &text, at),
+            Some(text) => take(&page, &text, Some(file.into()), at),
             None => {
                 let plain = Err(DocError::new(Place::NOWHERE, Phrase::PasteUnreadable));
                 take_anything(&page, &all, plain, at).await;
@@ -129,7 +130,7 @@ pub fn take_dropped(page: &PageHandle, data: &DataTransfer, at: Option<Element>)
         Some(files) => open_files(page, &files, at),
         None => {
             if let Ok(text) = data.get_data("text/plain") {
-                take(page, &text, at);
+                take(page, &text, None, at);
             }
         }
     }
