@@ -14,7 +14,7 @@ wasm := --package monscope-page --target wasm32-unknown-unknown --features web
 native_benches := --bench core --bench calls --bench logs
 
 # Those of the page's tests that find most mistakes; the others take long together.
-quick_page := $(patsubst %,./%.test.mjs,address cluster keyboard page story weight why)
+quick_page := $(patsubst %,./%.test.mjs,address cluster keyboard page panels story weight why)
 long_page = $(filter-out $(quick_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
 page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=spec
 

@@ -18,8 +18,6 @@ const withPage = harness();
 function findings(page, part, rules) {
   return page.page.evaluate(
     async ([selector, only]) => {
-      // The ground takes on another theme's colour a moment after the words.
-      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
       const context = selector ? document.querySelector("mon-scope").shadowRoot.querySelector(selector) : document;
       const { violations } = await axe.run(context, {
         resultTypes: ["violations"],
@@ -36,12 +34,10 @@ function findings(page, part, rules) {
 /** Changes the colours, and waits until they are painted: the background takes a moment, by which the page notices. */
 async function inColours(page, colorScheme) {
   await page.page.emulateMedia({ colorScheme });
-  await page.page.evaluate(async () => {
-    for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
-  });
+  await page.settle();
 }
 
-test("axe-core finds nothing wrong with anything that can be open", { timeout: 300_000 }, (t) =>
+test("axe-core finds nothing wrong with anything that can be open", (t) =>
   withPage({ reducedMotion: "reduce" }, async (page) => {
     // Put there by the browser itself, as an extension would be: the page's policy stays in force.
     await page.page.addInitScript({ path: AXE });

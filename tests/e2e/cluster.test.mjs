@@ -6,6 +6,7 @@ import { harness } from "./harness.mjs";
 
 const withPage = harness();
 const pasted = (name) => readFile(new URL(`../pasted/${name}`, import.meta.url), "utf8");
+const diagnosis = (page) => page.region.getByRole("region", { name: "Diagnosis" }).getByRole("heading", { level: 2 });
 
 /** A page on which a real `ceph mon dump` elects its leader in a hurry. */
 async function withRealCluster(page) {
@@ -14,35 +15,37 @@ async function withRealCluster(page) {
   await page.drop(await pasted("mon_dump.json"));
   // Not the scenario that the page began with, in which mon.a leads as well.
   await page.region.getByRole("button", { name: "Your cluster" }).waitFor();
+  await diagnosis(page).waitFor();
   await page.expectVerdict("mon.a leads in epoch");
   return page;
 }
 
 test("a real ceph mon dump elects its rank 0 with the full quorum, and rank 1 when that is killed by a click", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
-    await page.verdictLines.filter({ hasText: "Quorum 0 1 2 3 4" }).waitFor();
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 0 1 2 3 4" }));
     await page.region.getByText("modern").first().waitFor();
 
     await page.button("Kill").click();
     await page.monitor("a").click();
     await page.expectMonitor("a", "down");
     await page.expectVerdict("mon.b leads in epoch");
-    await page.verdictLines.filter({ hasText: "Quorum 1 2 3 4" }).waitFor();
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 1 2 3 4" }));
     page.assertNoComplaints();
   }));
 
 test("a cluster opens as it was printed, and says what it would lose with each monitor", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?autoplay=0");
     await page.drop(await pasted("quorum_status.peon_down.json"));
+    await diagnosis(page).waitFor();
     await page.expectVerdict("mon.a leads in epoch 10");
-    await page.verdictLines.filter({ hasText: "Quorum 0 1 2 3" }).waitFor();
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 0 1 2 3" }));
     await page.expectMonitor("e", "down");
 
     await page.region.getByRole("tab", { name: "What if" }).click();
     const answer = page.region.getByRole("button", { name: /^Open the run without mon\.a: mon\.b leads/ });
-    await answer.waitFor({ timeout: 30_000 });
+    await page.expectVisible(answer);
     await answer.click();
     await page.hurry();
     await page.expectVerdict("mon.b leads in epoch");
@@ -50,7 +53,7 @@ test("a cluster opens as it was printed, and says what it would lose with each m
   }));
 
 test("a monitor's own menu kills it, and undo takes that back", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
     await page.monitor("c").click();
     await page.region.getByRole("menu").getByRole("menuitem", { name: "Kill" }).click();
@@ -61,26 +64,26 @@ test("a monitor's own menu kills it, and undo takes that back", () =>
   }));
 
 test("quorum exit leaves a monitor outside, quorum enter brings it back", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
     await page.button("Quorum exit").click();
     await page.monitor("d").click();
-    await page.verdictLines.filter({ hasText: "Quorum 0 1 2 4" }).waitFor();
-    await page.verdictLines.filter({ hasText: "mon.d is outside it" }).waitFor();
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 0 1 2 4" }));
+    await page.expectVisible(page.verdictLines.filter({ hasText: "mon.d is outside it" }));
     await page.monitor("d").click();
-    await page.verdictLines.filter({ hasText: "Quorum 0 1 2 3 4" }).waitFor();
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 0 1 2 3 4" }));
     page.assertNoComplaints();
   }));
 
 test("in a partition the majority leads and the minority does not", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
     await page.button("Partition").click();
     await page.monitor("a").click();
     await page.monitor("b").click();
     await page.region.getByRole("button", { name: "Cut off" }).click();
     await page.expectVerdict("mon.c leads in epoch");
-    await page.verdictLines.filter({ hasText: "Quorum 2 3 4" }).waitFor();
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 2 3 4" }));
     for (const name of ["a", "b"]) {
       await page.expectMonitor(name, "(probing|electing|candidate)");
     }
@@ -90,7 +93,7 @@ test("in a partition the majority leads and the minority does not", () =>
   }));
 
 test("a broken file is explained and leaves the page as it was", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
     const before = await page.monitor("e").getAttribute("aria-label");
     await page.drop('{ "monscope": 1, "monitors": 5,\n  "latencyy": 3 }');
@@ -115,7 +118,7 @@ test("a paste without monitors names the command to use instead", () =>
   }));
 
 test("a pasted map elects in its own edition, by its own strategy", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open();
     await page.hurry();
     await page.drop(await pasted("mon_dump.connectivity.json"));
@@ -127,7 +130,7 @@ test("a pasted map elects in its own edition, by its own strategy", () =>
   }));
 
 test("the gallery opens, plays and steps by keyboard alone", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?autoplay=0");
     const picker = page.region.getByRole("button", { name: "The leader dies" });
     await picker.focus();

@@ -3,21 +3,14 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { LESSON, lessonOf } from "./states.mjs";
+import { until } from "./wait.mjs";
 
 const withPage = harness();
-const LESSON = "?src=course/03-the-leader-dies/lesson.en.txt&speed=100";
 const SIZES = [
   { width: 1280, height: 860 },
   { width: 360, height: 740 },
 ];
-
-/** What stands in the lesson, by role and name. */
-function lessonOf({ region }) {
-  const story = region.getByRole("region", { name: "Story" });
-  const button = (name) => story.getByRole("button", { name, exact: true });
-  const heading = (name) => story.getByRole("heading", { name });
-  return { story, button, heading, goOn: button("Continue") };
-}
 
 /** Nothing that is known of the run, or can be brought to the page, is later than the question. */
 async function assertHidden(page, at) {
@@ -73,32 +66,14 @@ test("on a telephone, the longest title of a next lesson has room", () =>
   }));
 
 test("an answer is told soon, however long its run takes", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?src=course/09-one-broken-cable/lesson.en.txt&t=50000");
     const { story, button } = lessonOf(page);
     await button("elections without end").click();
-    await story.getByText("Right: elections without end.").waitFor({ timeout: 25_000 });
+    await story.getByRole("button", { name: "Skip ahead" }).waitFor();
+    await page.page.clock.fastForward(25_000);
+    await story.getByText("Right: elections without end.").waitFor();
     assert.equal(await page.now(), 125_000);
-    page.assertNoComplaints();
-  }));
-
-test("a lesson is taken by keyboard, and by a clicker", () =>
-  withPage({}, async (page) => {
-    await page.open(LESSON);
-    const { story, heading, button } = lessonOf(page);
-    const { keyboard } = page.page;
-    await button("Continue").press("Enter");
-    await heading("When do the others notice?").waitFor();
-    await button("in 7 to 10 s").press("Enter");
-    await story.getByText("Right: in 7 to 10 s.").waitFor();
-    await button("Continue").press("Enter");
-    await heading("Who will lead?").waitFor();
-    await page.monitor("c").press("Enter");
-    await story.getByText("You said: mon.c. The run says: mon.b.").waitFor();
-    await keyboard.press("PageDown");
-    await story.getByText("mon.a was started again").waitFor();
-    await keyboard.press("PageUp");
-    await story.getByText("the lowest rank that is alive").waitFor();
     page.assertNoComplaints();
   }));
 
@@ -125,7 +100,7 @@ test("in front of a class, hands go up before the answer is revealed", () =>
   }));
 
 test("what is to be tried is checked by its condition", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     const text = 'monitors 3\nat 0s boot\nnote 5s "All is well."\nask 5s "Stop it." "leader none"*';
     await page.open(`?s=${encodeURIComponent(text)}`);
     const { story, button } = lessonOf(page);
@@ -133,6 +108,7 @@ test("what is to be tried is checked by its condition", () =>
     await story.getByText("Time stops when you have done it.").waitFor();
     await (await page.tool("Kill")).click();
     await page.monitor("a").click();
+    await page.frames();
     await story.getByText("You have done it.").waitFor();
     await button("Back to the list").click();
     await page.until(async () => (await page.now()) === 5_000, "all is as it was");
@@ -152,14 +128,16 @@ test("whoever opens another run in the midst of a question sees all of it", () =
   }));
 
 test("the page around an element is told what was answered", () =>
-  withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
+  withPage({ clock: "manual", viewport: { width: 360, height: 740 } }, async (page) => {
     await page.openFixture("lesson.html");
     await page.page.evaluate(() => {
       window.answers = [];
       addEventListener("monscope-answer", (event) => window.answers.push(event.detail));
     });
     const { story, button, goOn } = lessonOf(page);
+    await page.ready();
     await goOn.click();
+    await page.until(async () => (await page.now()) === 12_000, "the run reaches the question");
     await button("in 7 to 10 s").click();
     await button("Skip ahead").click();
     await story.getByText("Right: in 7 to 10 s.").waitFor();
@@ -188,20 +166,19 @@ test("beside the first story stand three doors, and the last run", () =>
   withPage({}, async (page) => {
     await page.open();
     const doors = page.page.getByRole("navigation", { name: "Start here" });
-    await doors.getByRole("button", { name: "My cluster has trouble" }).click();
+    await doors.getByRole("button", { name: "My cluster has trouble" }).press("Enter");
     await page.region.getByRole("dialog").getByRole("textbox", { name: "Document" }).waitFor();
     await page.page.keyboard.press("Escape");
-    await doors.getByRole("link", { name: "Just play" }).click();
+    await doors.getByRole("link", { name: "Just play" }).press("Enter");
     await page.region.getByRole("button", { name: "Five monitors" }).waitFor();
     await page.expectMonitor("a", "leader");
-    await (await page.tool("Kill")).click();
-    await page.monitor("e").click();
+    await page.monitor("e").press("k");
     await page.expectMonitor("e", "down");
     await page.open();
-    await doors.getByRole("link", { name: "Your last run: Five monitors" }).click();
+    await doors.getByRole("link", { name: "Your last run: Five monitors" }).press("Enter");
     await page.expectMonitor("e", "down");
     await page.open();
-    await doors.getByRole("link", { name: "Learn" }).click();
+    await doors.getByRole("link", { name: "Learn" }).press("Enter");
     await lessonOf(page).heading("What will the two do first?").waitFor();
     page.assertNoComplaints();
   }));
@@ -213,21 +190,21 @@ for (const { lang, viewport } of [
   { lang: "zh", viewport: SIZES[1] },
 ]) {
   test(`every lesson goes from its first note to its last sentence (${lang}, ${viewport.width} wide)`, () =>
-    withPage({ viewport }, async (page) => {
+    withPage({ clock: "manual", viewport }, async (page) => {
       for (const lesson of LESSONS) {
-        // Its region has another name in Chinese.
-        const address = `?src=course/${lesson}/lesson.${lang}.txt&speed=100&lang=${lang}`;
-        await page.page.goto(`${page.origin}/docs/monscope/${address}`);
+        await page.open(`?src=course/${lesson}/lesson.${lang}.txt&speed=100&lang=${lang}`);
         await page.page.locator(".story h2, .story .note").first().waitFor();
         const end = page.page.getByRole("heading", { name: /^(To remember|记住这一句)$/ });
         const said = new Set();
-        // A clicker reveals the answer, then goes on.
-        while (!(await end.count())) {
-          said.add(await page.page.locator(".story").first().textContent());
-          assert.ok(said.size < 40, `${lesson} comes to an end`);
+        const text = () => page.page.locator(".story").first().textContent();
+        // A clicker's key reveals the answer or continues; pressed again, it skips to the next step.
+        for (let presses = 0; !(await end.count()); presses += 1) {
+          const before = await text();
+          said.add(before);
+          assert.ok(presses < 40, `${lesson} comes to an end`);
           assert.equal(await page.overhang(), 0, lesson);
           await page.page.keyboard.press("PageDown");
-          await page.frames(20);
+          await until(async () => (await text()) !== before, `${lesson} continues after: ${before}`);
         }
         assert.ok(said.size > 4, `${lesson}: ${[...said].join(" | ")}`);
       }

@@ -3,50 +3,13 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { monStat } from "./states.mjs";
 
 const withPage = harness();
 
-/** Five monitors, of which these are in the quorum. */
-const five = (quorum) =>
-  `e3: 5 mons at {a=10.0.0.1:6789/0,b=10.0.0.2:6789/0,c=10.0.0.3:6789/0,d=10.0.0.4:6789/0,e=10.0.0.5:6789/0}, ` +
-  `election epoch 8, quorum ${quorum}`;
-
-/** Pastes a text as people do. */
-async function paste(page, text) {
-  await page.open("?autoplay=0&scenario=cold-start");
-  await (await page.gallery()).getByRole("menuitem", { name: "Paste or open" }).press("Enter");
-  const dialog = page.region.getByRole("dialog");
-  await dialog.getByRole("textbox", { name: "Document" }).fill(text);
-  await dialog.getByRole("button", { name: "Run it" }).press("Enter");
-  const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
-  await diagnosis.getByRole("heading", { level: 2 }).waitFor();
-  return diagnosis;
-}
-
-test("a cluster without a quorum is told whom to start, and shows that it helps", () =>
-  withPage({}, async (page) => {
-    // A mail is around it.
-    const diagnosis = await paste(page, `> Hi all,\n> ceph mon stat says:\n> ${five("0,1 a,b")}\n> Any idea?`);
-    await diagnosis.getByRole("heading", { name: "Only 2 of 5 monitors were heard from; a quorum needs 3." }).waitFor();
-    await diagnosis.getByText("If they are down, start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
-    await diagnosis.getByText("systemctl status ceph-mon@c").waitFor();
-    await diagnosis.getByRole("radio", { name: "cephadm" }).check();
-    await diagnosis.getByText("systemctl status ceph-FSID@mon.c").waitFor();
-    await diagnosis.getByText("Too few monitors are left").click();
-    await diagnosis.getByText("A quorum needs more than half of those in").waitFor();
-
-    await diagnosis.getByRole("button", { name: "Start mon.c", exact: true }).click();
-    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.runUntil(18_000));
-    await page.expectMonitor("a", "leader");
-    await page.expectMonitor("c", "peon");
-    // It can still be read on.
-    await diagnosis.getByText("If they are down, start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
-    page.assertNoComplaints();
-  }));
-
 test("a healthy cluster is told what it can lose, and what a restart costs", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
-    const diagnosis = await paste(page, five("0,1,2,3,4 a,b,c,d,e"));
+    const diagnosis = await page.diagnose(monStat("0,1,2,3,4 a,b,c,d,e"));
     await diagnosis.getByRole("heading", { name: /^mon.a leads 5 of 5 monitors/ }).waitFor();
     await diagnosis.getByText("It can lose 2 more monitors, but not 3.").waitFor();
     const costs = diagnosis.getByRole("listitem").filter({ hasText: /a restart blocks map updates for [\d.]+ s/ });
@@ -64,11 +27,12 @@ test("what keeps a monitor out is shown, and still known after a reload", () =>
       return JSON.stringify({ name, rank, state, quorum, outside_quorum: [], election_epoch: 12, monmap });
     };
     const answers = [answer("a", 0, "leader", [0, 1], "10.9.0.3"), answer("c", 2, "electing", [], "10.20.0.3")];
-    const diagnosis = await paste(page, answers.join("\n"));
+    const diagnosis = await page.diagnose(answers.join("\n"));
     const reason = diagnosis.getByText("Runs at 10.20.0.3:6789, and the others look for it at 10.9.0.3:6789.");
     await reason.waitFor();
     await diagnosis.getByRole("button", { name: "Show me: Watch mon.c" }).click();
-    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.runUntil(20_000));
+    await page.button("Pause the run").press("Enter");
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(20_000));
     await page.expectMonitor("a", "leader");
     await page.expectMonitor("c", "candidate");
     await page.page.reload();
@@ -91,7 +55,7 @@ test("what can't be read is refused, and nothing on the stage is lost", () =>
 
 test("a link can go into a public ticket: one press takes all names out", () =>
   withPage({}, async (page) => {
-    await paste(page, five("0,1 a,b").replaceAll(/\b([a-e])=/g, "acme-$1=").replace(" a,b", " acme-a,acme-b"));
+    await page.diagnose(monStat("0,1 a,b").replaceAll(/\b([a-e])=/g, "acme-$1=").replace(" a,b", " acme-a,acme-b"));
     await page.button("Share").click();
     const dialog = page.region.getByRole("dialog");
     await dialog.getByRole("button", { name: "Replace all names, addresses and sites" }).click();
@@ -123,7 +87,7 @@ const fixture = (name) => readFile(new URL(`../pasted/${name}`, import.meta.url)
 
 test("the view of a firewalled monitor does not lead to monmap surgery", () =>
   withPage({}, async (page) => {
-    const diagnosis = await paste(page, await fixture("advice/firewalled.json"));
+    const diagnosis = await page.diagnose(await fixture("advice/firewalled.json"));
     assert.doesNotMatch(await diagnosis.textContent(), /lost for good|inject-monmap|isn't running/);
     await diagnosis.getByText("down, hung or unreachable from mon.c").waitFor();
     await diagnosis.getByText("The picture and the tabs are a simulation.").waitFor();
@@ -132,7 +96,7 @@ test("the view of a firewalled monitor does not lead to monmap surgery", () =>
 
 test("a bare monmap is not called healthy, also after a reload", () =>
   withPage({}, async (page) => {
-    const diagnosis = await paste(page, await fixture("mon_dump.txt"));
+    const diagnosis = await page.diagnose(await fixture("mon_dump.txt"));
     const verdict = diagnosis.getByRole("heading", { level: 2 });
     assert.equal(await verdict.textContent(), "The input does not show the quorum.");
     await page.page.reload();

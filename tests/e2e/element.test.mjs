@@ -135,8 +135,11 @@ test("it starts when it comes near, and time stands still while nobody can see i
 
     await ask(page, (element) => element.scrollIntoView());
     await told(page, "events");
-    await page.page.evaluate(() => scrollTo(0, 0));
-    await page.frames();
+    await ask(page, async (element) => {
+      scrollTo(0, 0);
+      // Observers are notified in order of creation, so the element's own has run by then.
+      await new Promise((resolve) => new IntersectionObserver(resolve).observe(element));
+    });
     const before = await page.now();
     await page.frames();
     assert.equal(await page.now(), before);
@@ -179,17 +182,16 @@ test("it tells what happens, after the call that caused it; who listens may stee
     );
 
     // Travelling is no news, and what follows is.
-    const later = await ask(page, async ({ cluster }) => {
+    await ask(page, ({ cluster }) => {
       window.told = [];
       cluster.seek(60_000);
       cluster.seek(2_000);
-      await new Promise((resolve) => setTimeout(resolve, 100));
-      const silent = window.told.length === 0;
-      const event = cluster.step();
-      await new Promise((resolve) => setTimeout(resolve, 100));
-      return { silent, same: window.told[0].detail.events[0].id === event.id };
     });
-    assert.deepEqual(later, { silent: true, same: true });
+    // Events are dispatched in the next frame.
+    await page.frames();
+    assert.deepEqual(await page.page.evaluate(() => window.told), []);
+    const event = await ask(page, ({ cluster }) => cluster.step());
+    assert.equal((await told(page, "events"))[0].events[0].id, event.id);
     page.assertNoComplaints();
   }));
 
@@ -327,7 +329,7 @@ test("when the wasm can't start, the scenario can be read, with what went wrong 
 
 test("in an iframe it tells its height to the page that asks", () =>
   withBody("", async (page) => {
-    const heights = await page.page.evaluate(async () => {
+    const heights = await page.page.evaluateHandle(async () => {
       const frame = document.createElement("iframe");
       frame.width = "656";
       frame.src = "/docs/monscope/?scenario=leader-dies&embed=1&show=stage,transport";
@@ -337,16 +339,13 @@ test("in an iframe it tells its height to the page that asks", () =>
       });
       document.body.append(frame);
       await new Promise((resolve) => frame.addEventListener("load", resolve));
-      const until = async (holds) => {
-        while (!holds()) await new Promise((resolve) => setTimeout(resolve, 20));
-      };
       frame.contentWindow.postMessage({ monscope: "height" }, "*");
-      await until(() => answers.length === 1);
-      frame.width = "360";
-      await until(() => answers.length === 2);
       return answers;
     });
-    assert.deepEqual(heights, [288, 440]);
+    await page.page.waitForFunction((answers) => answers.length >= 1, heights);
+    await page.page.locator("iframe").evaluate((frame) => (frame.width = "360"));
+    await page.page.waitForFunction((answers) => answers.length >= 2, heights);
+    assert.deepEqual(await heights.jsonValue(), [288, 440]);
   }));
 
 test("where the page itself paints, an element that goes leaves the others as they are", () =>
@@ -358,7 +357,7 @@ test("where the page itself paints, an element that goes leaves the others as th
     await page.page.waitForFunction(() => window.told.filter(({ name }) => name === "ready").length === 2);
     await page.page.evaluate(() => document.getElementById("one").remove());
     await page.button("Play").click();
-    await page.button("Pause the run").click();
+    await page.button("Pause the run").press("Enter");
     await page.button("Play").waitFor();
     page.assertNoComplaints();
   }));
@@ -388,7 +387,7 @@ test("two hundred elements come and go, and leave nothing", () =>
           // It is drawn, and has been told of its size.
           for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
           element.remove();
-          await new Promise((resolve) => setTimeout(resolve));
+          while (element.shadowRoot.childElementCount > 0) await new Promise(requestAnimationFrame);
         }
         return window.memory.buffer.byteLength;
       }, times);

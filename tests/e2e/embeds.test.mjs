@@ -4,41 +4,32 @@ import { spawn } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
+import { isDeepStrictEqual } from "node:util";
 import { harness } from "./harness.mjs";
+import { printedUrl } from "./wait.mjs";
 
 const withPage = harness();
 
 /** Waits until every cluster on the page has a leader. Each starts when it comes into sight. */
 async function expectLeaders(page, count) {
   const clusters = page.page.locator("mon-scope");
+  await clusters.nth(count - 1).waitFor();
   assert.equal(await clusters.count(), count);
   for (const cluster of await clusters.all()) {
     await cluster.scrollIntoViewIfNeeded();
-    await cluster.getByRole("heading", { level: 1 }).filter({ hasText: "leads" }).waitFor({ timeout: 60_000 });
+    const headline = cluster.getByRole("heading", { level: 1 });
+    await headline.waitFor();
+    await page.expectVisible(headline.filter({ hasText: "leads" }));
   }
 }
 
 const made = fileURLToPath(new URL("../../target/embed/", import.meta.url));
 const sites = fileURLToPath(new URL("../../target/sites/", import.meta.url));
 
-/** The address that a server says it has, on either of its outputs. */
-function addressOf(server) {
-  return new Promise((resolve, reject) => {
-    let said = "";
-    const listen = (text) => {
-      said += stripVTControlCharacters(String(text));
-      const found = /http:\/\/127\.0\.0\.1:\d+\//.exec(said);
-      if (found) resolve(found[0]);
-    };
-    for (const output of [server.stdout, server.stderr]) output.on("data", listen);
-    server.on("exit", () => reject(new Error(`it ended: ${said}`)));
-  });
-}
-
 /** Waits until the page has so many clusters, and time goes on in the first one. */
 async function expectRuns(page, count) {
-  await page.region.nth(count - 1).waitFor({ timeout: 30_000 });
+  await page.region.nth(count - 1).waitFor();
+  await page.ready();
   await page.until(async () => (await page.now()) > 0, "time goes on");
   assert.equal(await page.page.locator("mon-scope").count(), count);
   assert.deepEqual(await page.page.getByRole("alert").allTextContents(), []);
@@ -87,15 +78,14 @@ async function openSite(page, name) {
   await page.page.goto(page.origin);
 }
 
-// An election takes its ten seconds to watch: two pages at a time.
-describe("embeds", { concurrency: 2 }, () => {
+describe("embeds", () => {
   for (const { tool, address, hasDark } of [
     { tool: "Sphinx", address: "sphinx/", hasDark: false },
     { tool: "mdBook", address: "mdbook/dies.html", hasDark: true },
     { tool: "Vite", address: "vite/", hasDark: true },
   ]) {
     test(`a page made with ${tool} has two clusters side by side, and each elects its leader`, () =>
-      withPage({}, async (page) => {
+      withPage({ clock: "manual" }, async (page) => {
         await page.page.goto(`${page.origin}/embed/${address}`);
         await expectLeaders(page, 2);
         const [left, right] = await Promise.all([0, 1].map((n) => page.page.locator("mon-scope").nth(n).boundingBox()));
@@ -104,6 +94,7 @@ describe("embeds", { concurrency: 2 }, () => {
         // Its text is never markup, whatever tool it went through.
         const text = await page.page.locator("mon-scope").nth(1).textContent();
         assert.match(text, /<b>mon\.a<\/b> goes on & leads/);
+        await page.resumeClock();
         await expectShades(page, hasDark);
         page.assertNoComplaints();
       }));
@@ -121,7 +112,7 @@ describe("embeds", { concurrency: 2 }, () => {
 
   for (const framework of ["React", "Svelte", "Vue"]) {
     test(`${framework} gives the element its text, and hears of its events`, () =>
-      withPage({}, async (page) => {
+      withPage({ clock: "real" }, async (page) => {
         await page.page.goto(`${page.origin}/embed/frameworks/${framework.toLowerCase()}.html`);
         await expectRuns(page, 1);
         const title = () => page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario().title);
@@ -149,7 +140,7 @@ describe("embeds", { concurrency: 2 }, () => {
     ["hugo", "Hugo"],
   ]) {
     test(`fenced blocks become clusters in ${name}, also on the next page`, { skip: !existsSync(made + site) }, () =>
-      withPage({}, async (page) => {
+      withPage({ clock: "real" }, async (page) => {
         await openSite(page, site);
         await expectRuns(page, 1);
         const expectTitle = (wanted) =>
@@ -184,8 +175,9 @@ describe("embeds", { concurrency: 2 }, () => {
     }));
 
   test("a cluster runs on a slide of reveal.js", () =>
-    withPage({}, async (page) => {
+    withPage({ clock: "real" }, async (page) => {
       await page.page.goto(`${page.origin}/embed/slides/`);
+      await page.page.locator(".reveal.ready").waitFor();
       await page.page.keyboard.press("ArrowRight");
       await expectRuns(page, 1);
       await expectShades(page, true, false);
@@ -203,8 +195,8 @@ describe("embeds", { concurrency: 2 }, () => {
         const words = ["node_modules/vite/bin/vite.js", "--host", "127.0.0.1"];
         const vite = spawn(process.execPath, words, { cwd: `${sites}${folder}` });
         try {
-          await page.page.goto((await addressOf(vite)) + path);
-          await page.region.first().waitFor({ timeout: 60_000 });
+          await page.page.goto((await printedUrl(vite)) + path);
+          await page.region.first().waitFor();
           const { height } = await page.page.locator("mon-scope").first().boundingBox();
           assert.ok(height < 500, "it has its style");
         } finally {
@@ -214,24 +206,24 @@ describe("embeds", { concurrency: 2 }, () => {
   }
 
   test("a notebook has a cluster in its page", { skip: !existsSync(`${made}jupyter`) }, () =>
-    withPage({}, async (page) => {
+    withPage({ clock: "real" }, async (page) => {
       await page.page.goto(`${page.origin}/embed/jupyter/`);
       await expectLeaders(page, 1);
       await expectShades(page, false);
     }));
 
   test("and in JupyterLab, where it is written", { skip: !existsSync(`${made}jupyter`) }, () =>
-    withPage({}, async (page) => {
+    withPage({ clock: "real" }, async (page) => {
       const cwd = `${sites}jupyter`;
       const words = "lab --no-browser --allow-root --ip=127.0.0.1 --port=0 --IdentityProvider.token=it".split(" ");
       const lab = spawn("venv/bin/jupyter", words, { cwd });
       try {
-        const address = await addressOf(lab);
+        const address = await printedUrl(lab, [lab.stdout, lab.stderr]);
         await page.page.goto(`${address}lab/tree/index.ipynb?token=it`);
-        await page.page.getByText("| Idle").waitFor({ timeout: 60_000 });
+        await page.page.getByText("| Idle").waitFor();
         await page.page.locator(".jp-Cell").last().click();
         await page.page.keyboard.press("Shift+Enter");
-        await page.region.waitFor({ timeout: 60_000 });
+        await page.region.waitFor();
         await expectLeaders(page, 1);
       } finally {
         lab.kill();
@@ -239,7 +231,7 @@ describe("embeds", { concurrency: 2 }, () => {
     }));
 
   test("the two lines of the README work when pasted", () =>
-    withPage({}, async (page) => {
+    withPage({ clock: "manual" }, async (page) => {
       await page.page.goto(`${page.origin}/embed/html/`);
       await expectLeaders(page, 1);
       page.assertNoComplaints();

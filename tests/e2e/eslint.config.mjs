@@ -47,6 +47,24 @@ export default [
     },
   },
   {
+    files: ["tests/**/*.js", "tests/**/*.mjs"],
+    ignores: ["tests/e2e/wait.mjs"],
+    rules: {
+      "no-restricted-syntax": [
+        "error",
+        ...[
+          "Identifier[name=/^(waitForTimeout|setTimeout|setInterval|sleep)$/]",
+          "ImportDeclaration[source.value=/^(node:)?timers/]",
+          "CallExpression[callee.object.name=/^(Date|performance)$/][callee.property.name='now']",
+          "Literal[value=/^networkidle/]",
+        ].map((selector) => ({
+          selector,
+          message: 'Tests must not depend on real time. Wait for a condition (wait.mjs), or use clock: "manual".',
+        })),
+      ],
+    },
+  },
+  {
     files: ["**/*.css"],
     language: "css/css",
     // It has no rules for conditions with "or" yet.

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { launch } from "./browser.mjs";
 import { serve } from "./server.mjs";
+import { TIMEOUT_MS, frames, until } from "./wait.mjs";
 
 const README = new URL("../../docs/leader-dies.svg", import.meta.url).href;
 
@@ -20,18 +21,27 @@ after(async () => {
 });
 
 /**
- * Two pictures, so many milliseconds apart.
+ * Screenshots at the start of the animation, and after it has played for 0.7 s by its own clock.
  * @param {import("playwright-core").BrowserContextOptions} options
  */
 async function twoPictures(options) {
   const context = await browser.newContext({ viewport: { width: 680, height: 520 }, ...options });
+  context.setDefaultTimeout(TIMEOUT_MS);
   const page = await context.newPage();
   await page.goto(README);
-  const first = await page.screenshot();
-  await page.waitForTimeout(700);
-  const second = await page.screenshot();
+  const time = () => page.evaluate(() => document.querySelector("svg").getCurrentTime());
+  await until(async () => (await time()) > 0, "the animation starts by itself");
+  const pictures = [];
+  for (const seconds of [0, 0.7]) {
+    await page.evaluate((at) => {
+      const svg = document.querySelector("svg");
+      svg.pauseAnimations();
+      svg.setCurrentTime(at);
+    }, seconds);
+    pictures.push(await page.screenshot());
+  }
   await context.close();
-  return [first, second];
+  return pictures;
 }
 
 test("the picture of the README moves when it is opened by itself, without scripts", async () => {
@@ -49,9 +59,12 @@ test("who prefers less motion sees it still, and in their own colours", async ()
 /**
  * A page on a line so slow that its wasm is still to come: `come()` lets it.
  * @param {string} address
+ * @param {() => void} [initScript]
  */
-async function slowly(address) {
+async function slowly(address, initScript) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 860 } });
+  page.setDefaultTimeout(TIMEOUT_MS);
+  if (initScript) await page.addInitScript(initScript);
   /** @type {() => void} */
   let come;
   const gate = new Promise((resolve) => (come = () => resolve(undefined)));
@@ -74,14 +87,21 @@ const middle = (name) => {
 };
 
 test("a film of the same run plays until the cluster takes over, where it is by then", async () => {
-  const { page, come } = await slowly("/docs/monscope/?scenario=leader-dies&t=30000");
+  const { page, come } = await slowly("/docs/monscope/?scenario=leader-dies&t=30000", () => {
+    // The test advances the film, so that its position does not depend on how long the wasm takes to load.
+    SVGSVGElement.prototype.unpauseAnimations = () => (window.playRequested = true);
+  });
   const film = page.locator(".until svg");
   await film.getByText("mon.b leads in epoch 6").waitFor();
   const before = await page.evaluate(middle, "film");
-  await page.waitForTimeout(300);
+  await page.waitForFunction(() => window.playRequested);
+  await film.evaluate((/** @type {SVGSVGElement} */ svg) => {
+    svg.setCurrentTime(svg.getCurrentTime() + 0.3);
+    const element = document.querySelector("mon-scope");
+    element.addEventListener("monscope-ready", () => (window.handover = element.cluster.snapshot()));
+  });
   come();
-  await page.waitForFunction(() => document.querySelector("mon-scope")["cluster"]);
-  const at = await page.evaluate(() => document.querySelector("mon-scope")["cluster"].snapshot().at_ms);
+  const { at_ms: at } = await until(() => page.evaluate(() => window.handover), "the cluster takes over");
   assert.ok(at > 30_100 && at < 60_000, `${at} ms`);
   await page.locator(".until").waitFor({ state: "detached" });
   const after = await page.evaluate(middle, "cluster");
@@ -109,9 +129,7 @@ test("a film out of sight rests", async () => {
   const film = page.locator(".until svg");
   await film.waitFor();
   const moves = () => film.evaluate((svg) => !(/** @type {SVGSVGElement} */ (svg).animationsPaused()));
-  const becomes = async (wanted) => {
-    for (const end = Date.now() + 5_000; (await moves()) !== wanted; ) assert.ok(Date.now() < end, `moves: ${wanted}`);
-  };
+  const becomes = (wanted) => until(async () => (await moves()) === wanted, `moves: ${wanted}`);
   await becomes(true);
   await page.evaluate(() => (document.body.style.paddingTop = "3000px"));
   await becomes(false);
@@ -125,7 +143,9 @@ test("with load=click, a picture is all until somebody wants more", async () => 
   come();
   const start = page.getByRole("button", { name: "Start", exact: true });
   await start.waitFor();
-  await page.waitForTimeout(500);
+  await frames(page, 10);
+  // Requests are intercepted in order, so an earlier one for the wasm has been counted when this one returns.
+  await page.evaluate(async () => void (await fetch("blank.html")));
   assert.equal(asked(), 0);
   await start.click();
   await page.getByRole("region", { name: "Monitor cluster" }).waitFor();

@@ -45,7 +45,7 @@ for (const viewport of [
   { width: 1366, height: 650 },
 ]) {
   test(`at ${viewport.width}×${viewport.height} the last story can be reached`, () =>
-    withPage({ viewport, hasTouch: viewport.width < 800 }, async (page) => {
+    withPage({ clock: "manual", viewport, hasTouch: viewport.width < 800 }, async (page) => {
       await page.open("?autoplay=0");
       const gallery = await page.gallery();
       const last = gallery.getByRole("menuitemradio").last();

@@ -55,7 +55,7 @@ test("a message is dropped by keyboard, and undo puts it back", () =>
   }));
 
 test("a message is caught by mouse while it flies; time waits for the menu, and then goes on", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     const { keys, mouse, menu, item, undo, middle } = await at(page);
     const [[x1, y1], [x2, y2]] = [await middle(page.monitor("d")), await middle(page.monitor("c"))];
     const tip = page.region.getByText("ack 5 from mon.d to mon.c");
@@ -191,7 +191,7 @@ test("a monitor's menu goes by keyboard: pause, commits, a link; and what can't 
   }));
 
 test("a modern monitor is disallowed as leader, and allowed again", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     const scenario = encodeURIComponent("edition modern\nstrategy disallow\nmonitors 3\n");
     await page.open(`?t=5000&autoplay=0#s=${scenario}`);
     await page.hurry();

@@ -12,7 +12,7 @@ const withPage = harness();
 async function openWith(page, html) {
   await page.openFixture("host.html");
   await page.page.evaluate((text) => document.body.insertAdjacentHTML("beforeend", text), html);
-  await page.region.waitFor();
+  await page.ready();
 }
 
 test("a server that doesn't know the type of wasm is no hindrance", () =>
@@ -36,7 +36,7 @@ for (const { sandbox, says } of [
       await page.page.evaluate((value) => {
         const frame = Object.assign(document.createElement("iframe"), { width: 656, height: 480 });
         frame.setAttribute("sandbox", value);
-        frame.src = "/docs/monscope/?scenario=peon-dies&embed=1&show=stage,transport";
+        frame.src = "/docs/monscope/?scenario=peon-dies&speed=100&embed=1&show=stage,transport";
         document.body.append(frame);
       }, sandbox);
       const inside = page.page.frameLocator("iframe");
@@ -91,7 +91,7 @@ test("how the text around is set changes nothing in the element", () =>
       element.replaceWith(host);
       host.append(element);
     });
-    await page.frames();
+    await page.settle();
     assert.deepEqual(await places(), before);
   }));
 

@@ -105,7 +105,7 @@ test("what is closed gives the focus back to who had it", () =>
   }));
 
 test("who kills the leader by keyboard hears what comes of it, once, and no number that counts", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=11000&autoplay=0");
     // In a live region, every change is read out.
     const heard = await page.page.evaluateHandle(() => {
@@ -116,10 +116,8 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
       return said;
     });
     const said = () => heard.evaluate((lines) => lines.splice(0));
-    const hear = (text) => {
-      const isSaid = ([lines, words]) => lines.some((line) => line.includes(words));
-      return page.page.waitForFunction(isSaid, [heard, text], { timeout: 30_000 });
-    };
+    const hear = (text) =>
+      page.until(() => heard.evaluate((lines, words) => lines.some((line) => line.includes(words)), text), text);
 
     await page.monitor("a").press("k");
     await hear("11.000 seconds. you killed mon.a. Map updates blocked.");

@@ -49,11 +49,11 @@ async function paste(page, lines) {
   await page.page.goto(address);
 }
 
-describe("the manual", { concurrency: 2 }, () => {
+describe("the manual", () => {
   for (const { place, code } of blocks("html")) {
     const isForReaders = code.startsWith("<noscript>");
     test(`HTML of ${place} shows what it says`, () =>
-      withPage({ javaScriptEnabled: !isForReaders }, async (page) => {
+      withPage({ clock: "manual", javaScriptEnabled: !isForReaders }, async (page) => {
         if (isForReaders) {
           const picture = page.page.waitForResponse(/\.svg$/);
           await paste(page, code);
@@ -63,7 +63,8 @@ describe("the manual", { concurrency: 2 }, () => {
           await paste(page, code);
           const within = code.includes("<iframe") ? page.page.frameLocator("iframe") : page.page;
           const headline = within.locator("mon-scope").getByRole("heading", { level: 1 });
-          await headline.filter({ hasText: "leads" }).waitFor({ timeout: 60_000 });
+          await headline.waitFor();
+          await page.expectVisible(headline.filter({ hasText: "leads" }));
           page.assertNoComplaints();
         }
       }));

@@ -35,7 +35,7 @@ for (const [name, monitors, lines] of [
       await page.open(`?t=3600000&autoplay=0#s=${encodeURIComponent(text)}`);
       const strip = page.region.getByRole("slider", { name: "Timeline" });
       const time = page.region.getByRole("status", { name: "Virtual time" });
-      await time.filter({ hasText: "3600.000 s" }).waitFor({ timeout: 120_000 });
+      await time.filter({ hasText: "3600.000 s" }).waitFor();
       assert.equal(Number(await strip.getAttribute("aria-valuemax")), 3_600_000);
       const hour = await bytes();
       await page.region.getByRole("tab", { name: "Log" }).click();
@@ -45,8 +45,8 @@ for (const [name, monitors, lines] of [
       await page.button("Play").click();
       // The way back to the end of the hour takes its time first.
       const playsOn = () => document.querySelector("mon-scope").cluster.snapshot().at_ms > 3_602_000;
-      await page.page.waitForFunction(playsOn, null, { timeout: 120_000 });
-      await page.button("Pause the run").click();
+      await page.page.waitForFunction(playsOn);
+      await page.button("Pause the run").press("Enter");
       const after = await bytes();
       context.diagnostic(`${hour} bytes after an hour, ${after} after travelling and playing on`);
       assert.ok(after <= MOST_BYTES);

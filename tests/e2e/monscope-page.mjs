@@ -1,5 +1,11 @@
 // The page as a person meets it: by roles and names. Tests say what to do; how to find it stands here.
 import assert from "node:assert/strict";
+import { TIMEOUT_MS, countFetches, frames, freezeDate, settle, stableImage, until } from "./wait.mjs";
+
+/** One frame of the manual clock: the longest frame that the player does not truncate. */
+export const FRAME_MS = 100;
+/** How far `until` advances the manual clock before it fails. */
+const MAX_MANUAL_WAIT_MS = 60_000;
 
 /** A sum of what a canvas shows; 0: nothing. A copy is read: the canvas may belong to another thread. */
 function checksum(canvas) {
@@ -11,9 +17,18 @@ function checksum(canvas) {
   return sum;
 }
 
+/** Playwright's frame ids overflow the i32 that the wasm stores them in, so it could not cancel a frame. */
+function useSmallFrameIds() {
+  const { requestAnimationFrame: request, cancelAnimationFrame: cancel } = window;
+  const ids = [];
+  window.requestAnimationFrame = (callback) => ids.push(request(callback));
+  window.cancelAnimationFrame = (id) => cancel(ids[id - 1]);
+}
+
 export class MonscopePage {
   /** What went wrong without anybody asking: errors on the console, policy violations, requests to other hosts. */
   complaints = [];
+  #hasManualClock = false;
 
   constructor(page, origin) {
     this.page = page;
@@ -21,10 +36,27 @@ export class MonscopePage {
     this.region = page.getByRole("region", { name: "Monitor cluster" });
   }
 
-  /** A fresh page in a context of its own. `options` are Playwright's: viewport, colorScheme, … */
-  static async create(browser, origin, options = {}) {
+  /**
+   * Creates a page in a new context. The options are Playwright's, plus `clock`:
+   * - `"fixed-date"`: runs play in real time, and rendering is synchronous (see `freezeDate`).
+   * - `"manual"`: the page's timers and frames run only in `advance`, `frames`, `until` and the `expect…` methods. Use
+   *   it to act on a playing run or to see a transient state. Wait for downloads and workers with `locator.waitFor()`.
+   * - `"real"`: no clock is replaced.
+   * @param {import("playwright-core").Browser} browser
+   * @param {string} origin
+   * @param {import("playwright-core").BrowserContextOptions & { clock?: "fixed-date" | "manual" | "real" }} [options]
+   */
+  static async create(browser, origin, { clock = "fixed-date", ...options } = {}) {
     const context = await browser.newContext({ viewport: { width: 1280, height: 860 }, ...options });
+    context.setDefaultTimeout(TIMEOUT_MS);
+    await context.addInitScript(countFetches);
+    if (clock === "fixed-date") await context.addInitScript(freezeDate);
+    if (clock === "manual") {
+      await context.clock.pauseAt(0);
+      await context.addInitScript(useSmallFrameIds);
+    }
     const opened = new MonscopePage(await context.newPage(), origin);
+    opened.#hasManualClock = clock === "manual";
     await opened.#listen();
     return opened;
   }
@@ -51,7 +83,19 @@ export class MonscopePage {
   /** Opens the standalone page and waits until it is up. `search` is the part of the address after its path. */
   async open(search = "") {
     await this.page.goto(`${this.origin}/docs/monscope/${search}`);
-    await this.region.first().waitFor();
+    return this.ready();
+  }
+
+  /** Waits until the first cluster has loaded its texts and replaced its preview. */
+  async ready() {
+    await this.page.waitForFunction(() => document.querySelector("mon-scope")?.cluster);
+    // The preview starts to fade after two frames.
+    if (this.#hasManualClock) await this.frames(2);
+    await this.page.waitForFunction(() => {
+      const preview = document.querySelector("mon-scope").shadowRoot.querySelector(".until");
+      for (const fade of preview?.getAnimations() ?? []) fade.finish();
+      return !preview && !window.pendingFetches;
+    });
     return this;
   }
 
@@ -65,19 +109,41 @@ export class MonscopePage {
     assert.deepEqual(this.complaints, []);
   }
 
-  /** Waits for so many pictures: long enough for whatever would happen by itself. */
-  frames(count = 10) {
-    return this.page.evaluate(async (rest) => {
-      for (; rest > 0; rest -= 1) await new Promise(requestAnimationFrame);
-    }, count);
+  /** Advances the manual clock, frame by frame. */
+  async advance(ms) {
+    assert.ok(this.#hasManualClock, 'advance() needs the option clock: "manual"');
+    for (let elapsed = 0; elapsed < ms; elapsed += FRAME_MS) await this.page.clock.fastForward(FRAME_MS);
   }
 
-  /** Waits until something holds; asks once a picture. */
-  async until(holds, what) {
-    for (let tries = 0; !(await holds()); tries += 1) {
-      assert.ok(tries < 600, what);
-      await this.frames(1);
+  /** Lets the manual clock follow real time from now on. */
+  async resumeClock() {
+    await this.page.clock.resume();
+    this.#hasManualClock = false;
+  }
+
+  /** Runs some frames, to show that something does not happen. To wait for something, use `until`. */
+  async frames(count = 10) {
+    await frames(this.page, count);
+    if (this.#hasManualClock) await this.advance(count * FRAME_MS);
+  }
+
+  /** Waits until a change of size, theme or focus is fully rendered. */
+  settle() {
+    return settle(this.page);
+  }
+
+  /** Waits for a condition. A manual clock advances to the first frame in which it holds. */
+  async until(condition, description) {
+    if (!this.#hasManualClock) return void (await until(condition, description));
+    for (let elapsed = 0; !(await condition()); elapsed += FRAME_MS) {
+      assert.ok(elapsed < MAX_MANUAL_WAIT_MS, `not within ${elapsed} ms of the manual clock: ${description}`);
+      await this.advance(FRAME_MS);
     }
+  }
+
+  /** Like `locator.waitFor()`, but advances a manual clock. */
+  expectVisible(locator) {
+    return this.#hasManualClock ? this.until(() => locator.isVisible(), `${locator} is visible`) : locator.waitFor();
   }
 
   /** Where the run is, in milliseconds: the clock on the page is written a few times a second only. */
@@ -94,15 +160,8 @@ export class MonscopePage {
   }
 
   /** What a canvas shows once it rests, as a number; 0: nothing. */
-  async painted(canvas) {
-    let before;
-    let now;
-    do {
-      before = now;
-      await this.frames(4);
-      now = await canvas.evaluate(checksum);
-    } while (now !== before);
-    return now;
+  painted(canvas) {
+    return stableImage(this.page, () => canvas.evaluate(checksum));
   }
 
   // -- what is on the page
@@ -153,13 +212,13 @@ export class MonscopePage {
 
   /** Waits until the headline says this. */
   async expectVerdict(text) {
-    await this.verdict.filter({ hasText: text }).waitFor({ timeout: 15_000 });
+    await this.expectVisible(this.verdict.filter({ hasText: text }));
   }
 
   /** Waits until a monitor's name says this about it. */
   async expectMonitor(name, what) {
     const says = new RegExp(`^mon\\.${name}, .*${what}`);
-    await this.region.getByRole("button", { name: says }).waitFor({ timeout: 15_000 });
+    await this.expectVisible(this.region.getByRole("button", { name: says }));
   }
 
   // -- what a person does
@@ -168,6 +227,18 @@ export class MonscopePage {
   async hurry() {
     await this.region.getByRole("slider", { name: "Speed" }).press("End");
     await this.region.getByRole("checkbox", { name: "slow down while messages fly" }).uncheck();
+  }
+
+  /** Runs the text through the paste dialog, and returns its diagnosis. */
+  async diagnose(text) {
+    await this.open("?autoplay=0&scenario=cold-start");
+    await (await this.gallery()).getByRole("menuitem", { name: "Paste or open" }).press("Enter");
+    const dialog = this.region.getByRole("dialog");
+    await dialog.getByRole("textbox", { name: "Document" }).fill(text);
+    await dialog.getByRole("button", { name: "Run it" }).press("Enter");
+    const diagnosis = this.region.getByRole("region", { name: "Diagnosis" });
+    await diagnosis.getByRole("heading", { level: 2 }).waitFor();
+    return diagnosis;
   }
 
   /** Drops a file of that text on the page. */

@@ -6,7 +6,7 @@ import { harness } from "./harness.mjs";
 const withPage = harness();
 
 test("with less motion, play goes from event to event, a second each, and nothing else moves", () =>
-  withPage({ reducedMotion: "reduce" }, async (page) => {
+  withPage({ clock: "manual", reducedMotion: "reduce" }, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=19300");
     await page.region.getByText("paused", { exact: true }).waitFor();
     const clock = page.region.getByRole("status", { name: "Virtual time" });
@@ -19,10 +19,13 @@ test("with less motion, play goes from event to event, a second each, and nothin
     });
     await page.button("Play").click();
     await page.region.getByText("step by step", { exact: true }).waitFor();
-    await page.page.waitForFunction((times) => times.length >= 3, seen);
-    const begun = Date.now();
-    await page.page.waitForFunction((times) => times.length >= 6, seen);
-    assert.ok(Date.now() - begun > 2_000, "three more pictures take their time");
+    const steps = () => seen.evaluate((times) => times.length);
+    await page.until(async () => (await steps()) === 3, "three steps are shown");
+    for (const count of [3, 4, 5]) {
+      await page.advance(900);
+      assert.equal(await steps(), count, "each step is shown for a second");
+      await page.until(async () => (await steps()) === count + 1, "the next step is shown");
+    }
     assert.ok((await seen.evaluate((times) => times)).every((time) => time.startsWith("19.")), "no event is left out");
     const running = await page.page.evaluate(() => {
       const animations = document.querySelector("mon-scope").shadowRoot.getAnimations();

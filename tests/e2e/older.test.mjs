@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { ELECTING, STATES, bringInto } from "./states.mjs";
+import { stableImage } from "./wait.mjs";
 
 const withPage = harness();
 
@@ -10,16 +11,7 @@ const withPage = harness();
 const forget = (page) => page.page.addInitScript({ path: new URL("fixtures/forget.js", import.meta.url).pathname });
 
 /** What the page looks like once nothing changes any more. */
-async function picture(page) {
-  let before;
-  let now;
-  do {
-    before = now;
-    await page.frames(15);
-    now = (await page.page.screenshot()).toString("base64");
-  } while (now !== before);
-  return now;
-}
+const picture = ({ page }) => stableImage(page, async () => (await page.screenshot()).toString("base64"));
 
 /** How many pixels of two pictures differ. */
 const difference = (page, pictures) =>
@@ -61,7 +53,7 @@ const WAYS = [
         const element = '<mon-scope theme="dark" scenario="leader-dies" seed="21" t="19470"></mon-scope>';
         document.body.insertAdjacentHTML("beforeend", element);
       });
-      await page.region.waitFor();
+      await page.ready();
     },
   },
   { name: "scores", colorScheme: "dark", enter: (page) => bringInto(page, state("the scores of a modern monitor")) },

@@ -89,19 +89,16 @@ for (const [who, lacksWorkers] of [
   ["the page's own, where there is no other", true],
 ]) {
   test(`what moves is painted by ${who}`, () =>
-    withPage({}, async (page) => {
+    withPage({ clock: "manual" }, async (page) => {
       if (lacksWorkers) await page.page.addInitScript(() => delete window.Worker);
       const threads = lacksWorkers ? undefined : page.page.waitForEvent("worker");
       await page.open("?scenario=leader-dies&t=150&autoplay=0");
       await threads;
+      // The clock was paused so that the page could not give up on a worker that starts slowly.
+      await page.resumeClock();
       const canvas = page.region.locator(".board canvas");
-      for (let tries = 0; (await page.painted(canvas.last())) === 0; tries += 1) {
-        assert.ok(tries < 50, "something is on the canvas");
-      }
-      // The first one makes way once the other shows the same.
-      await page.until(async () => (await canvas.count()) === 1, "one canvas stays");
-      assert.notEqual(await page.painted(canvas), 0);
-      // The strip has two; it is painted by the page where the other thread came too late.
+      await page.until(async () => (await page.painted(canvas)) !== 0, "something is on the canvas");
+      assert.equal(await canvas.count(), 1);
       const theirs = () =>
         page.region.locator("canvas").evaluateAll(
           (canvases) =>
@@ -113,18 +110,14 @@ for (const [who, lacksWorkers] of [
               }
             }).length,
         );
-      for (let tries = 0; (await theirs()) !== (lacksWorkers ? 0 : 3); tries += 1) {
-        assert.ok(tries < 10, "who paints the strip");
-        await page.page.reload();
-        await page.region.getByRole("slider", { name: "Timeline" }).waitFor();
-      }
+      assert.equal(await theirs(), lacksWorkers ? 0 : 3, "canvases that belong to the worker");
       assert.equal(page.page.workers().length, lacksWorkers ? 0 : 1);
       page.assertNoComplaints();
     }));
 }
 
 test("a picture that nobody could tell from the one before is not painted", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.page.addInitScript(() => {
       delete window.Worker;
       window.pictures = 0;
@@ -136,14 +129,15 @@ test("a picture that nobody could tell from the one before is not painted", () =
     });
     // Nothing is on its way; leases run out.
     await page.open("?scenario=leader-dies&seed=21&t=9000&autoplay=0");
-    await page.painted(page.region.locator(".board canvas"));
-    const picturesAt = (time) =>
-      page.page.evaluate(async (at) => {
-        const before = window.pictures;
+    await page.frames();
+    const picturesAt = async (time) => {
+      await page.page.evaluate((at) => {
+        window.pictures = 0;
         document.querySelector("mon-scope").cluster.seek(at);
-        for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
-        return window.pictures - before;
       }, time);
+      await page.frames(5);
+      return page.page.evaluate(() => window.pictures);
+    };
     assert.equal(await picturesAt(9_001), 0);
     assert.ok((await picturesAt(9_500)) > 0);
   }));

@@ -102,20 +102,21 @@ for (const [width, height] of SIZES) {
       const check = async (when) => assert.deepEqual(await page.region.evaluate(crowded), [], when);
       await page.open(STORY);
       await page.region.getByRole("region", { name: "Story" }).waitFor();
-      await page.frames();
+      await page.settle();
       await check("a story waits");
       await page.open(PAUSED);
       await page.region.getByRole("tab", { name: "Why" }).waitFor();
-      await page.frames();
+      await page.settle();
       await check("paused");
       const here = await reachable(page);
       const logs = await openLogs(page);
       await logs.getByRole("heading", { name: /^Map updates blocked/ }).waitFor();
-      await page.frames();
+      await page.settle();
       assert.deepEqual(await logs.evaluate(crowded), [], "a recorded run");
       await logs.getByRole("button", { name: "Simulate a run like this" }).press("Enter");
+      await page.region.getByText("This run is simulated.").waitFor();
       await page.page.setViewportSize({ width: 1280, height: 860 });
-      await page.frames();
+      await page.settle();
       const there = [...(await reachable(page))].filter((name) => ACTS.test(name));
       assert.ok(there.length > 10, there.join());
       assert.deepEqual(there.filter((name) => !here.has(name)), []);
@@ -123,7 +124,7 @@ for (const [width, height] of SIZES) {
 }
 
 test("every control has its room while it says more", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     const check = async (when) => assert.deepEqual(await page.region.evaluate(crowded), [], when);
     for (const [width, height] of [[820, 1180], [1180, 820], [1280, 860], [360, 740]]) {
       await page.page.setViewportSize({ width, height });
@@ -134,7 +135,7 @@ test("every control has its room while it says more", () =>
       await check(`${width}: with something to take back`);
       await page.open("?scenario=leader-dies&seed=21&t=19300&autoplay=0");
       await page.region.press("Space");
-      await page.region.getByText(/^slowed 1 : /).waitFor();
+      await page.expectVisible(page.region.getByText(/^slowed 1 : /));
       await check(`${width}: while time is slowed down`);
     }
   }));

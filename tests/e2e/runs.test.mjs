@@ -11,17 +11,34 @@ const withPage = harness();
 const CLUSTER = "monitors 5\nedition modern\nstrategy connectivity\nlatency 20ms..60ms\nat 0s boot\n";
 const hash = (text) => `#s=${encodeURIComponent(text)}`;
 const clock = (page, text) =>
-  page.region.getByRole("status", { name: "Virtual time" }).filter({ hasText: text }).waitFor({ timeout: 60_000 });
+  page.region.getByRole("status", { name: "Virtual time" }).filter({ hasText: text }).waitFor();
 const kill = async (page, name) => {
   await page.monitor(name).focus();
   await page.page.keyboard.press("k");
   await page.expectMonitor(name, "down");
 };
 
+/**
+ * Runs in the page, with the manual clock. Long jobs work in time slices: while `window.isSlow` is set, each slice ends
+ * after one step, so the job stays in progress. Once it is cleared, the next slice finishes the job.
+ */
+function slowDownJobs() {
+  let now = 0;
+  window.isSlow = true;
+  performance.now = () => (now += window.isSlow ? 1_000 : 0);
+}
+
+async function finishJobs(page) {
+  await page.page.evaluate(() => (window.isSlow = false));
+  await page.frames(1);
+}
+
 test("a link late in a long run leads there, and the page says how far it is", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
+    await page.page.addInitScript(slowDownJobs);
     await page.open(`?t=14488215.1&autoplay=0${hash(`${CLUSTER}at 14488s kill 2 by user\n`)}`);
     await page.region.getByRole("progressbar").filter({ hasText: "Going to 4 h 1 min" }).waitFor();
+    await finishJobs(page);
     await clock(page, "14488.215 s");
     await page.expectMonitor("c", "down");
     assert.equal(await page.region.getByRole("progressbar").count(), 0);
@@ -30,7 +47,8 @@ test("a link late in a long run leads there, and the page says how far it is", (
   }));
 
 test("Escape stops on the way and says where, and the run goes on from there", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
+    await page.page.addInitScript(slowDownJobs);
     await page.open(`?t=864000000&autoplay=0${hash(CLUSTER)}`);
     await page.region.getByRole("progressbar").filter({ hasText: "Going to 240 h 0 min" }).waitFor();
     await page.page.keyboard.press("Escape");
@@ -132,10 +150,11 @@ test("a folder, a file that is too long, and several at once are named", async (
 });
 
 test("the trace of a long run is written while the page goes on, or given up", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     const run = CLUSTER.replace("5", "9");
     await page.open(`?t=3600000&autoplay=0${hash(run)}`);
     await clock(page, "3600.000 s");
+    await page.page.evaluate(slowDownJobs);
     const choose = async () => {
       await page.button("Export").click();
       await page.region.getByRole("menuitem", { name: "Trace up to now" }).click();
@@ -143,12 +162,13 @@ test("the trace of a long run is written while the page goes on, or given up", (
     };
     await choose();
     await page.button("Stop").click();
-    await page.region.getByText("The trace was not saved.").waitFor();
-    const saved = page.page.waitForEvent("download", { timeout: 120_000 });
+    await page.expectVisible(page.region.getByText("The trace was not saved."));
+    const saved = page.page.waitForEvent("download");
     await choose();
     // Whatever is done meanwhile, it is the trace of that moment.
     await page.page.keyboard.press("Home");
-    await clock(page, "0.000 s");
+    await clock(page, /^0\.000 s/);
+    await finishJobs(page);
     const lines = (await readFile(await (await saved).path(), "utf8")).trimEnd().split("\n");
     assert.ok(lines.length > 500_000, `${lines.length} lines`);
     assert.ok(lines.every((line, i) => line.startsWith(`{"id":${i + 1},`)));
@@ -158,7 +178,7 @@ test("the trace of a long run is written while the page goes on, or given up", (
   }));
 
 test("a run that makes way for another one comes back", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=peon-dies&t=9000&autoplay=0");
     await kill(page, "c");
     await page.page.keyboard.press("n");

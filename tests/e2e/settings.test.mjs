@@ -26,7 +26,7 @@ const expectFacts = (page, words) =>
   page.region.getByRole("button", { name: `Settings of this run: ${words}`, exact: true }).waitFor();
 
 test("seven monitors by connectivity, a longer lease, a slow and lossy network, in one go", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await withSettings(page);
     await field(page, "Monitors").fill("7");
     await panel(page).getByRole("radio", { name: "connectivity" }).check();
@@ -98,7 +98,7 @@ test("the settings go by keyboard alone, and give the focus back", () =>
   }));
 
 test("what was done by hand is done again, and what no longer fits is named", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=cold-start&t=9000&autoplay=0");
     await page.monitor("e").focus();
     await page.page.keyboard.press("k");
@@ -118,7 +118,7 @@ test("what was done by hand is done again, and what no longer fits is named", ()
   }));
 
 test("another run is one press away", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&t=25482&autoplay=0");
     await page.region.getByRole("button", { name: "Another run, with seed 43" }).click();
     await expectFacts(page, "5 monitors · luminous · classic · seed 43");
@@ -127,7 +127,7 @@ test("another run is one press away", () =>
   }));
 
 test("on a telephone the settings cover the stage until the run begins", () =>
-  withPage(PHONE, async (page) => {
+  withPage({ ...PHONE, clock: "manual" }, async (page) => {
     await withSettings(page);
     assert.equal(await page.overhang(), 0);
     await page.monitor("a").waitFor({ state: "hidden" });

@@ -10,10 +10,8 @@ const withPage = harness();
 async function share(page) {
   await page.button("Share").click();
   const field = page.region.getByRole("textbox", { name: "Link to this moment" });
-  return field.evaluate(async (input) => {
-    while (!/\bs=eJ|scenario=/.test(input.value)) await new Promise(requestAnimationFrame);
-    return input.value;
-  });
+  await page.until(async () => /\bs=eJ|scenario=/.test(await field.inputValue()), "the link is compressed");
+  return field.inputValue();
 }
 
 /** What the page says of its run, word by word. */
@@ -29,8 +27,7 @@ async function told(page) {
 async function elsewhere(page, link, options = {}) {
   const other = await MonscopePage.create(page.page.context().browser(), page.origin, options);
   await other.page.goto(link);
-  await other.region.first().waitFor();
-  return other;
+  return other.ready();
 }
 
 test("a shared link shows the same picture, with all that was done", () =>

@@ -20,6 +20,7 @@ async function act(opened, step) {
   const name = rest.join(" ");
   if (verb === "click") await page.getByRole(what, name ? { name } : {}).first().click();
   else if (verb === "press") await page.keyboard.press(what);
+  // eslint-disable-next-line no-restricted-syntax -- the user asked for this delay
   else if (verb === "wait") await page.waitForTimeout(Number(what));
   else if (verb === "drop") await opened.drop(await readFile(what, "utf8"));
   else throw new Error(`--do: 'click', 'press', 'wait' or 'drop' expected, not '${verb}'`);
@@ -31,7 +32,7 @@ async function shoot(browser, origin, { size, colorScheme, query, steps, file })
   try {
     await opened.open(query ? `?${query}` : "");
     for (const step of steps) await act(opened, step);
-    await opened.page.waitForTimeout(300);
+    await opened.settle();
     await opened.page.screenshot({ path: file });
     const overhang = await opened.overhang();
     console.log(file + (overhang > 0 ? `  (scrolls sideways by ${overhang} px)` : ""));

@@ -20,6 +20,21 @@ export async function openLogs(page, files = LOGS) {
   return page.page.getByRole("region", { name: "Your logs" });
 }
 
+/** The output of `ceph mon stat` for five monitors. */
+export const monStat = (quorum) =>
+  `e3: 5 mons at {a=10.0.0.1:6789/0,b=10.0.0.2:6789/0,c=10.0.0.3:6789/0,d=10.0.0.4:6789/0,e=10.0.0.5:6789/0}, ` +
+  `election epoch 8, quorum ${quorum}`;
+
+export const LESSON = "?src=course/03-the-leader-dies/lesson.en.txt&speed=100";
+
+/** Locators for the lesson panel. */
+export function lessonOf({ region }) {
+  const story = region.getByRole("region", { name: "Story" });
+  const button = (name) => story.getByRole("button", { name, exact: true });
+  const heading = (name) => story.getByRole("heading", { name });
+  return { story, button, heading, goOn: button("Continue") };
+}
+
 /** Opens one of the windows for sharing: by its button, or where there is no room for it by the list. */
 async function shared(page, name) {
   if (await page.button(name).count()) return page.button(name).click();
@@ -63,6 +78,7 @@ export const STATES = [
     part: ".panel",
     enter: async (page) => {
       await page.drop(await pasted("quorum_status.peon_down.json"));
+      await page.region.getByRole("region", { name: "Diagnosis" }).getByRole("heading", { level: 2 }).waitFor();
       await (await page.panel("What if")).getByText("You can lose one more monitor").waitFor();
     },
   },
@@ -203,7 +219,7 @@ export const STATES = [
 export async function bringInto(page, { part, search = ELECTING, enter }) {
   await page.open(search);
   await enter(page);
-  // What stood there until the page did has some of the same parts.
+  // The preview in the Embed dialog has some of the same parts.
   await page.page.locator(".until").first().waitFor({ state: "detached" });
   if (part) await page.page.locator(part).first().waitFor();
 }

@@ -71,7 +71,7 @@ test("without notes=wait a run goes through its notes", () =>
   }));
 
 test("whoever acts leaves the story, and can return", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open(STORY);
     const { step, button, story } = storyOf(page);
     await step(2).click();
@@ -84,7 +84,7 @@ test("whoever acts leaves the story, and can return", () =>
   }));
 
 test("a story goes on by itself once there was time to read", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open(STORY);
     const { step, story } = storyOf(page);
     await step(5).click();

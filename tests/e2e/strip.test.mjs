@@ -16,19 +16,6 @@ async function at(page, ms, query = "") {
   return { strip, clock, painted, box: await strip.boundingBox(), keys: page.page.keyboard, mouse: page.page.mouse };
 }
 
-const settle = (page) =>
-  page.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 30))));
-
-/** The picture once it changes no more: another thread paints it. */
-async function atRest(page, painted) {
-  let [before, now] = [undefined, await painted()];
-  while (now !== before) {
-    await settle(page);
-    [before, now] = [now, await painted()];
-  }
-  return now;
-}
-
 test("the strip goes by keyboard, says where it is, and comes back to the same picture", () =>
   withPage({}, async (page) => {
     const { strip, clock, painted, keys } = await at(page, 25_000);
@@ -47,8 +34,7 @@ test("the strip goes by keyboard, says where it is, and comes back to the same p
     assert.notEqual(await painted(), 0);
     await keys.press("End");
     assert.equal(await clock(), 25);
-    await settle(page);
-    assert.equal(await painted(), before, "going back and forth changes nothing");
+    await page.until(async () => (await painted()) === before, "going back and forth changes nothing");
     page.assertNoComplaints();
   }));
 
@@ -89,21 +75,18 @@ test("dragging the axis travels, and so does a drag in the lanes", () =>
 test("a hover tells what is there and lets its family stand out; a click keeps it, Escape lets it go", () =>
   withPage({}, async (page) => {
     const { painted, box, mouse, keys } = await at(page, 25_000);
-    await settle(page);
     const plain = await painted();
     // The bar of mon.a, which leads there.
     await mouse.move(box.x + 300, box.y + 34);
     const tip = page.region.getByText(/victory 4|election timer|propose|ack|probe/).last();
     await tip.waitFor();
-    assert.notEqual(await painted(), plain);
+    await page.until(async () => (await painted()) !== plain, "related events are highlighted");
     await mouse.down();
     await mouse.up();
     await mouse.move(box.x + 300, box.y - 60);
-    await settle(page);
     assert.notEqual(await painted(), plain, "selected");
     await keys.press("Escape");
-    await settle(page);
-    assert.equal(await painted(), plain);
+    await page.until(async () => (await painted()) === plain, "the selection is cleared");
     page.assertNoComplaints();
   }));
 
@@ -112,7 +95,8 @@ test("wheel and keys look closer, elsewhere, and at all of it", () =>
     const { strip, box, mouse, keys } = await at(page, 25_000);
     /** Which times stand at these places, in milliseconds: the axis is pressed there. */
     const times = async (...places) => {
-      await settle(page);
+      // Chromium delivers wheel events at the start of the next frame.
+      await page.frames(2);
       const found = [];
       for (const place of places) {
         await mouse.click(box.x + place, box.y + box.height - 10);
@@ -168,15 +152,15 @@ test("wheel and keys look closer, elsewhere, and at all of it", () =>
   }));
 
 test("what was painted bit by bit, while time passed, is what is painted at once", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     const { painted } = await at(page, 19_200);
     await page.button("Play").click();
     await page.until(async () => (await page.now()) > 19_500, "some messages have arrived");
     await page.button("Pause the run").click();
-    const slowly = await atRest(page, painted);
+    const slowly = await painted();
     for (let i = 0; i < 3; i++) await page.region.getByRole("button", { name: /^Theme/ }).click();
     // The last change of colours is told when its transition ends.
-    for (let tries = 0; (await painted()) !== slowly; tries += 1) assert.ok(tries < 50, "it is the same picture");
+    await page.until(async () => (await painted()) === slowly, "it is the same picture");
     page.assertNoComplaints();
   }));
 
@@ -185,9 +169,9 @@ test("it takes the page's colours while time stands still", () =>
     const { painted } = await at(page, 25_000);
     const light = await painted();
     await page.page.emulateMedia({ colorScheme: "dark" });
-    for (let tries = 0; (await painted()) === light; tries += 1) assert.ok(tries < 50, "it is dark");
+    await page.until(async () => (await painted()) !== light, "it is dark");
     await page.page.emulateMedia({ colorScheme: "light" });
-    for (let tries = 0; (await painted()) !== light; tries += 1) assert.ok(tries < 50, "it is light again");
+    await page.until(async () => (await painted()) === light, "it is light again");
     page.assertNoComplaints();
   }));
 
@@ -250,7 +234,7 @@ test("what most people want to see stops the run by a button", () =>
   }));
 
 test("a section is played again and again", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     const { strip, clock, keys, box, mouse } = await at(page, 14_000);
     await keys.press("]");
     await strip.focus();

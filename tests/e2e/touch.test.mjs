@@ -40,13 +40,13 @@ function outOfReach([part, elsewhere]) {
   return missed;
 }
 
-test("a thumb reaches whatever is open, and nothing scrolls sideways", { timeout: 120_000 }, (t) =>
+test("a thumb reaches whatever is open, and nothing scrolls sideways", (t) =>
   withPage(PHONE, async (page) => {
     for (const state of STATES) {
       await t.test(state.name, async () => {
         await bringInto(page, state);
         // What was explained before stays for a moment.
-        await page.frames(30);
+        await page.settle();
         assert.deepEqual(await page.page.evaluate(outOfReach, [state.part, ELSEWHERE]), []);
         assert.equal(await page.overhang(), 0);
       });
@@ -58,8 +58,11 @@ test("a thumb reaches whatever is open, and nothing scrolls sideways", { timeout
 /** Fingers on the screen: `at` lists where each is, in pixels. */
 async function fingers(page) {
   const cdp = await page.page.context().newCDPSession(page.page);
-  const send = (type, at) =>
-    cdp.send("Input.dispatchTouchEvent", { type, touchPoints: at.map(([x, y], id) => ({ x, y, id })) });
+  const send = async (type, at) => {
+    await cdp.send("Input.dispatchTouchEvent", { type, touchPoints: at.map(([x, y], id) => ({ x, y, id })) });
+    // Chromium delivers touch moves at the start of the next frame.
+    await page.frames(1);
+  };
   return { down: (at) => send("touchStart", at), move: (at) => send("touchMove", at), up: () => send("touchEnd", []) };
 }
 
@@ -100,7 +103,7 @@ test("on a tablet two fingers look closer on the strip, and don't travel", () =>
     await two.down([[middle - 20, down], [middle + 20, down]]);
     await two.move([[middle - 100, down], [middle + 100, down]]);
     await two.up();
-    assert.notEqual(await picture(), before);
+    await page.until(async () => (await picture()) !== before, "the timeline is zoomed");
     assert.equal(await strip.getAttribute("aria-valuenow"), present);
     page.assertNoComplaints();
   }),

@@ -21,7 +21,7 @@ async function begin(page) {
 }
 
 test("the tour goes through a run that the reader changes, and gives back what was on the stage", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=cold-start&t=30000&autoplay=0");
     const { press, says } = await begin(page);
     await says("Each disc is a monitor");
@@ -55,7 +55,7 @@ test("the tour goes through a run that the reader changes, and gives back what w
   }));
 
 test("who stays at the end can act there, and is offered the run from before", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=peon-dies&t=5000&autoplay=0");
     const { press, says } = await begin(page);
     for (let stop = 1; stop < STOPS; stop++) {
@@ -76,7 +76,7 @@ test("who stays at the end can act there, and is offered the run from before", (
   }));
 
 test("the tour goes by keyboard, and its words are read out", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?autoplay=0&t=3000&scenario=leader-dies");
     const keys = page.page.keyboard;
     await page.button("What am I looking at?").focus();
@@ -101,7 +101,7 @@ test("the tour goes by keyboard, and its words are read out", () =>
   }));
 
 test("another scenario ends the tour; the run from before is offered", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&t=3000&autoplay=0");
     await begin(page);
     await page.region.getByRole("button", { name: "The leader dies" }).first().click();

@@ -196,30 +196,31 @@ test("timers count while time passes", () =>
   }));
 
 test("a cluster says what a loss would come to, and each answer can be opened", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open("?autoplay=0");
     await tab(page, "What if").click();
     const said = panel(page, "What if").getByText("You can lose 2 more monitors and keep a quorum.");
-    await said.waitFor({ timeout: 15_000 });
+    await page.expectVisible(said);
     await page.drop(await readFile(new URL("../pasted/quorum_status.peon_down.json", import.meta.url), "utf8"));
+    await page.region.getByRole("region", { name: "Diagnosis" }).getByRole("heading", { level: 2 }).waitFor();
     await tab(page, "What if").click();
     const whatIf = panel(page, "What if");
-    await whatIf.getByText("You can lose one more monitor and keep a quorum.").waitFor({ timeout: 15_000 });
+    await page.expectVisible(whatIf.getByText("You can lose one more monitor and keep a quorum."));
     const row = whatIf.getByRole("row", { name: /^mon\.a/ });
-    await row.getByText("1 2 3").waitFor({ timeout: 15_000 });
+    await page.expectVisible(row.getByText("1 2 3"));
     assert.match(await row.innerText(), /mon\.a\s*leader\s+b\s+1 2 3\s+1\d\.\d s/);
     const pair = whatIf.getByRole("button", { name: "Open the run without mon.b and mon.d: nobody leads, 2 left" });
-    await pair.waitFor();
+    await page.expectVisible(pair);
     await tab(page, "Why").click();
     await page.monitor("d").click();
     await page.region.getByRole("menuitem", { name: "What if it is lost?" }).click();
-    await whatIf.getByRole("row", { name: /^mon\.d/ }).and(page.region.locator(".here")).waitFor();
+    await page.expectVisible(whatIf.getByRole("row", { name: /^mon\.d/ }).and(page.region.locator(".here")));
 
     await page.hurry();
     await row.getByRole("button", { name: /Open the run without mon\.a: mon\.b leads after/ }).click();
     await page.expectMonitor("a", "down");
     await page.expectVerdict("mon.b leads in epoch");
-    await whatIf.getByText("There is no monitor to spare").waitFor();
+    await page.expectVisible(whatIf.getByText("There is no monitor to spare"));
     await row.waitFor({ state: "detached" });
     page.assertNoComplaints();
   }));

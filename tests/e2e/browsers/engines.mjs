@@ -4,6 +4,7 @@ import { spawn } from "node:child_process";
 import { createServer } from "node:net";
 import puppeteer from "puppeteer-core";
 import { Builder, Button, Capabilities, Origin } from "selenium-webdriver";
+import { TIMEOUT_MS, until } from "../wait.mjs";
 
 const SIZE = { width: 1280, height: 860 };
 
@@ -14,9 +15,10 @@ class Visitor {
   close;
 
   static async start(options) {
-    const browser = await puppeteer.launch(options);
+    const browser = await puppeteer.launch({ ...options, timeout: TIMEOUT_MS });
     const visitor = new Visitor();
     visitor.page = await browser.newPage();
+    visitor.page.setDefaultTimeout(TIMEOUT_MS);
     await visitor.page.setViewport(SIZE);
     visitor.close = () => browser.close();
     return visitor;
@@ -81,19 +83,14 @@ class WebKitVisitor {
     const options = { binary, args: ["--automation"] };
     const wanted = new Capabilities({ browserName: "MiniBrowser", "webkitgtk:browserOptions": options });
     const builder = new Builder().usingServer(`http://127.0.0.1:${port}`).withCapabilities(wanted);
-    for (let tries = 0; !visitor.driver; tries += 1) {
-      try {
-        visitor.driver = await builder.build();
-      } catch (error) {
-        if (tries < 20 && /ECONNREFUSED/.test(error.message)) {
-          await new Promise((resolve) => setTimeout(resolve, 100));
-          continue;
-        }
-        await visitor.close();
-        throw error;
-      }
+    try {
+      await until(() => fetch(`http://127.0.0.1:${port}/status`).catch(() => false), "WebKitWebDriver is listening");
+      visitor.driver = await builder.build();
+    } catch (error) {
+      await visitor.close();
+      throw error;
     }
-    await visitor.driver.manage().setTimeouts({ script: 60_000 });
+    await visitor.driver.manage().setTimeouts({ script: TIMEOUT_MS });
     await visitor.driver.manage().window().setRect({ x: 0, y: 0, ...SIZE });
     return visitor;
   }

@@ -2,26 +2,25 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { serve } from "../server.mjs";
+import { freezeDate, until } from "../wait.mjs";
 import { ENGINES } from "./engines.mjs";
 
 /** The leader was killed at 12 s; somebody else leads since 24 s. */
 const LATER = "?scenario=leader-dies&seed=21&t=25000&autoplay=0";
 const SCENARIOS = ["leader-dies", "one-way-link", "broken-link-connectivity", "two-sites", "sync"];
 
-/** Where that stands which has this name or these words, once it is there and stays there. Runs in the page. */
-async function find(name, selector) {
+/** The box of the control with this name, or null if it is missing or still moving. Runs in the page. */
+async function stableBox(name, selector) {
   const wanted = selector ?? "button, [role=button], [role=tab], [role=menuitem], [role=slider]";
-  let before;
-  for (let tries = 0; tries < 200; tries += 1) {
-    const all = document.querySelector("mon-scope").shadowRoot?.querySelectorAll(wanted) ?? [];
+  const measure = () => {
+    const all = document.querySelector("mon-scope").shadowRoot.querySelectorAll(wanted);
     const found = [...all].find((one) => (one.getAttribute("aria-label") ?? one.textContent).trim().startsWith(name));
     const { left, top, width, height } = found?.getBoundingClientRect() ?? {};
-    const place = [left, top, width, height].join();
-    if (width > 0 && place === before) return { left, top, width, height, x: left + width / 2, y: top + height / 2 };
-    before = place;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  throw new Error(`nothing is called ${name}`);
+    return { left, top, width, height, x: left + width / 2, y: top + height / 2 };
+  };
+  const box = measure();
+  for (let frame = 0; frame < 2; frame += 1) await new Promise(requestAnimationFrame);
+  return box.width > 0 && JSON.stringify(box) === JSON.stringify(measure()) ? box : null;
 }
 
 /** What the page says of itself. Runs in the page. */
@@ -37,19 +36,10 @@ function look() {
   };
 }
 
-/** Waits until the whole page is there. Runs in the page. */
-async function ready() {
-  const element = () => document.querySelector("mon-scope");
-  const isThere = () => element()?.cluster && element().shadowRoot.querySelector(".mon [fill$='-soft)']");
-  while (!isThere()) await new Promise((resolve) => setTimeout(resolve, 20));
-}
-
-/** Waits until something holds, but not for ever. */
-async function until(what, holds) {
-  for (const end = Date.now() + 20_000; !(await holds()); ) {
-    assert.ok(Date.now() < end, what);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
+/** Whether the cluster has replaced its preview. Runs in the page. */
+function isReady() {
+  const { cluster, shadowRoot } = document.querySelector("mon-scope") ?? {};
+  return Boolean(cluster && shadowRoot.querySelector(".mon [fill$='-soft)']") && !shadowRoot.querySelector(".until"));
 }
 
 const known = {};
@@ -71,10 +61,12 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       // A link that differs behind its # only would not be a new page.
       await page.open("about:blank");
       await page.open(search.startsWith("http") ? search : `${server.origin}/docs/monscope/${search}`);
-      await page.ask(ready);
+      await until(() => page.ask(isReady), "the page is ready");
+      await page.ask(freezeDate);
     };
+    const find = (what, selector) => until(() => page.ask(stableBox, what, selector), `${what || selector} is shown`);
     const press = async (what, selector) => {
-      const { x, y } = await page.ask(find, what, selector);
+      const { x, y } = await find(what, selector);
       await page.click(x, y);
     };
     /** The same as in the browser before. */
@@ -84,7 +76,7 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       await open();
       const { at, headline } = await page.ask(look);
       assert.notEqual(headline, "");
-      await until("time passes", async () => (await page.ask(look)).at > at);
+      await until(async () => (await page.ask(look)).at > at, "time passes");
     });
 
     if (name === "WebKit") {
@@ -103,7 +95,7 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       same("light", light);
       await press("Theme: system");
       await press("Theme: light");
-      await until("it is dark", async () => (await page.ask(look)).ground === "rgb(16, 20, 27)");
+      await until(async () => (await page.ask(look)).ground === "rgb(16, 20, 27)", "it is dark");
       same("dark", await page.ask(look));
     });
 
@@ -117,21 +109,21 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       await open(LATER);
       await press("mon.c,");
       await press("Kill", "[role=menuitem]");
-      await page.ask(find, "mon.c, rank 2, down");
+      await find("mon.c, rank 2, down");
     });
 
     test("a click on the axis travels there", async () => {
       await open(LATER);
-      const { left, top, width, height } = await page.ask(find, "Time");
+      const { left, top, width, height } = await find("Time");
       await page.click(left + width / 4, top + height - 12);
-      await until("it is another time", async () => (await page.ask(look)).at !== 25_000);
+      await until(async () => (await page.ask(look)).at !== 25_000, "it is another time");
       same("travelled", await page.ask(look));
     });
 
     test("the log shows its end, by itself and by the wheel", async () => {
       await open(LATER);
       await press("Log");
-      await page.ask(find, "", ".loglist li");
+      await find("", ".loglist li");
       /** The last line that can be read. */
       const last = () =>
         page.ask(async () => {
@@ -144,27 +136,24 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       const end = await last();
       assert.match(end, /^24\.544/);
       same("the log's end", end);
-      const { x, y } = await page.ask(find, "", ".loglist");
+      const { x, y } = await find("", ".loglist");
       await page.wheel(x, y, -900);
-      assert.notEqual(await last(), end);
+      await until(async () => (await last()) !== end, "the log scrolls up");
       for (let turn = 0; turn < 12; turn += 1) await page.wheel(x, y, 400);
-      assert.equal(await last(), end);
+      await until(async () => (await last()) === end, "the log scrolls back to its end");
     });
 
     test("a link to this moment opens it", async () => {
       await open(LATER);
       await press("mon.d,");
       await press("Kill", "[role=menuitem]");
-      await page.ask(find, "mon.d, rank 3, down");
+      await find("mon.d, rank 3, down");
       const before = await page.ask(look);
       await press("Share");
-      await page.ask(find, "", "dialog input");
-      const link = await page.ask(async () => {
-        /** @type {HTMLInputElement} */
-        const input = document.querySelector("mon-scope").shadowRoot.querySelector("dialog input");
-        while (!input.value) await new Promise((resolve) => setTimeout(resolve, 20));
-        return input.value;
-      });
+      await find("", "dialog input");
+      const readLink = () =>
+        document.querySelector("mon-scope").shadowRoot.querySelector("dialog").querySelector("input").value;
+      const link = await until(() => page.ask(readLink), "the link is shown");
       await open(link);
       assert.deepEqual(await page.ask(look), before);
     });

@@ -3,7 +3,9 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
+import { stableImage } from "../../e2e/wait.mjs";
 import { differences, print } from "./compare.mjs";
+import { settled } from "./reading.mjs";
 import { open, tool } from "./stage.mjs";
 
 export async function api({ browser, origin, set, site, checkout, tally, write }) {
@@ -72,10 +74,8 @@ async function looks(browser, origin, set) {
   });
   const ready = () => [...document.querySelectorAll("mon-scope")].every(({ cluster }) => cluster);
   await page.waitForFunction(ready).catch(() => undefined);
-  const shot = async () => {
-    await page.waitForTimeout(1_000);
-    return (await page.screenshot()).toString("base64");
-  };
+  await settled(page);
+  const shot = () => stableImage(page, async () => (await page.screenshot()).toString("base64"));
   const before = await shot();
   const found = await page.evaluate(
     async ([png, wanted]) => {

@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync
 import { homedir } from "node:os";
 import path from "node:path";
 import { differences, print } from "./compare.mjs";
-import { looks } from "./reading.mjs";
+import { isPlaying, looks, settled } from "./reading.mjs";
 import { open } from "./stage.mjs";
 
 export async function files({ browser, origin, set, site, checkout, tally, write }) {
@@ -101,9 +101,9 @@ async function clusters(browser, address) {
     const all = [...document.querySelectorAll("mon-scope")];
     return all.length > 0 && all.every(({ cluster }) => cluster);
   };
-  const all = await page.waitForFunction(ready, null, { timeout: 60_000 }).catch(() => undefined);
+  const all = await page.waitForFunction(ready).catch(() => undefined);
   if (!all) return "not every cluster starts";
-  await page.waitForTimeout(300);
+  await settled(page);
   const found = [];
   for (const element of await page.locator("mon-scope").all()) {
     const run = await element.evaluate(({ cluster, id, className }) => {
@@ -112,10 +112,7 @@ async function clusters(browser, address) {
       return { id, class: className, title, seed, monitors: monitors.length, at_ms };
     });
     const { at_ms, ...rest } = run;
-    // Both in one frame would say that it stands still.
-    await page.waitForTimeout(200);
-    const later = await element.evaluate(({ cluster }) => cluster.snapshot().at_ms);
-    found.push({ ...rest, ...(later > at_ms ? { plays: true } : { at_ms }), ...(await looks(element)) });
+    found.push({ ...rest, ...((await isPlaying(element)) ? { plays: true } : { at_ms }), ...(await looks(element)) });
   }
   await page.context().close();
   return found;
@@ -125,19 +122,22 @@ async function clusters(browser, address) {
 async function named(browser, origin, stories) {
   const page = await open(browser, `${origin}/site/blank.html`);
   const wrong = await page.evaluate(async (all) => {
-    const pause = () => new Promise((resolve) => setTimeout(resolve, 20));
     await import("/site/monscope/monscope-element.js");
     const element = document.createElement("mon-scope");
-    document.body.append(element);
-    while (!element.cluster) await pause();
+    await new Promise((resolve, reject) => {
+      element.addEventListener("monscope-ready", resolve);
+      element.addEventListener("monscope-error", ({ detail }) => reject(new Error(detail.message)));
+      document.body.append(element);
+    });
     const lost = [];
     for (const name of all) {
       const text = await (await fetch(`monscope/stills/${name}.txt`)).text();
       const title = /^title +(.+)$/m.exec(text)?.[1].trim();
       element.setAttribute("scenario", name);
-      let tries = 100;
-      while (element.cluster.scenario().title !== title && tries-- > 0) await pause();
-      if (tries < 0) lost.push(`${name} shows “${element.cluster.scenario().title}”`);
+      // Built-in scenarios need no download, so the change applies before the next frame.
+      await new Promise(requestAnimationFrame);
+      const shown = element.cluster.scenario().title;
+      if (shown !== title) lost.push(`${name} shows “${shown}”`);
     }
     return lost;
   }, stories);

@@ -1,6 +1,7 @@
 // Saved links: each opens, and shows what it showed.
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { until } from "../../e2e/wait.mjs";
 import { differences, print } from "./compare.mjs";
 import { regionOf, seen, settled } from "./reading.mjs";
 import { open } from "./stage.mjs";
@@ -51,8 +52,9 @@ export async function share({ browser, origin, set }) {
       },
     });
     await region.getByRole("button", { name: "Share", exact: true }).click();
-    await see.waitForTimeout(500); // The shorter link comes once the browser has compressed the document.
-    const link = await region.getByRole("textbox", { name: "Link to this moment" }).inputValue();
+    const field = region.getByRole("textbox", { name: "Link to this moment" });
+    await until(async () => /\bs=eJ|scenario=/.test(await field.inputValue()), "the link is compressed");
+    const link = await field.inputValue();
     made.push({
       name: `shared: ${name}`,
       address: link.replace(`${origin}/page/`, ""),

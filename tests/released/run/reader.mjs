@@ -1,6 +1,6 @@
 // Somebody in front of a page. All that `pages/uses.mjs` needs to know of the page's own words and markup is here:
 // when they change and a person could still do the same, change this file.
-import { settled } from "./reading.mjs";
+import { isPlaying, settled } from "./reading.mjs";
 
 const WORDS = {
   goOn: /^(continue|next|go on|继续)/i,
@@ -9,8 +9,6 @@ const WORDS = {
   nobody: /^(nobody|no one|none)/i,
 };
 
-/** How long a person waits for something that should come, in milliseconds. */
-const PATIENCE = 40_000;
 const comes = (waiting) =>
   waiting.then(
     () => true,
@@ -28,7 +26,6 @@ export class Reader {
 
   static async of(page) {
     const reader = new Reader(page);
-    page.setDefaultTimeout(PATIENCE);
     page.on("request", (request) => reader.fetched.push(request.url()));
     await page.addInitScript(() => {
       window.heard = { answer: [], victory: [] };
@@ -67,11 +64,7 @@ export class Reader {
       this.page.waitForFunction((it) => document.querySelector("mon-scope")?.cluster?.scenario().title === it, title),
     );
 
-  async standsStill() {
-    const { at_ms } = await this.run();
-    await this.page.waitForTimeout(1_200);
-    return (await this.run()).at_ms === at_ms;
-  }
+  standsStill = async () => !(await isPlaying(this.element));
 
   /** The `detail` of the events `monscope-NAME`, once there are so many. */
   async heard(name, count = 1) {

@@ -1,13 +1,25 @@
 // What stands on the screen, as a person would tell it. If a later page only says it in other words, this is the place
 // to teach it them; what was promised is the picture, not the wording.
+import { frames, settle } from "../../e2e/wait.mjs";
 
 /** The cluster of a page, by the name that screen readers are told. */
 export const regionOf = (page) => page.getByRole("region", { name: "Monitor cluster" });
 
-/** Waits until the cluster of the standalone page is there, and two pictures more. */
+/** Waits until the first cluster has started, and all started clusters have replaced their previews. */
 export async function settled(page) {
   await page.waitForFunction(() => document.querySelector("mon-scope")?.cluster);
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  await settle(page);
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll("mon-scope")].every((it) => !it.cluster || !it.shadowRoot.querySelector(".until")),
+  );
+}
+
+/** Whether the element's run is playing. A playing run advances in every frame. */
+export async function isPlaying(element) {
+  const now = () => element.evaluate(({ cluster }) => cluster.snapshot().at_ms);
+  const before = await now();
+  await frames(element.page(), 20);
+  return (await now()) !== before;
 }
 
 /** What a link shows. `mon`: look who is selected, too; `plays`: it goes on by itself; `when`: without a time. */
@@ -27,9 +39,7 @@ export async function seen(page, { mon, plays, when }) {
   if (speed && speed !== "1") found.speed = speed;
   const shows = { title: run.title !== "" && text.includes(run.title) };
   if (plays) {
-    const later = () => page.evaluate(() => document.querySelector("mon-scope").cluster.snapshot().at_ms);
-    await page.waitForTimeout(500);
-    found.plays = (await later()) > run.at_ms;
+    found.plays = await isPlaying(page.locator("mon-scope"));
   } else {
     const headline = (await region.getByRole("heading", { level: 1 }).allInnerTexts()).join(" ");
     Object.assign(found, { leader: run.leader, quorum: run.quorum });

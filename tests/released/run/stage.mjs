@@ -1,10 +1,12 @@
 // The stage for all checks: the built page and the pages of this set on a server of its own, and a browser.
 import { execFileSync } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import { homedir, tmpdir } from "node:os";
 import path from "node:path";
+import { TIMEOUT_MS, countFetches, freezeDate } from "../../e2e/wait.mjs";
 
 const FLAGS =
   "--disable-gpu --disable-quic --no-first-run --disable-background-networking " +
@@ -61,15 +63,9 @@ export async function serve(folders, free = []) {
     const type = TYPES[path.extname(file).slice(1)] ?? "application/octet-stream";
     response.writeHead(200, { "content-type": type, "cache-control": "no-store", ...policy }).end(readFileSync(file));
   });
-  for (let port = 8300; port < 8400; port++) {
-    const free = await new Promise((resolve) => {
-      server.once("error", () => resolve(false));
-      server.listen(port, "127.0.0.1", () => resolve(true));
-    });
-    if (free)
-      return { origin: `http://127.0.0.1:${port}`, close: () => (server.closeAllConnections(), server.close()) };
-  }
-  throw new Error("no free port from 8300 to 8399");
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  return { origin: `http://127.0.0.1:${port}`, close: () => (server.closeAllConnections(), server.close()) };
 }
 
 export async function launch(checkout) {
@@ -88,8 +84,10 @@ export async function open(browser, address, options = {}) {
     colorScheme: "light",
     ...options,
   });
+  await context.addInitScript(freezeDate);
+  await context.addInitScript(countFetches);
   const page = await context.newPage();
-  page.setDefaultTimeout(20_000);
+  page.setDefaultTimeout(TIMEOUT_MS);
   page.complaints = [];
   page.on("pageerror", (error) => page.complaints.push(error.message));
   await page.goto(address);

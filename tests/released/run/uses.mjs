@@ -4,13 +4,14 @@ import { spawn, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { printedUrl } from "../../e2e/wait.mjs";
 import { differences } from "./compare.mjs";
 import { pythonWithSphinx } from "./files.mjs";
 import { Reader } from "./reader.mjs";
 import { embedFolder, open, scratch, tool } from "./stage.mjs";
 
 /** The CLI, as `make dist` builds it. */
-const PROGRAM = path.resolve(process.env.MONSCOPE || "target/test-fast/monscope");
+const PROGRAM = path.resolve(process.env.MONSCOPE || "target/bin/monscope");
 
 export function monscope(words, options) {
   if (!existsSync(PROGRAM)) return { status: 127, stdout: "", stderr: `there is no ${PROGRAM}` };
@@ -84,18 +85,11 @@ export function program(all) {
         return call(pythonWithSphinx(), ["-m", "sphinx", "-q", "-W", "-b", "html", from, to], env);
       },
       /** Starts the program, and gives the address on this computer that it prints. */
-      serve: (line) =>
-        new Promise((resolve, reject) => {
-          const child = spawn(PROGRAM, line.split(" "), { cwd });
-          afterwards.push(() => (child.kill(), []));
-          let said = "";
-          child.stdout.on("data", (more) => {
-            const address = /http:\/\/(127\.0\.0\.1|localhost):\d+/.exec((said += more));
-            if (address) resolve(address[0]);
-          });
-          child.on("error", reject).on("exit", (status) => reject(new Error(`ends with ${status}`)));
-          setTimeout(() => reject(new Error("prints no address")), 30_000).unref();
-        }),
+      async serve(line) {
+        const child = spawn(PROGRAM, line.split(" "), { cwd });
+        afterwards.push(() => (child.kill(), []));
+        return new URL(await printedUrl(child)).origin;
+      },
     };
   });
 }
