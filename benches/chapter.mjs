@@ -19,8 +19,11 @@ function scroll(ms) {
   });
 }
 
-/** @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser */
-export async function measureChapter(browser) {
+/**
+ * @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser
+ * @param {number} scrollMs duration of one pass
+ */
+export async function measureChapter(browser, scrollMs) {
   const server = await serve();
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   const cdp = await page.context().newCDPSession(page);
@@ -34,9 +37,10 @@ export async function measureChapter(browser) {
     };
   });
   await page.goto(`${server.origin}/fixtures/ten.html`);
-  const first = await page.evaluate(scroll, 20_000);
+  const first = await page.evaluate(scroll, scrollMs);
   await page.evaluate(() => scrollTo(0, 0));
-  const again = await page.evaluate(scroll, 20_000);
+  await page.waitForFunction(() => document.querySelector("mon-scope").cluster, null, { timeout: 0 });
+  const again = await page.evaluate(scroll, scrollMs);
   await cdp.send("HeapProfiler.collectGarbage");
   const { usedSize } = await cdp.send("Runtime.getHeapUsage");
   const wasm = await page.evaluate(() => window.memories.map((memory) => memory.buffer.byteLength));

@@ -1,7 +1,7 @@
 // Long logs, opened on the page: part of `make bench-page`. They are what a monitor wrote at debug 10, an hour later
 // each time, as in benches/logs.rs.
 import { createWriteStream } from "node:fs";
-import { mkdir, readFile, readdir } from "node:fs/promises";
+import { mkdir, readFile, readdir, rm } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { serve } from "../tests/e2e/server.mjs";
@@ -10,8 +10,6 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 /** When the recording begins. */
 const BEGIN = Date.parse("2026-11-23T03:00:00Z");
 const HOUR = 3_600_000;
-/** Megabytes: ten times the length takes ten times as long. */
-const SIZES = [100, 1000];
 
 /** @param {number} megabytes */
 async function generated(megabytes) {
@@ -40,18 +38,22 @@ async function mostMemory() {
   return Math.round(Math.max(...(await Promise.all(processes.map(of)))) / 1024);
 }
 
-/** @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser */
-export async function measureLongLogs(browser) {
+/**
+ * @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser
+ * @param {number[]} sizes in megabytes
+ */
+export async function measureLongLogs(browser, sizes) {
   const server = await serve();
-  for (const megabytes of SIZES) {
+  for (const megabytes of sizes) {
     const path = await generated(megabytes);
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+    page.setDefaultTimeout(0);
     await page.goto(`${server.origin}/docs/monscope/?autoplay=0`);
     await page.getByRole("region", { name: "Monitor cluster" }).press("o");
     const before = await mostMemory();
     const begin = performance.now();
     await page.locator("input[type=file]").first().setInputFiles(path);
-    await page.getByRole("region", { name: "Your logs" }).waitFor({ timeout: 600_000 });
+    await page.getByRole("region", { name: "Your logs" }).waitFor();
     const seconds = (performance.now() - begin) / 1000;
     console.log(`a log of ${megabytes} MB`, {
       "MB/s": Math.round(megabytes / seconds),
@@ -59,6 +61,7 @@ export async function measureLongLogs(browser) {
       "before, MB": before,
     });
     await page.close();
+    await rm(path);
   }
   await server.close();
 }

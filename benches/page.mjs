@@ -1,14 +1,17 @@
 // What the built page costs, in Chromium: `make bench-page`. Read ratios, not milliseconds: the browser here draws
 // without a graphics card, and others may use the machine. A blank page is measured beside it, to be subtracted.
 //
-//   node benches/page.mjs [--runs N] [--seconds S] [--only WORD] [--peer FOLDER]
+//   node benches/page.mjs [--runs N] [--seconds S] [--only WORD] [--peer FOLDER] [--smoke]
+//
+// --smoke runs each measurement once at a tiny size, to check that it still works. Its figures are meaningless.
+import assert from "node:assert/strict";
 import { parseArgs } from "node:util";
-import { gzipSync } from "node:zlib";
 import { launch } from "../tests/e2e/browser.mjs";
 import { serve } from "../tests/e2e/server.mjs";
 import { measureChapter } from "./chapter.mjs";
 import { measureLongLogs } from "./long-logs.mjs";
-import { measureSlowLine } from "./slow-line.mjs";
+import { measureSize } from "./size.mjs";
+import { measureStartup } from "./startup.mjs";
 
 const { values: asked } = parseArgs({
   options: {
@@ -16,8 +19,22 @@ const { values: asked } = parseArgs({
     seconds: { type: "string", default: "8" },
     only: { type: "string", default: "" },
     peer: { type: "string", default: "" },
+    smoke: { type: "boolean", default: false },
   },
 });
+
+const settings = asked.smoke
+  ? { runs: 1, seconds: 0.2, warmUpMs: 0, scrollMs: 300, logMegabytes: [1], timeoutMs: 120_000 }
+  : {
+      runs: Number(asked.runs),
+      seconds: Number(asked.seconds),
+      warmUpMs: 5_000,
+      scrollMs: 20_000,
+      logMegabytes: [100, 1_000],
+      timeoutMs: 1_800_000,
+    };
+assert.ok(Number.isInteger(settings.runs) && settings.runs > 0, "--runs needs a positive whole number");
+assert.ok(settings.seconds > 0, "--seconds needs a positive number");
 
 /** Elections one after the other: messages are always on their way. */
 const flapping = (monitors, more = "") =>
@@ -42,63 +59,19 @@ const STEADY = [
   ["paused", "?autoplay=0", 1],
 ];
 
-const median = (numbers) => [...numbers].sort((a, b) => a - b)[numbers.length >> 1];
 const round = (number) => Math.round(number * 100) / 100;
 
-/** Notes, in the page, the frame in which the ring has changed for the third time. */
-function watchForMotion() {
-  window.moves = new Promise((resolve) => {
-    let drawn = false;
-    let changes = 0;
-    const { clearRect } = CanvasRenderingContext2D.prototype;
-    CanvasRenderingContext2D.prototype.clearRect = function (...area) {
-      drawn = true;
-      return clearRect.apply(this, area);
-    };
-    const look = (now) => {
-      if (drawn) changes += 1;
-      drawn = false;
-      if (changes >= 3) resolve(now);
-      else requestAnimationFrame(look);
-    };
-    requestAnimationFrame(look);
-  });
-}
-
-/** A first visit: bytes and milliseconds until the cluster moves. */
-async function visit(browser, origin, slower) {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-  const page = await context.newPage();
-  const cdp = await context.newCDPSession(page);
-  await cdp.send("Emulation.setCPUThrottlingRate", { rate: slower });
-  await page.addInitScript(watchForMotion);
-  const responses = [];
-  page.on("response", (response) => responses.push(response));
-  await page.goto(`${origin}/docs/monscope/`);
-  const moving = await page.evaluate(() => window.moves);
-  const asked = await page.evaluate(() =>
-    performance.getEntriesByType("resource").map(({ name, startTime }) => [name, startTime]),
-  );
-  const first = new Set(asked.filter(([, start]) => start < moving).map(([name]) => name));
-  let bytes = 0;
-  for (const response of responses) {
-    if (!first.has(response.url()) && response.request().resourceType() !== "document") continue;
-    bytes += gzipSync(await response.body(), { level: 9 }).length;
-  }
-  const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime);
-  await context.close();
-  return { bytes, painted, moving };
-}
-
 /** What a frame costs once everything goes its way. */
-async function steady(browser, origin, where, slower, seconds) {
+async function steady(browser, origin, where, slower, { seconds, warmUpMs }) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   const cdp = await context.newCDPSession(page);
   await cdp.send("Performance.enable");
-  await cdp.send("Emulation.setCPUThrottlingRate", { rate: slower });
   await page.goto(where === "blank" ? `${origin}/fixtures/blank.html` : `${origin}/docs/monscope/${where}`);
-  await page.waitForTimeout(5_000);
+  const hasStarted = () => document.querySelector("mon-scope").cluster;
+  if (where !== "blank") await page.waitForFunction(hasStarted, null, { timeout: 0 });
+  await cdp.send("Emulation.setCPUThrottlingRate", { rate: slower });
+  await page.waitForTimeout(warmUpMs);
   const metrics = async () =>
     Object.fromEntries((await cdp.send("Performance.getMetrics")).metrics.map(({ name, value }) => [name, value]));
   const [before, began] = [await metrics(), performance.now()];
@@ -131,27 +104,31 @@ async function steady(browser, origin, where, slower, seconds) {
 
 const server = await serve();
 const browser = await launch();
+const { runs } = settings;
+/** @type {Record<string, (name: string) => Promise<void>>} */
+const measurements = {
+  size: () => measureSize(browser, server.origin),
+  "slow line": (name) => measureStartup(browser, name, { runs, slowLine: true, peer: asked.peer }),
+  chapter: () => measureChapter(browser, settings.scrollMs),
+  "long logs": () => measureLongLogs(browser, settings.logMegabytes),
+  "first visit": (name) => measureStartup(browser, name, { runs }),
+  "first visit, processor / 4": (name) => measureStartup(browser, name, { runs, cpuSlowdown: 4 }),
+};
+for (const [name, where, slower] of STEADY) {
+  measurements[name] = async () => console.log(name, await steady(browser, server.origin, where, slower, settings));
+}
+
 try {
-  const runs = Number(asked.runs);
-  if ("slow line".includes(asked.only)) await measureSlowLine(browser, runs, asked.peer);
-  if ("chapter".includes(asked.only)) await measureChapter(browser);
-  if ("long logs".includes(asked.only)) await measureLongLogs(browser);
-  for (const slower of [1, 4]) {
-    const name = `first visit${slower > 1 ? `, processor / ${slower}` : ""}`;
-    if (!name.includes(asked.only)) continue;
-    const visits = [];
-    for (let run = 0; run < runs; run += 1) visits.push(await visit(browser, server.origin, slower));
-    const middle = (key) => Math.round(median(visits.map((visited) => visited[key])));
-    console.log(name, {
-      "kB until it moves": middle("bytes") / 1_000,
-      "first paint, ms": middle("painted"),
-      "moving, ms": middle("moving"),
-    });
-  }
-  for (const [name, where, slower] of STEADY) {
-    if (name.includes(asked.only)) {
-      console.log(name, await steady(browser, server.origin, where, slower, Number(asked.seconds)));
-    }
+  const names = Object.keys(measurements).filter((name) => name.includes(asked.only));
+  assert.ok(names.length > 0, `--only matches none of: ${Object.keys(measurements).join("; ")}`);
+  for (const name of names) {
+    // Code that runs in the page has no timeout of its own. Playwright closes the browser when the process exits.
+    const watchdog = setTimeout(() => {
+      console.error(`error: "${name}" did not finish within ${settings.timeoutMs / 1_000} s`);
+      process.exit(1);
+    }, settings.timeoutMs);
+    await measurements[name](name);
+    clearTimeout(watchdog);
   }
 } finally {
   await browser.close();

@@ -1,32 +1,41 @@
-// The page's weight is a promise: all that is fetched until a click is answered, compressed.
+// The only download budget: the animated preview starts within 40 kB. `make bench-page` reports the total size.
 import assert from "node:assert/strict";
-import { gzipSync } from "node:zlib";
 import { test } from "node:test";
+import { gzipSync } from "node:zlib";
 import { harness } from "./harness.mjs";
 
-const MOST_BYTES = 600_000;
+const BUDGET_BYTES = 40_000;
+
+/** The simulator loads in parallel with the preview. These requests get no response; all others are counted. */
+const SIMULATOR = /\.wasm$|\/(monscope-page|monscope|apart)\.js$/;
+
 const withPage = harness();
 
-test("until a click is answered, at most 600 kB are fetched, compressed", async (context) => {
-  await withPage({}, async (page) => {
-    const fetched = new Map();
-    page.page.on("response", (response) => {
-      // What can't be read was never there, or came from the page itself.
-      const body = response.body().catch(() => Buffer.alloc(0));
-      fetched.set(new URL(response.url()).pathname, body);
-    });
-    await page.open();
-    await page.monitor("a").click();
-    await page.region.getByRole("menuitem", { name: "Kill", exact: true }).waitFor();
+for (const [name, path] of [
+  ["the page", "/docs/monscope/"],
+  ["a link", "/docs/monscope/?scenario=leader-dies"],
+  ["an embed", "/fixtures/moving.html"],
+]) {
+  test(`the animated preview of ${name} starts within 40 kB (gzip)`, (context) =>
+    withPage({}, async (page) => {
+      const sizes = new Map();
+      await page.page.route("**/*", async (route) => {
+        const { pathname } = new URL(route.request().url());
+        if (SIMULATOR.test(pathname)) return;
+        const response = await route.fetch();
+        sizes.set(pathname, gzipSync(await response.body(), { level: 9 }).length);
+        await route.fulfill({ response });
+      });
+      await page.page.goto(page.origin + path, { waitUntil: "domcontentloaded" });
+      const preview = page.page.locator(".until svg:has(animate, animateMotion, animateTransform)");
+      await preview.waitFor();
+      const time = () => preview.evaluate((svg) => svg.getCurrentTime());
+      const start = await time();
+      await page.until(async () => (await time()) > start, "the preview is playing");
 
-    let all = 0;
-    for (const [name, body] of fetched) {
-      const bytes = gzipSync(await body, { level: 9 }).length;
-      context.diagnostic(`${String(bytes).padStart(7)} ${name}`);
-      all += bytes;
-    }
-    context.diagnostic(`${String(all).padStart(7)} together`);
-    assert.ok(fetched.size > 5, "the page's files were seen");
-    assert.ok(all <= MOST_BYTES, `${all} bytes`);
-  });
-});
+      const total = [...sizes.values()].reduce((sum, bytes) => sum + bytes);
+      context.diagnostic(`${total} bytes in ${sizes.size} files`);
+      assert.ok(total <= BUDGET_BYTES, `${total} bytes:\n${[...sizes].map((entry) => entry.join(" ")).join("\n")}`);
+      page.assertNoComplaints();
+    }));
+}

@@ -1,5 +1,5 @@
-// The first seconds on a slow mobile line (1.6 Mbit/s, 150 ms, compressed): part of `make bench-page`. A copy of
-// another page is measured in the same run, so that the two can be compared:
+// The first seconds of a visit, locally or on a slow mobile line (1.6 Mbit/s, 150 ms): part of `make bench-page`. A
+// copy of another page can be measured on the same line, for comparison:
 //
 //   make bench-page PEER=~/raftscope
 import { createReadStream } from "node:fs";
@@ -8,6 +8,8 @@ import { createServer } from "node:http";
 import path from "node:path";
 import { createGzip } from "node:zlib";
 import { serve } from "../tests/e2e/server.mjs";
+
+/** @typedef {{ runs: number, slowLine?: boolean, cpuSlowdown?: number, peer?: string }} Options */
 
 const LINE = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 };
 
@@ -35,8 +37,11 @@ function watch() {
     const root = document.querySelector("mon-scope")?.shadowRoot ?? document;
     const films = [...root.querySelectorAll("svg")].filter((svg) => svg.querySelector("animate, animateMotion"));
     if (films.some((film) => !film.animationsPaused() && film.getCurrentTime() > 0)) changes += 1;
+    // A worker paints the cluster, which may start before its preview has moved.
+    if (!window.seen.moves && document.querySelector("mon-scope")?.cluster?.snapshot().at_ms > 0) changes += 1;
     if (changes >= 3) window.seen.moves ??= now;
-    const monitor = /** @type {SVGElement} */ (root.querySelector(".mon [role=button]"));
+    // The menu pauses the run, so the click has to wait for the first motion.
+    const monitor = window.seen.moves && root.querySelector(".mon [role=button]");
     if (monitor) window.seen.clicked ??= now;
     monitor?.dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
     if (root.querySelector("[role=menuitem]")) window.seen.answers = now;
@@ -56,16 +61,18 @@ function watch() {
  * @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser
  * @param {string} address
  * @param {boolean} answers whether a click is to be answered
+ * @param {Options} options
  */
-async function visit(browser, address, answers) {
+async function visit(browser, address, answers, { slowLine, cpuSlowdown = 1 }) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   const cdp = await context.newCDPSession(page);
   await cdp.send("Network.enable");
-  await cdp.send("Network.emulateNetworkConditions", LINE);
+  if (slowLine) await cdp.send("Network.emulateNetworkConditions", LINE);
+  await cdp.send("Emulation.setCPUThrottlingRate", { rate: cpuSlowdown });
   await page.addInitScript(watch);
   await page.goto(address, { waitUntil: "commit" });
-  await page.waitForFunction((key) => window.seen[key], answers ? "answers" : "moves", { timeout: 60_000 });
+  await page.waitForFunction((key) => window.seen[key], answers ? "answers" : "moves", { timeout: 0 });
   const result = await page.evaluate(() => {
     const { seen } = window;
     const files = performance.getEntries().filter((entry) => "encodedBodySize" in entry);
@@ -119,27 +126,30 @@ const median = (numbers) => [...numbers].sort((a, b) => a - b)[numbers.length >>
 
 /**
  * @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser
- * @param {number} runs
- * @param {string} peer the folder of another page
+ * @param {string} title
+ * @param {Options} options `peer` is the folder of another page
  */
-export async function measureSlowLine(browser, runs, peer) {
+export async function measureStartup(browser, title, options) {
+  const { runs, slowLine, peer } = options;
   const ours = await serve();
-  const servers = [ours, await compressing(ours.origin)];
-  const roads = Object.entries(ROADS).map(([name, road]) => [name, servers[1].origin + road]);
+  // Without a slow line, compressing on the fly would dominate the times.
+  const servers = slowLine ? [ours, await compressing(ours.origin)] : [ours];
+  const { origin } = servers.at(-1);
+  const roads = Object.entries(ROADS).slice(0, slowLine ? undefined : 1).map(([name, road]) => [name, origin + road]);
   if (peer) {
     const folder = await serveFolder(peer);
     servers.push(folder, await compressing(folder.origin));
-    roads.push([path.basename(peer), `${servers[3].origin}/`]);
+    roads.push([path.basename(peer), `${servers.at(-1).origin}/`]);
   }
   for (const [name, address] of roads) {
-    const isOurs = address.startsWith(servers[1].origin);
+    const isOurs = address.startsWith(`${origin}/`);
     const visits = [];
-    for (let run = 0; run < runs; run += 1) visits.push(await visit(browser, address, isOurs));
+    for (let run = 0; run < runs; run += 1) visits.push(await visit(browser, address, isOurs, options));
     const middle = (key) => median(visits.map((visited) => visited[key] ?? NaN));
-    console.log(`slow line: ${name}`, {
+    console.log(`${title}: ${name}`, {
       "something to see, ms": Math.round(middle("painted")),
       "moving, ms": Math.round(middle("moves")),
-      "kB until then": Math.round(middle("bytes") / 100) / 10,
+      ...(slowLine && { "kB until then": Math.round(middle("bytes") / 100) / 10 }),
       ...(isOurs && { "a click is answered, ms": Math.round(middle("answers")) }),
       "layout shift": Math.round(middle("shift") * 1_000) / 1_000,
     });
