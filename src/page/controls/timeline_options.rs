@@ -15,7 +15,8 @@ pub fn view(page: &PageHandle) -> Html {
         html! {
             <button type="button" class="chip" title={lang.say(Phrase::TimeSectionEnd)}
                 onclick={page.on(|page, _| page.run.set_section(None))}>
-                { Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)).text(lang) }{ icon::CROSS.node() }
+                { Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)).text(lang) }
+                { icon::CROSS.node() }
             </button>
         }
     });

@@ -87,7 +87,9 @@ pub fn Tour(props: &TourProps) -> Html {
             ref={node}
             data-part={part(stop.part)} {onkeydown}>
             <p id="tour-says" aria-live="polite">{ lang.say(stop.says) }</p>
-            <span class="dim">{ Phrase::TourPlace.with("n", place as u64 + 1).with("all", STOPS.len() as u64).text(lang) }</span>
+            <span class="dim">
+                { Phrase::TourPlace.with("n", place as u64 + 1).with("all", STOPS.len() as u64).text(lang) }
+            </span>
             <button type="button" class="line" disabled={place == 0} onclick={back}>
                 { lang.say(Phrase::TourBack) }</button>
             <button type="button" class="solid" onclick={forward}>{ lang.say(words) }</button>

@@ -63,7 +63,9 @@ pub fn Story(_props: &StoryProps) -> Html {
         <section class="story" part="story" aria-label={page.lang.say(Phrase::StoryTitle)}>
             <div class="steps-bar">
                 <ol>{ for (0..count).map(dot) }</ol>
-                <span class="dim">{ Phrase::StoryPlace.with("n", place as u64 + 1).with("all", count as u64).text(page.lang) }</span>
+                <span class="dim">
+                    { Phrase::StoryPlace.with("n", place as u64 + 1).with("all", count as u64).text(page.lang) }
+                </span>
             </div>
             <p class={classes!("note", is_past.then_some("past"))} aria-live="polite">{ prose::view(page, &note) }</p>
             if is_last {
