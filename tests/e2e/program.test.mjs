@@ -104,6 +104,12 @@ test("it opens several gzipped logs under their names", () =>
     page.assertNoComplaints();
   }));
 
+test("it opens a single small log under its name", () =>
+  withServer([inRepository("src/cli/tests/data/logs/mon.b.log")], async (page) => {
+    await page.page.getByText("Read: mon.b.log.").waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("embed writes a folder in which a page finds all it needs", async () => {
   const folder = await mkdtemp(path.join(tmpdir(), "monscope-"));
   try {
