@@ -142,7 +142,7 @@ for (const program of ["432a30c/adapters", "f725a9c/library"]) {
 }
 
 test("the CLI installs without the page, and the page commands name the fix", () => {
-  install();
+  assert.match(install(), FIX);
   // `embed` goes first: with a page inside, plain `monscope` would serve it and never exit.
   assert.match(run("bin/monscope", ["embed", "site"], 2).stderr, FIX);
   assert.match(run("bin/monscope", [], 2).stderr, FIX);
