@@ -163,22 +163,24 @@ test("guesses are kept for oneself, and can be forgotten", () =>
   }));
 
 test("beside the first story stand three doors, and the last run", () =>
-  withPage({}, async (page) => {
+  withPage({ clock: "manual" }, async (page) => {
     await page.open();
     const doors = page.page.getByRole("navigation", { name: "Start here" });
-    await doors.getByRole("button", { name: "My cluster has trouble" }).press("Enter");
+    await doors.getByRole("button", { name: "My cluster has trouble" }).click();
     await page.region.getByRole("dialog").getByRole("textbox", { name: "Document" }).waitFor();
     await page.page.keyboard.press("Escape");
-    await doors.getByRole("link", { name: "Just play" }).press("Enter");
+    await doors.getByRole("link", { name: "Just play" }).click();
     await page.region.getByRole("button", { name: "Five monitors" }).waitFor();
     await page.expectMonitor("a", "leader");
-    await page.monitor("e").press("k");
+    await (await page.tool("Kill")).click();
+    await page.monitor("e").click();
     await page.expectMonitor("e", "down");
     await page.open();
-    await doors.getByRole("link", { name: "Your last run: Five monitors" }).press("Enter");
+    await doors.getByRole("link", { name: "Your last run: Five monitors" }).click();
+    await page.region.getByRole("button", { name: "Five monitors" }).first().waitFor();
     await page.expectMonitor("e", "down");
     await page.open();
-    await doors.getByRole("link", { name: "Learn" }).press("Enter");
+    await doors.getByRole("link", { name: "Learn" }).click();
     await lessonOf(page).heading("What will the two do first?").waitFor();
     page.assertNoComplaints();
   }));

@@ -63,7 +63,9 @@ test("a long log reports its progress, and can be stopped", () =>
     await page.open(QUIET);
     const view = await openLogs(page, [{ name: "mon.a.log", mimeType: "text/plain", buffer }]);
     const status = page.region.getByRole("status").filter({ hasText: /^Reading mon\.a\.log: 4 of \d+ MB/ });
-    await status.getByRole("button", { name: "Stop" }).press("Enter");
+    await status.waitFor();
+    await page.settle();
+    await status.getByRole("button", { name: "Stop" }).click();
     await view.getByText("Reading was stopped: what comes later is missing.").waitFor();
     const lines = Number(/(\d+) lines/.exec(await view.getByText("Read: mon.a.log.").innerText())[1]);
     assert.ok(lines > 0 && lines < 90_000, `${lines} lines were read`);
