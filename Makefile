@@ -8,10 +8,12 @@
 # Every recipe that needs tools starts with this: one place says which they are.
 env := . .ci/env &&
 # What is linted; `tests/e2e/tsconfig.json` says whose types are checked.
-scripts := www .ci benches examples/embed tests/e2e tests/released/run
+scripts := www .ci benches examples/embed tests/e2e tests/released/run tests/released/rust
 python := www/sphinx/backend.py www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx
 wasm := --package monscope-page --target wasm32-unknown-unknown --features web
 native_benches := --bench core --bench calls --bench logs
+# Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.
+optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-page monscope-test-support)
 
 # Those of the page's tests that find most mistakes; the others take long together.
 quick_page := $(patsubst %,./%.test.mjs,address cluster keyboard page panels story weight why)
@@ -35,9 +37,8 @@ test: setup lint doc test-core test-wasm build test-page ## install what is miss
 
 test-long: setup examples release try test-sphinx test-released test-page-long test-browsers bench-smoke
 test-long: ## what takes minutes: older documents, other browsers, all states of small clusters
-	$(env) cargo test --locked --profile test-fast --package monscope-page --test core \
-		-- --ignored --skip find_a_branch
-	$(env) cargo test --locked --profile test-fast --package monscope-cli --lib -- --ignored
+	$(env) cargo test --locked --lib -- --ignored
+	$(env) cargo test --locked $(optimised_tests) --test core -- --ignored --skip find_a_branch
 
 setup: ## install what is missing for the tests
 	@.ci/setup test
@@ -88,6 +89,7 @@ test-wasm: ## tests of the page's code in headless Chromium
 
 test-released: tests/e2e/node_modules/.complete ## what was written against released versions; uses `make examples`
 	$(env) node tests/released/run/main.mjs tests/released/data/*
+	$(env) node tests/released/rust/run.mjs
 
 test-page: tests/e2e/node_modules/.complete ## whole-page tests in Chromium; needs `make build`
 	$(env) $(page_tests) $(quick_page)

@@ -41,7 +41,7 @@ fn build(sources: &Sources, site: &Path, out: &Path) -> Result<String> {
         return Ok(omit("it was built together with tests or examples; run `cargo build` or `cargo run`"));
     }
     if !wasm::is_target_installed()? {
-        let fix = format!("run `rustup target add {}`, then build or install monscope again", wasm::TARGET);
+        let fix = format!("run `rustup target add {}`, then rebuild, or reinstall with `--force`", wasm::TARGET);
         println!("cargo::warning=omitting the page because the WebAssembly target is not installed; {fix}");
         return Ok(omit(&fix));
     }
