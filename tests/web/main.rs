@@ -39,7 +39,7 @@ impl Host {
         let shadow = element.attach_shadow(&ShadowRootInit::new(ShadowRootMode::Open))?;
         // Without its style sheet the stage would grow with what it shows.
         let style = document.create_element("style")?;
-        style.set_text_content(Some(include_str!("../www/styles/monscope.css")));
+        style.set_text_content(Some(include_str!("../../www/styles/monscope.css")));
         shadow.append_child(&style)?;
         element.set_attribute("style", "height: 640px")?;
         Ok(Self { element, shadow })
