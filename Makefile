@@ -70,6 +70,7 @@ fmt: ## format the Rust code
 lint: tests/e2e/node_modules/.complete ## formatting, lints and types, of Rust, JavaScript and Python
 	$(env) cargo fmt --all --check
 	$(env) cargo clippy --locked --all-targets -- -D warnings
+	$(env) cargo clippy --locked --all-targets --no-default-features -- -D warnings
 	$(env) cargo clippy --locked $(wasm) --lib --bins --test web -- -D warnings
 	$(env) node tests/e2e/node_modules/eslint/bin/eslint.js --config tests/e2e/eslint.config.mjs \
 		--no-error-on-unmatched-pattern $(scripts)

@@ -33,6 +33,8 @@ See `monscope help COMMAND` for the options of a command.";
 #[derive(Parser)]
 #[command(name = "monscope", version, about = ABOUT, after_help = EXAMPLES)]
 #[command(override_usage = "monscope [OPTIONS] [INPUT]...\n       monscope <COMMAND> [ARGS]...")]
+// Never wrap the help, even if another crate in the build enables clap's `wrap_help`.
+#[command(term_width = 0)]
 pub(crate) struct Cli {
     #[command(subcommand)]
     pub command: Option<Command>,

@@ -88,8 +88,7 @@ fn modern_connectivity() {
 }
 
 /// `BRANCH=GET-CHUNK-2 cargo test --profile test-fast --test core find_a_branch -- --ignored --nocapture`
-/// prints a short
-/// scenario that takes this branch.
+/// prints a short scenario that takes this branch.
 #[test]
 #[ignore = "prints a scenario for the branch that somebody asks for, and tests nothing"]
 fn find_a_branch() {

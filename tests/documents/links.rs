@@ -208,3 +208,9 @@ fn old_links_keep_opening() {
 fn print_links() {
     println!("#{}", link(&run()));
 }
+
+#[test]
+fn the_file_token_of_the_cli_is_not_reported_as_an_unknown_option() {
+    let (_, problems) = read_url("?lang=zh", "#open=0123456789abcdef0123456789abcdef");
+    assert!(problems.is_empty(), "{problems:?}");
+}

@@ -26,7 +26,7 @@ fn site_expression(out: &Path) -> Result<String> {
     if site.exists() {
         fs::remove_dir_all(&site)?;
     }
-    let Some(prebuilt) = env::var_os("MONSCOPE_PAGE") else {
+    let Some(prebuilt) = env::var_os("MONSCOPE_PAGE").filter(|dir| !dir.is_empty()) else {
         return build(&sources, &site, out);
     };
     let prebuilt = sources.page.join(prebuilt);
@@ -45,7 +45,7 @@ fn build(sources: &Sources, site: &Path, out: &Path) -> Result<String> {
         println!("cargo::warning=omitting the page because the WebAssembly target is not installed; {fix}");
         return Ok(omit(&fix));
     }
-    for input in ["Cargo.toml", "index.html", "docs", "src/files", "src/lib.rs", "src/main.rs", "src/page"] {
+    for input in wasm::INPUTS {
         watch(&sources.page.join(input));
     }
     watch(&sources.core);

@@ -11,6 +11,19 @@ use wasm_bindgen_cli_support::Bindgen;
 
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
+/// The page's sources, besides `www` and the core.
+pub const INPUTS: [&str; 9] = [
+    "Cargo.lock",
+    "Cargo.toml",
+    "docs/clinic.md",
+    "docs/clinic.zh.md",
+    "index.html",
+    "src/files",
+    "src/lib.rs",
+    "src/main.rs",
+    "src/page",
+];
+
 const BINARIES: [&str; 2] = ["monscope-page", "monscope-files"];
 
 /// Flags and wrappers of the native build, which must not reach the wasm build.

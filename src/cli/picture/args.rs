@@ -24,7 +24,7 @@ pub(crate) struct Args {
     /// The time to draw, or an animation's fallback frame [default: during an election]
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     pub(super) at: Option<Time>,
-    /// Size in pixels [default: 864x564 for an image]
+    /// Size in pixels; --whole adds to the height [default: 864x564 for an image]
     #[arg(long, value_name = "WxH", value_parser = parse_size)]
     pub(super) size: Option<(u16, u16)>,
     /// Width in pixels, with a height to match [default: 680 for an animation]
@@ -50,7 +50,7 @@ pub(crate) struct Args {
     pub(super) moving: bool,
     /// Write one slide for each step to this folder
     #[arg(long, value_name = "FOLDER", help_heading = "Animations and slides")]
-    #[arg(value_hint = ValueHint::DirPath, allow_hyphen_values = true)]
+    #[arg(value_hint = ValueHint::DirPath)]
     pub(super) steps: Option<PathBuf>,
     /// Start time [default: the first note or action]
     #[arg(long, value_name = "TIME", value_parser = parse_time, help_heading = "Animations and slides")]

@@ -39,7 +39,7 @@ pub(crate) fn execute(parent: &Path, site: Site) -> Result<()> {
 fn optimize(folder: &Path, files: Files) -> io::Result<()> {
     let _progress = Progress::start("Running wasm-opt", None);
     for (name, _) in files.iter().filter(|(name, _)| name.ends_with(".wasm")) {
-        let args = ["-Oz", "--low-memory-unused", name, "-o", name];
+        let args = ["-Oz", name, "-o", name];
         let status = Command::new("wasm-opt").current_dir(folder).args(args).status()?;
         if !status.success() {
             return Err(io::Error::other(status.to_string()));

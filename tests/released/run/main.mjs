@@ -77,9 +77,7 @@ console.log(`${tally.good} of ${tally.all} keep working`);
 process.exitCode = tally.good === tally.all ? 0 : 1;
 
 function runExample(example, words) {
-  // The default features would build the page.
-  const cargo = ["run", "--quiet", "--package", "monscope", "--no-default-features"];
-  return spawnSync("cargo", [...cargo, "--example", example, "--", ...words], {
+  return spawnSync("cargo", ["run", "--quiet", "--example", example, "--", ...words], {
     encoding: "utf8",
     maxBuffer: 2 ** 28,
   });

@@ -165,8 +165,8 @@ impl PageOptions {
             "present" => self.presents = flag(name, value)?,
             "notes" => self.waits_at_notes = Some(one_of(name, Phrase::LinkNotes, value, &["wait", "run"])? == 0),
             "theme" => self.theme = Theme::ALL[one_of(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
-            // The script has read it, and fetched its sentences.
-            "lang" => {}
+            // page.js handles these.
+            "lang" | "open" => {}
             "show" => return self.set_show(value),
             _ => return Err(unknown(name, Phrase::LinkOption, name, NAMES)),
         }
