@@ -9,7 +9,7 @@ use monscope_core::mon::{Options, Span, Time};
 use monscope_core::player::{Breakpoint, Met, Player};
 use monscope_core::scenario::links::page_options::read_url;
 use monscope_core::scenario::{gallery, read, read_conditions};
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, parse_catalog};
 
 /// The page of the manual with the whole grammar of scenarios.
 const GRAMMAR: &str = "docs/scenarios.md";
@@ -120,6 +120,7 @@ fn try_out(block: &Block) {
     match kind {
         "text" if text.starts_with("src/") => folders(place, text),
         "text" | "monscope" => plays(place, text),
+        "ini" => assert!(parse_catalog(text).all(|entry| entry.is_ok()), "{place}: not a catalog"),
         "built-in" => assert!(gallery::find(text).is_some(), "{place}: {text}"),
         "rst" => {
             let inside = directives(place, text);
@@ -182,7 +183,11 @@ fn command(place: &str, line: &str) {
             let rule = format!("\n{target}:");
             assert!(source("Makefile").contains(&rule), "{place}: {line}");
         }
-        ["cargo", "run" | "test" | "bench", ..] => cargo(place, &words),
+        ["cargo", "build" | "run" | "test" | "bench", ..] => cargo(place, &words),
+        ["cargo", "doc" | "install"] => {}
+        ["cargo", "add", package, ..] | ["cargo", "doc", "--package", package, ..] => {
+            assert!(source("src/core/Cargo.toml").contains(&format!("name = \"{package}\"")), "{place}: {line}");
+        }
         ["pip", "install", folder] => assert!(is_there(&format!("{folder}/pyproject.toml")), "{place}: {line}"),
         ["cargo", "install", .., package] => {
             let manifest = source("src/app/Cargo.toml");
