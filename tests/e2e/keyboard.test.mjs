@@ -104,6 +104,20 @@ test("what is closed gives the focus back to who had it", () =>
     await back("The leader dies");
   }));
 
+test("a dialog reopens right after Escape, before the browser's close event arrives", () =>
+  withPage({}, async (page) => {
+    await page.open(ELECTING);
+    await page.region.evaluate((region) => {
+      region.getRootNode().addEventListener("close", (event) => event.stopPropagation(), { capture: true });
+    });
+    const help = page.region.getByRole("dialog", { name: "Keys" });
+    await page.monitor("b").press("?");
+    await help.press("Escape");
+    await help.waitFor({ state: "hidden" });
+    await page.monitor("b").press("?");
+    assert.ok(await help.isVisible());
+  }));
+
 test("who kills the leader by keyboard hears what comes of it, once, and no number that counts", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=11000&autoplay=0");

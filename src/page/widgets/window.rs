@@ -44,8 +44,14 @@ pub fn Window(props: &WindowProps) -> Html {
             page.dispatch(Change::CloseDialog);
         }
     });
+    // `close` fires later, when the next key may already have asked for a dialog. A file input's `cancel` bubbles here.
+    let oncancel = page.on(|page, event: Event| {
+        if event.target_dyn_into::<HtmlDialogElement>().is_some() {
+            page.dispatch(Change::CloseDialog);
+        }
+    });
     html! {
-        <dialog ref={node} aria-label={*title} {onmousedown} {onclick}
+        <dialog ref={node} aria-label={*title} {onmousedown} {onclick} {oncancel}
             onclose={page.on(|page, _: Event| page.dispatch(Change::CloseDialog))}>
             <div class="head">
                 <h2>{ *title }</h2>
