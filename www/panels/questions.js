@@ -469,7 +469,7 @@ class Questions {
   }
 }
 
-/** @type {WeakMap<HTMLElement, Questions>} */
+/** @type {WeakMap<HTMLElement, Promise<Questions | undefined>>} */
 const known = new WeakMap();
 
 /**
@@ -480,10 +480,13 @@ const known = new WeakMap();
  * @param {number} loads how many runs were on the stage
  */
 export async function fill(section, run, playing, loads) {
-  if (!known.has(section)) {
-    const [said] = await Promise.all([short(section), dress(section, SHEET)]);
-    if (!section.isConnected) return;
-    if (!known.has(section)) known.set(section, new Questions(section, said));
-  }
-  known.get(section).follow(run, playing, loads);
+  // All calls wait for the same promise, so an earlier state never overwrites a later one.
+  if (!known.has(section)) known.set(section, createQuestions(section));
+  (await known.get(section))?.follow(run, playing, loads);
+}
+
+/** @param {HTMLElement} section */
+async function createQuestions(section) {
+  const [words] = await Promise.all([short(section), dress(section, SHEET)]);
+  return section.isConnected ? new Questions(section, words) : undefined;
 }
