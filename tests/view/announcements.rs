@@ -74,6 +74,16 @@ fn who_kills_the_leader_hears_three_sentences() {
 }
 
 #[test]
+fn a_peon_behind_a_filter_that_blocks_updates_is_named() {
+    for kind in ["begin", "accept"] {
+        let mut listener = Listener::new(&format!("{FIVE}\nat 11s filter 0 - 2 {kind}\nat 11s filter 0 - 3 sync"));
+        listener.player.advance_to(Time::from_ms(12_000));
+        let text = listener.arrive();
+        assert!(text.contains("but without mon.c of its quorum"), "{text}");
+    }
+}
+
+#[test]
 fn a_cluster_without_a_majority_is_told_once() {
     let mut listener = Listener::new(FIVE);
     listener.play(12);

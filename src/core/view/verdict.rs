@@ -4,7 +4,7 @@
 use super::stage::scene::{DeedScene, MonScene, Scene};
 use super::wording::template::push_fixed;
 use super::wording::{Lang, Line, Phrase, Said, Tone};
-use crate::mon::{MonId, Rank, Span, Time};
+use crate::mon::{Kind, MonId, Rank, Span, Time};
 use crate::scenario::{Action, Address, By, Deed, How, Share, StateName};
 
 /// What a person should be able to tell at a glance.
@@ -157,12 +157,15 @@ impl Look<'_> {
     /// What a leader's quorum lacks.
     fn without(&self, leader: &MonScene) -> Line {
         let members: Vec<&MonScene> = leader.quorum.iter().filter_map(|rank| self.by_rank(rank)).collect();
-        let cuts = &self.scene.cuts;
+        let blocks = |from, to, kind: Kind| {
+            let drops = |&(a, b, kinds): &(MonId, MonId, u32)| (a, b) == (from, to) && kinds & (1 << kind as u32) != 0;
+            self.scene.cuts.contains(&(from, to)) || self.scene.filters.iter().any(drops)
+        };
         let gone = |m: &&MonScene| {
             m.paused
                 || m.state == Some(StateName::Down)
-                || cuts.contains(&(leader.id, m.id))
-                || cuts.contains(&(m.id, leader.id))
+                || blocks(leader.id, m.id, Kind::Begin)
+                || blocks(m.id, leader.id, Kind::Accept)
         };
         let follows = |m: &&MonScene| m.epoch == leader.epoch && m.leader == leader.rank && !gone(m);
         let missing: Vec<&MonScene> = members.iter().copied().filter(|m| !follows(m)).collect();
