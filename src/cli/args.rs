@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::builder::Styles;
-use clap::error::ErrorKind;
+use clap::error::{ContextKind, ErrorKind};
 use clap::{ArgGroup, Parser, Subcommand, ValueHint};
 use monscope_core::text::Lang;
 
@@ -129,12 +129,27 @@ fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCo
         // In `monscope rnu x --until 5s`, the mistake is `rnu` rather than `--until`.
         if error.kind() == ErrorKind::UnknownArgument && command.find_subcommand(first).is_none() {
             require_known(Path::new(first))?;
+            reject_subcommand_option(&command, error)?;
         }
     }
     // clap quotes arguments verbatim, so report the error that their escaped form produces.
     let error = command.try_get_matches_from(args).err().unwrap_or_else(|| clap::Error::new(error.kind()));
     let _ = error.print();
     Ok(ExitCode::from(Error::STATUS))
+}
+
+/// In `monscope leader-dies --until 5s`, the command is missing.
+fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Result<()> {
+    let option = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
+    let is_option = |arg: &clap::Arg| {
+        arg.get_long().is_some_and(|long| option == format!("--{long}"))
+            || arg.get_short().is_some_and(|short| option == format!("-{short}"))
+    };
+    match command.get_subcommands().find(|it| it.get_arguments().any(is_option)) {
+        Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the page"))
+            .help(format!("it is an option of `monscope {}`", owner.get_name()))),
+        None => Ok(()),
+    }
 }
 
 /// Rejects a first argument that names no input, and so may be a misspelled command.
