@@ -1,6 +1,7 @@
 //! The `monscope` command line. The executable supplies the page as a [`Site`] and calls [`main`].
 
 mod args;
+mod completions;
 mod error;
 mod input;
 mod list;
@@ -62,12 +63,7 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
         Command::List => list::execute(lang)?,
         Command::Embed { folder } => site::embed::execute(&folder, site)?,
         Command::WritePreviews { folder } => site::previews::write_all(&folder)?,
-        Command::Completions { shell } => {
-            // Buffered, because the generator panics on a broken pipe.
-            let mut script = Vec::new();
-            clap_complete::generate(shell, &mut command(), "monscope", &mut script);
-            output::print_raw(&script)?;
-        }
+        Command::Completions { shell } => completions::execute(shell)?,
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -133,6 +133,10 @@ fn a_closed_pipe_is_not_an_error() -> io::Result<()> {
 #[test]
 fn completions_cover_the_options() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
-        assert!(stdout(&format!("completions {shell}")).contains("until-ms"), "{shell}");
+        let script = stdout(&format!("completions {shell}"));
+        for option in ["until-ms", "no-browser", "lang", "version"] {
+            assert!(script.contains(option), "{shell}: {option}");
+        }
+        assert!(!script.contains("write-previews"), "{shell}");
     }
 }

@@ -1,0 +1,19 @@
+//! `monscope completions`: prints a shell completion script.
+
+use clap_complete::Shell;
+
+use crate::error::Result;
+use crate::output;
+
+pub(crate) fn execute(shell: Shell) -> Result<()> {
+    // The generator would also offer hidden commands.
+    let command = crate::command();
+    let mut visible = clap::Command::new("monscope")
+        .version(env!("CARGO_PKG_VERSION"))
+        .args(command.get_arguments())
+        .subcommands(command.get_subcommands().filter(|it| !it.is_hide_set()));
+    // Buffered, because the generator panics on a broken pipe.
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut visible, "monscope", &mut script);
+    output::print_raw(&script)
+}
