@@ -57,6 +57,28 @@ for (const viewport of SIZES) {
     }));
 }
 
+test("a lesson shows its latest state when its texts arrive late and out of order", () =>
+  withPage({}, async (page) => {
+    const held = [];
+    await page.page.route("**/questions.en.txt", (route) => void held.push(route));
+    await page.page.goto(`${page.origin}/docs/monscope/${LESSON}`);
+    await until(() => held.length > 0, "the texts are requested");
+    await page.expectVerdict("mon.a leads");
+    await page.button("Play").waitFor();
+    await page.frames();
+    // The run was paused, played and paused again. If each update fetched the texts, "playing" would be applied last.
+    const [first, ...later] = held;
+    for (const route of [first, ...later.reverse()]) {
+      await route.continue();
+      await (await route.request().response()).finished();
+      await page.frames();
+    }
+    const { heading, goOn } = lessonOf(page);
+    await goOn.click();
+    await heading("mon.a crashes. When do the others notice?").waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("on a telephone, the longest title of a next lesson has room", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open("?src=course/11-the-best-heard/lesson.en.txt&t=141000&autoplay=0");

@@ -118,6 +118,22 @@ test("a dialog reopens right after Escape, before the browser's close event arri
     assert.ok(await help.isVisible());
   }));
 
+test("keys, panels and dialogs work when rendering is deferred", () =>
+  withPage({ clock: "deferred" }, async (page) => {
+    await page.open("?scenario=cold-start&t=5000&autoplay=0");
+    for (const name of ["a", "b"]) await page.monitor(name).press("k");
+    for (const name of ["a", "b"]) await page.expectMonitor(name, "down");
+    for (const name of ["Inspect", "Log", "Why"]) await (await page.panel(name)).waitFor();
+    const help = page.region.getByRole("dialog", { name: "Keys" });
+    await page.monitor("c").press("?");
+    await help.press("Escape");
+    await help.waitFor({ state: "hidden" });
+    await page.hurry();
+    await page.button("Play").press("Enter");
+    await page.expectVerdict("mon.c leads");
+    page.assertNoComplaints();
+  }));
+
 test("who kills the leader by keyboard hears what comes of it, once, and no number that counts", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=11000&autoplay=0");

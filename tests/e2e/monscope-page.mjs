@@ -1,6 +1,8 @@
 // The page as a person meets it: by roles and names. Tests say what to do; how to find it stands here.
 import assert from "node:assert/strict";
-import { TIMEOUT_MS, countFetches, frames, freezeDate, settle, stableImage, until } from "./wait.mjs";
+import { TIMEOUT_MS, accelerateDate, countFetches, frames, freezeDate, settle, stableImage, until } from "./wait.mjs";
+
+/** @typedef {"fixed-date" | "manual" | "deferred" | "real"} Clock */
 
 /** One frame of the manual clock: the longest frame that the player does not truncate. */
 export const FRAME_MS = 100;
@@ -41,16 +43,18 @@ export class MonscopePage {
    * - `"fixed-date"`: runs play in real time, and rendering is synchronous (see `freezeDate`).
    * - `"manual"`: the page's timers and frames run only in `advance`, `frames`, `until` and the `expect…` methods. Use
    *   it to act on a playing run or to see a transient state. Wait for downloads and workers with `locator.waitFor()`.
+   * - `"deferred"`: runs play in real time, and rendering is as late as it can be (see `accelerateDate`).
    * - `"real"`: no clock is replaced.
    * @param {import("playwright-core").Browser} browser
    * @param {string} origin
-   * @param {import("playwright-core").BrowserContextOptions & { clock?: "fixed-date" | "manual" | "real" }} [options]
+   * @param {import("playwright-core").BrowserContextOptions & { clock?: Clock }} [options]
    */
   static async create(browser, origin, { clock = "fixed-date", ...options } = {}) {
     const context = await browser.newContext({ viewport: { width: 1280, height: 860 }, ...options });
     context.setDefaultTimeout(TIMEOUT_MS);
     await context.addInitScript(countFetches);
     if (clock === "fixed-date") await context.addInitScript(freezeDate);
+    if (clock === "deferred") await context.addInitScript(accelerateDate);
     if (clock === "manual") {
       await context.clock.pauseAt(0);
       await context.addInitScript(useSmallFrameIds);

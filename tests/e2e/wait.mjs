@@ -103,6 +103,12 @@ export function freezeDate() {
   Date.now = () => now;
 }
 
+/** The opposite of `freezeDate`: yew postpones work whenever it can, as on a very slow device. Runs in the page. */
+export function accelerateDate() {
+  let now = Date.now();
+  Date.now = () => (now += 20);
+}
+
 /** Counts pending downloads for `settle`: panels fetch texts and styles after their first render. Runs in the page. */
 export function countFetches() {
   window.pendingFetches = 0;
