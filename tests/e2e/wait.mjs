@@ -43,8 +43,12 @@ export async function frames(page, count) {
 export async function settle(page) {
   await page.waitForFunction(
     (state) => {
-      const roots = [...document.querySelectorAll("mon-scope")].map((element) => element.shadowRoot);
-      const running = roots.flatMap((root) => root?.getAnimations() ?? []).filter((it) => it.playState === "running");
+      // Elements can nest: the Embed dialog shows one as its preview.
+      const animationsIn = (parent) =>
+        [...parent.querySelectorAll("mon-scope")].flatMap(({ shadowRoot }) =>
+          shadowRoot ? [...shadowRoot.getAnimations(), ...animationsIn(shadowRoot)] : [],
+        );
+      const running = animationsIn(document).filter((it) => it.playState === "running");
       for (const animation of running) animation.finish();
       state.idleFrames = running.length > 0 || window.pendingFetches ? 0 : state.idleFrames + 1;
       // `transitionend` and resize observers fire in the next frame, and can start further transitions.
