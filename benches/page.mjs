@@ -6,7 +6,7 @@
 // --smoke runs each measurement once at a tiny size, to check that it still works. Its figures are meaningless.
 import assert from "node:assert/strict";
 import { parseArgs } from "node:util";
-import { launch } from "../tests/e2e/browser.mjs";
+import { FULL_BROWSER, launch } from "../tests/e2e/browser.mjs";
 import { serve } from "../tests/e2e/server.mjs";
 import { measureChapter } from "./chapter.mjs";
 import { measureLongLogs } from "./long-logs.mjs";
@@ -103,7 +103,7 @@ async function steady(browser, origin, where, slower, { seconds, warmUpMs }) {
 }
 
 const server = await serve();
-const browser = await launch();
+const browser = await launch(FULL_BROWSER);
 const { runs } = settings;
 /** @type {Record<string, (name: string) => Promise<void>>} */
 const measurements = {

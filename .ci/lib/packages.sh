@@ -13,6 +13,7 @@ missing_packages() {
   [ -n "$CHROMEDRIVER" ] || echo chromium-driver
   # Where there is no apt, the tests do without those that are missing.
   have apt-get || return 0
+  [ -n "$HEADLESS_SHELL" ] || echo chromium-headless-shell
   [ -n "$FIREFOX" ] || echo firefox-esr
   { [ -n "$WEBKIT" ] && have WebKitWebDriver; } || echo webkit2gtk-driver
   have Xvfb || echo xvfb

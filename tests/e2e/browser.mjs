@@ -1,4 +1,4 @@
-// Chromium, as .ci/env found it (CHROMIUM), without anything that talks to other hosts.
+// Chromium, as .ci/env found it (HEADLESS_SHELL or CHROMIUM), without anything that talks to other hosts.
 import { chromium } from "playwright-core";
 
 const FLAGS = [
@@ -11,9 +11,11 @@ const FLAGS = [
   "--disable-sync",
 ];
 
-export function launch() {
+export const FULL_BROWSER = process.env.CHROMIUM || "/usr/bin/chromium";
+
+export function launch(executablePath = process.env.HEADLESS_SHELL || FULL_BROWSER) {
   return chromium.launch({
-    executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
+    executablePath,
     // Root, as in containers, can't have Chromium's sandbox; the pages are our own.
     chromiumSandbox: false,
     args: FLAGS,

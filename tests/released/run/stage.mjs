@@ -71,7 +71,7 @@ export async function serve(folders, free = []) {
 export async function launch(checkout) {
   const { chromium } = createRequire(import.meta.url)(tool(checkout, "playwright-core", "1.60.0"));
   return chromium.launch({
-    executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
+    executablePath: process.env.HEADLESS_SHELL || process.env.CHROMIUM || "/usr/bin/chromium",
     chromiumSandbox: false,
     args: FLAGS.split(" "),
   });
