@@ -38,9 +38,15 @@ pub(crate) fn execute(parent: &Path, site: Site) -> Result<()> {
 
 fn optimize(folder: &Path, files: Files) -> io::Result<()> {
     let _progress = Progress::start("Running wasm-opt", None);
-    for (name, _) in files.iter().filter(|(name, _)| name.ends_with(".wasm")) {
-        let args = ["-Oz", name, "-o", name];
-        let status = Command::new("wasm-opt").current_dir(folder).args(args).status()?;
+    // npm's wasm-opt uses one core, so start all processes before waiting for any.
+    let children: Vec<_> = files
+        .iter()
+        .filter(|(name, _)| name.ends_with(".wasm"))
+        .map(|(name, _)| Command::new("wasm-opt").current_dir(folder).args(["-Oz", name, "-o", name]).spawn())
+        .collect();
+    let statuses: Vec<_> = children.into_iter().map(|child| child?.wait()).collect();
+    for status in statuses {
+        let status = status?;
         if !status.success() {
             return Err(io::Error::other(status.to_string()));
         }
