@@ -311,7 +311,7 @@ fn call_modern(
             logic.end_election_period(&view, &mut out);
         }
         Call::Hear(from, Message::Propose(epoch)) => {
-            let scores = Some(&rules.trackers[from.index()]).filter(|_| logic.strategy == Strategy::Connectivity);
+            let scores = (logic.strategy == Strategy::Connectivity).then_some(&rules.trackers[from.index()]);
             logic.receive_propose(&view, from, epoch, scores, &mut out);
         }
         // The owner's epoch filter.

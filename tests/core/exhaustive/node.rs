@@ -80,7 +80,7 @@ impl Node {
             role: if leader == me { Role::Leader } else { Role::Peon },
             quorum: everybody,
             joined: true,
-            followed: Some((2, leader)).filter(|_| leader != me),
+            followed: (leader != me).then_some((2, leader)),
             won: if leader == me { 2 } else { 0 },
             ..Self::first_boot(rules, me)
         }

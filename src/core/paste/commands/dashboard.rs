@@ -23,8 +23,8 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
             is_up = false;
         }
         for word in line.split_whitespace() {
-            if let [name, rank] = before
-                && let Ok(rank) = rank.parse()
+            let [name, rank] = before;
+            if let Ok(rank) = rank.parse()
                 && addr_key(&Member::new("", word).addr).1 != u128::MAX
             {
                 named.mons.push(Mon { rank: Some(rank), ..Mon::new(name, Some(is_up)).at(word) });

@@ -56,7 +56,8 @@ impl History {
         owner: impl Fn(Addr) -> Option<MonId>,
         report: &mut Report<'_>,
     ) {
-        let found = &mut Report(&mut Vec::new());
+        let mut violations = Vec::new();
+        let found = &mut Report(&mut violations);
         self.kept(look, found);
         self.commits(look, owner, found);
         self.quorums_meet(look, found);

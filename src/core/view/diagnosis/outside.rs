@@ -82,7 +82,7 @@ fn of(case: &Case<'_>, mon: MonId) -> Outside {
         Starts::Up => case.watch(mon),
         Starts::Down => case.show(Phrase::DiagnosisStart, &[mon], &deeds),
     };
-    let show = Some(show).filter(|_| reason != Reason::Synchronizing);
+    let show = (reason != Reason::Synchronizing).then_some(show);
     Outside { mon: spec.name.clone(), addr: spec.addr.clone(), reason, text, show }
 }
 
