@@ -18,8 +18,8 @@ const IN_CORE: Arrows = &[
     ("shell", &[]),
     ("scenario", &["mon", "sim", "text"]),
     ("sim", &["mon"]),
-    ("paste", &["mon", "scenario", "text"]),
-    ("logs", &["mon", "scenario", "shell", "text"]),
+    ("input", &["mon", "scenario", "shell", "text"]),
+    ("diagnosis", &["input", "mon", "player", "scenario", "shell", "text"]),
     ("player", &["mon", "scenario", "sim", "text"]),
 ];
 

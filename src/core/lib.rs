@@ -62,11 +62,9 @@
 // Dependencies point one way: mon <- sim <- scenario <- player <- view. See docs/architecture.md.
 mod compat;
 #[doc(hidden)]
-pub mod logs;
+pub mod input;
 #[doc(hidden)]
 pub mod mon;
-#[doc(hidden)]
-pub mod paste;
 #[doc(hidden)]
 pub mod player;
 #[doc(hidden)]
@@ -81,7 +79,7 @@ pub mod view;
 
 #[doc(hidden)]
 #[allow(deprecated, reason = "released paths")]
-pub use compat::{frame, order, phrase, play, words};
+pub use compat::{frame, logs, order, paste, phrase, play, words};
 #[doc(inline)]
 pub use {
     mon::{MonId, Span, Time},

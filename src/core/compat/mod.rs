@@ -20,6 +20,11 @@ pub mod play;
 #[deprecated(note = "use `monscope_core::view::wording`")]
 pub mod words;
 
+#[doc(hidden)]
+pub mod logs;
+#[doc(hidden)]
+pub mod paste;
+
 // The modules that these items belonged to still exist, and re-export them.
 pub(crate) mod mon;
 pub(crate) mod scenario;

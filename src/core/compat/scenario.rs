@@ -1,5 +1,6 @@
 //! Names that `scenario` had in release `432a30c`.
 
+pub use crate::input::{read, read_value};
 use crate::mon::Options;
 use crate::mon::release::options::OPTIONS;
 use crate::scenario::Scenario;

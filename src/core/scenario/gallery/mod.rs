@@ -79,7 +79,7 @@ impl Entry {
 
     pub fn scenario(&self) -> Scenario {
         // What would print the error would be in the page only for this.
-        let Ok(scenario) = super::read(self.text) else { unreachable!("a test reads every entry") };
+        let Ok(scenario) = super::parse(self.text) else { unreachable!("a test reads every entry") };
         scenario
     }
 

@@ -138,7 +138,7 @@ pub fn read_in_part(text: &str) -> (Option<Scenario>, Vec<DocError>) {
     let mut problems = Vec::new();
     let say = |said: Phrase| DocError::new(Place::NOWHERE, said);
     loop {
-        let error = match crate::scenario::read(&lines.join("\n")) {
+        let error = match crate::scenario::parse(&lines.join("\n")) {
             Ok(scenario) => {
                 if !problems.is_empty() {
                     problems.truncate(NAMED_MOST);

@@ -12,7 +12,7 @@ pub use strip::{RecordedStrip, Window};
 
 use serde::Serialize;
 
-use crate::logs::{Instant, Run, Sure};
+use crate::input::logs::{Instant, Run, Sure};
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{MonId, Time};
 use crate::text::Phrase;

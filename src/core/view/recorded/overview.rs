@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::story::Proof;
 use super::{Known, Recorded};
-use crate::logs::Finding;
+use crate::input::logs::Finding;
 use crate::text::{Arg, Lang, Phrase};
 use crate::view::draw::text_width::{SAMPLE, text_width};
 use crate::view::wording::{Line, Role};

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::{Known, Recorded};
-use crate::logs::{Election, Instant, Kind, State as Was, Stretch, Sure};
+use crate::input::logs::{Election, Instant, Kind, State as Was, Stretch, Sure};
 use crate::mon::{MonId, Rank, RankSet, State, Time};
 use crate::text::{Lang, Phrase};
 use crate::view::draw::{Pen, Point, Shape, Type, svg};

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::{Known, Recorded};
-use crate::logs::{Election, Instant, Kind, Line, Reason, Run, Sure, When};
+use crate::input::logs::{Election, Instant, Kind, Line, Reason, Run, Sure, When};
 use crate::mon::Time;
 use crate::text::{Lang, Phrase};
 

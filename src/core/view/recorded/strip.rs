@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::scene::{is_hatched, state};
 use super::{Known, Recorded};
-use crate::logs::{Instant, Kind, State as Was, Stretch, When};
+use crate::input::logs::{Instant, Kind, State as Was, Stretch, When};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::EventId;
 use crate::text::{Lang, Phrase};

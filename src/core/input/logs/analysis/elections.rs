@@ -1,0 +1,262 @@
+//! Elections: from the first call to the victory, and why somebody called.
+
+use crate::input::logs::analysis::merge::{Act, Merged};
+use crate::input::logs::analysis::victories::{Victory, round};
+use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::run::{Election, Reason, Sure};
+
+const SECOND: i64 = 1_000_000;
+
+/// What makes a monitor call comes that soon before it: it first looks for the others.
+const CAUSE: i64 = 3 * SECOND;
+/// Who calls so soon before a member of the quorum made it call.
+const HEARD: i64 = SECOND;
+/// A monitor writes down its epoch that soon after it calls.
+const SOON: i64 = SECOND / 20;
+/// A round goes on for so long at most.
+const TIMER: i64 = 20 * SECOND;
+/// The epoch of the first victory of a cluster.
+const FOUNDED: u32 = 2;
+/// How long a monitor may look for the others after its start.
+const START: i64 = 600 * SECOND;
+
+pub(in crate::input) fn is_call(act: &Act) -> bool {
+    matches!(act.what, What::Calls | What::Round | What::RoundBumped | What::FirstBoot)
+}
+
+/// Every election; the first one is that of whoever led when the logs began, if `reign` says so.
+pub(in crate::input) fn find(merged: &Merged, reign: Option<&Victory>, victories: &[Victory]) -> Vec<Election> {
+    let known = |reign: &Victory| Election {
+        at: reign.at,
+        won_by: reign.winner,
+        quorum: Some(reign.quorum.clone()),
+        ..Election::default()
+    };
+    let mut found: Vec<Election> = reign.map(known).into_iter().collect();
+    let mut from = 0;
+    for (place, victory) in victories.iter().enumerate() {
+        let to = merged.acts.partition_point(|act| act.at <= victory.at);
+        let before = place.checked_sub(1).map(|place| &victories[place]).or(reign);
+        let look = Look { merged, acts: &merged.acts[from..to.max(from)], before, victory: Some(victory) };
+        found.push(look.election(found.last()));
+        from = to.max(from);
+    }
+    let look = Look { merged, acts: &merged.acts[from..], before: victories.last().or(reign), victory: None };
+    // Whoever calls alone while the others have a leader starts no election of the cluster.
+    let is_begun = look.acts.iter().any(|act| is_call(act) && look.was_member(act.mon));
+    if is_begun {
+        found.push(look.election(found.last()));
+    }
+    found
+}
+
+/// What there is to say about one election.
+struct Look<'a> {
+    merged: &'a Merged,
+    /// Everything between the victory before and this one.
+    acts: &'a [Act],
+    before: Option<&'a Victory>,
+    /// `None`: nobody has won yet.
+    victory: Option<&'a Victory>,
+}
+
+impl Look<'_> {
+    /// True as well when nobody knows who was in the quorum.
+    fn was_member(&self, mon: usize) -> bool {
+        self.before.is_none_or(|before| before.quorum.is_empty() || before.quorum.contains(&mon))
+    }
+
+    fn election(&self, previous: Option<&Election>) -> Election {
+        let Some(first) = self.first_call() else { return self.uncalled(previous) };
+        let (reason, reason_is) = self.reason(first);
+        let calls = self.acts.iter().filter(|act| is_call(act) && act.at >= first.at);
+        let tried_at = calls.clone().map(|act| act.at).max().unwrap_or(first.at);
+        let rounds = calls.clone().filter_map(round);
+        let last_round = rounds.clone().max();
+        let mut distinct: Vec<u32> = rounds.collect();
+        distinct.sort_unstable();
+        distinct.dedup();
+        let mut called_by = vec![self.proposer(first).unwrap_or(first.mon)];
+        for act in calls.take_while(|act| act.at.since(first.at) <= HEARD) {
+            if !called_by.contains(&act.mon) && self.cause(act).is_some() {
+                called_by.push(act.mon);
+            }
+        }
+        let victory = self.victory;
+        Election {
+            at: first.at,
+            called_by,
+            reason,
+            reason_is,
+            won_by: victory.and_then(|victory| victory.winner),
+            quorum: victory.map(|victory| victory.quorum.clone()).filter(|quorum| !quorum.is_empty()),
+            epoch: victory.map_or(last_round, |victory| victory.epoch),
+            won_at: victory.filter(|victory| victory.is_timed).map(|victory| victory.at),
+            tried_at,
+            rounds: distinct.len().max(1) as u32,
+            lines: [Some(first.line), victory.and_then(|victory| victory.line)].into_iter().flatten().collect(),
+        }
+    }
+
+    /// Two may win one election: the same votes count for both. Or the log begins in the middle.
+    fn uncalled(&self, previous: Option<&Election>) -> Election {
+        let Some(victory) = self.victory else { return Election::default() };
+        let twin = previous.filter(|previous| {
+            let is_soon = victory.at.since(previous.won_at.unwrap_or(previous.at)) < 10 * SECOND;
+            is_soon && previous.won_by != victory.winner && !previous.called_by.is_empty()
+        });
+        Election {
+            at: twin.map_or(victory.at, |twin| twin.at),
+            called_by: twin.map(|twin| twin.called_by.clone()).unwrap_or_default(),
+            reason: twin.map_or(Reason::Unknown, |twin| twin.reason),
+            reason_is: twin.map_or(Sure::Unknown, |twin| twin.reason_is),
+            won_by: victory.winner,
+            quorum: Some(victory.quorum.clone()).filter(|quorum| !quorum.is_empty()),
+            epoch: victory.epoch,
+            won_at: victory.is_timed.then_some(victory.at),
+            tried_at: victory.at,
+            rounds: 1,
+            lines: victory.line.into_iter().collect(),
+        }
+    }
+
+    /// The call with which it began: of a member of the last quorum, or of whom that one heard.
+    fn first_call(&self) -> Option<&Act> {
+        let mut calls = self.acts.iter().filter(|act| is_call(act));
+        let member = calls.clone().find(|act| self.was_member(act.mon));
+        let Some(member) = member else {
+            // Only outsiders say something; the others' logs are missing.
+            let won = self.victory?.at;
+            return calls.find(|act| won.since(act.at) < 10 * SECOND).or(calls.next_back());
+        };
+        calls.find(|act| member.at.since(act.at) <= HEARD)
+    }
+
+    /// Who made the first one call, where that one's log tells and its own doesn't.
+    fn proposer(&self, first: &Act) -> Option<usize> {
+        let near = |act: &&Act| (0..=SECOND / 20).contains(&first.at.since(act.at));
+        let heard = |act: &&Act| {
+            matches!(act.what, What::Proposed | What::OldProposal) && act.mon == first.mon && act.line < first.line
+        };
+        let peer = self.acts.iter().rev().skip_while(|act| act.at > first.at).take_while(near).find(heard)?.peer?;
+        self.merged.mons[peer].log.is_none().then_some(peer).filter(|peer| {
+            // Its calls may stand in the log of the cluster.
+            !self.acts.iter().any(|act| is_call(act) && act.mon == *peer && act.at <= first.at)
+        })
+    }
+
+    /// What a monitor's own log says just before it calls.
+    fn cause(&self, call: &Act) -> Option<&Act> {
+        let is_cause = |act: &&Act| {
+            act.mon == call.mon
+                && matches!(
+                    act.what,
+                    What::LeaseTimeout
+                        | What::LeaseAckTimeout
+                        | What::CollectTimeout
+                        | What::AcceptTimeout
+                        | What::Exits
+                        | What::Enters
+                        | What::Starts
+                )
+        };
+        let reach = |act: &Act| if act.what == What::Starts { START } else { CAUSE };
+        let acts = &self.acts[..self.acts.partition_point(|act| act.at <= call.at)];
+        acts.iter().rev().take(10_000).filter(is_cause).find(|act| call.at.since(act.at) <= reach(act))
+    }
+
+    fn reason(&self, first: &Act) -> (Reason, Sure) {
+        let in_log = |reason| (reason, Sure::InLog);
+        if let Some(cause) = self.cause(first) {
+            return match cause.what {
+                What::LeaseTimeout if self.was_busy() => (Reason::SlowStore, Sure::Concluded),
+                What::LeaseTimeout => in_log(Reason::Lease),
+                What::LeaseAckTimeout => in_log(Reason::PeonLost),
+                What::CollectTimeout => in_log(Reason::CollectTimeout),
+                What::AcceptTimeout => in_log(Reason::AcceptTimeout),
+                What::Exits => in_log(Reason::QuorumExit),
+                What::Enters => in_log(Reason::QuorumEnter),
+                _ => in_log(Reason::Restart),
+            };
+        }
+        let near = |act: &&Act| (0..=CAUSE).contains(&first.at.since(act.at));
+        let mut near = self.acts.iter().filter(near);
+        if near.clone().any(|act| matches!(act.what, What::Commands | What::Joins | What::Removed)) {
+            return in_log(Reason::Monmap);
+        }
+        if near.any(|act| act.what == What::OldProposal && act.mon == first.mon) || !self.was_member(first.mon) {
+            return in_log(Reason::Outsider);
+        }
+        // Its own log would have a timeout, if there had been one.
+        let own = self.acts.iter().skip_while(|act| act.at < first.at).take_while(|act| act.at.since(first.at) <= SOON);
+        match own.filter(|act| act.mon == first.mon).find_map(round) {
+            None => self.by_quorums(first),
+            // The first map of a cluster is committed by its first leader, and everybody probes again.
+            Some(_) if self.before.is_some_and(|before| before.epoch == Some(FOUNDED)) => {
+                (Reason::Monmap, Sure::Concluded)
+            }
+            // A timer ran out: no victory had reached it.
+            Some(_) if first.what != What::Calls && self.goes_on(first) => (Reason::Outsider, Sure::Concluded),
+            Some(_) => match self.by_quorums(first) {
+                (Reason::Outsider, sure) => (Reason::Outsider, sure),
+                _ => Default::default(),
+            },
+        }
+    }
+
+    /// Had it called shortly before? Else its log just begins here, or misses some lines.
+    fn goes_on(&self, first: &Act) -> bool {
+        let acts = &self.merged.acts;
+        let earlier = acts[..acts.partition_point(|act| act.at < first.at)].iter().rev();
+        let mut earlier = earlier.take_while(|act| first.at.since(act.at) <= TIMER);
+        earlier.any(|act| act.mon == first.mon && is_call(act))
+    }
+
+    /// All peons waited in the middle of a write, and the leader was there all the time: it won again, with everybody.
+    fn was_busy(&self) -> bool {
+        let (Some(victory), mut timeouts) =
+            (self.victory, self.acts.iter().filter(|act| act.what == What::LeaseTimeout).peekable())
+        else {
+            return false;
+        };
+        let leader = self.before.and_then(|before| before.winner).or(victory.quorum.first().copied());
+        let is_back = leader == victory.winner && self.before.is_none_or(|before| before.quorum == victory.quorum);
+        let count = timeouts.clone().count();
+        timeouts.peek().is_some() && timeouts.all(|act| act.is_writing) && is_back && count + 1 == victory.quorum.len()
+    }
+
+    /// Default levels of the cluster's log don't say why: who is missing afterwards, or is new, does.
+    fn by_quorums(&self, first: &Act) -> (Reason, Sure) {
+        let (Some(before), Some(victory)) = (self.before, self.victory) else { return Default::default() };
+        if before.quorum.is_empty() || victory.quorum.is_empty() {
+            return Default::default();
+        }
+        let is_gone = |mon: &usize| !victory.quorum.contains(mon);
+        let is_new = victory.quorum.iter().any(|mon| !before.quorum.contains(mon));
+        match before.winner {
+            Some(leader) if is_gone(&leader) && first.mon != leader => (Reason::Lease, Sure::Concluded),
+            _ if is_new => (Reason::Outsider, Sure::Concluded),
+            _ if before.quorum.iter().any(is_gone) => (Reason::PeonLost, Sure::Concluded),
+            _ => Default::default(),
+        }
+    }
+}
+
+impl Default for Election {
+    fn default() -> Self {
+        Self {
+            at: Instant::default(),
+            called_by: Vec::new(),
+            reason: Reason::Unknown,
+            reason_is: Sure::Unknown,
+            won_by: None,
+            quorum: None,
+            epoch: None,
+            won_at: None,
+            tried_at: Instant::default(),
+            rounds: 0,
+            lines: Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! Pairs of monitors that both run, but don't hear each other.
+
+use crate::input::logs::analysis::incidents::{Incident, SECOND, is_alive};
+use crate::input::logs::analysis::merge::Merged;
+use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
+
+/// Two that take the lead from each other do so that soon.
+const TURN: i64 = 30 * SECOND;
+/// How long before the first lease ran out the link was cut: as for a lost leader, or a lost peon.
+const BROKEN: (i64, i64) = (13_700_000, 6_300_000);
+
+pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Incident> {
+    let mut found: Vec<Incident> = Vec::new();
+    let won: Vec<&Election> = elections.iter().filter(|election| election.quorum.is_some()).collect();
+    for (place, pair) in won.windows(2).enumerate() {
+        let (before, election) = (pair[0], pair[1]);
+        let apart = by_turns(merged, before, election).or_else(|| missed_by_one(merged, before, election));
+        let Some(mut apart) = apart.filter(|apart| !is_starting(merged, apart, before, election)) else { continue };
+        apart.sort_unstable();
+        let at = election.won_at.unwrap_or(election.at);
+        let known = found.iter_mut().find(|link| link.monitors == apart && link.until.is_none_or(|until| at <= until));
+        if let Some(known) = known {
+            known.number += 1;
+            known.lines.extend(&election.lines);
+            continue;
+        }
+        // The election in which it showed first: the one before, when two take turns.
+        let first = if before.won_by.is_some_and(|leader| apart.contains(&leader)) && place > 0 && is_short(before) {
+            before
+        } else {
+            election
+        };
+        let missed = first_timeout(merged, first).unwrap_or(first.at);
+        let together = won[place + 2..].iter().find(|later| {
+            let quorum = later.quorum.as_deref().unwrap_or_default();
+            apart.iter().all(|mon| quorum.contains(mon))
+        });
+        let when = When { from: missed.plus(-BROKEN.0), to: missed.plus(-BROKEN.1) };
+        let until = together.map(|later| later.won_at.unwrap_or(later.at));
+        let lines = before.lines.iter().chain(&election.lines).copied().collect();
+        let incident = Incident::new(Kind::BrokenLink, apart.clone(), when, Sure::Concluded);
+        found.push(Incident { lines, number: 1, until, ..incident });
+        if let Some(together) = together {
+            let until = together.won_at.unwrap_or(together.at);
+            let when = When { from: until.plus(-75 * SECOND).max(when.to), to: until };
+            let back = Incident::new(Kind::Back, apart, when, Sure::Concluded);
+            found.push(Incident { lines: together.lines.clone(), ..back });
+        }
+    }
+    found
+}
+
+/// Peers may refuse a process for a while after its start: that is no broken link.
+fn is_starting(merged: &Merged, apart: &[usize], before: &Election, election: &Election) -> bool {
+    let since = merged.acts.partition_point(|act| act.at < before.at.plus(-TURN));
+    let mut acts = merged.acts[since..].iter().take_while(|act| act.at <= election.won_at.unwrap_or(election.at));
+    acts.any(|act| act.what == What::Starts && apart.contains(&act.mon))
+}
+
+/// Was it won with somebody missing?
+fn is_short(election: &Election) -> bool {
+    matches!(election.reason, Reason::Lease | Reason::PeonLost | Reason::CollectTimeout | Reason::AcceptTimeout)
+}
+
+fn first_timeout(merged: &Merged, election: &Election) -> Option<Instant> {
+    let to = merged.acts.partition_point(|act| act.at <= election.at);
+    let acts = merged.acts[..to].iter().rev().take_while(|act| election.at.since(act.at) <= 3 * SECOND);
+    let timeout = |act: &&crate::input::logs::analysis::merge::Act| {
+        matches!(act.what, What::LeaseTimeout | What::LeaseAckTimeout)
+    };
+    acts.filter(timeout).last().map(|act| act.at)
+}
+
+/// Each leads without the other, although both run.
+fn by_turns(merged: &Merged, before: &Election, election: &Election) -> Option<Vec<usize>> {
+    let (one, other) = (before.won_by?, election.won_by?);
+    let at = election.won_at?;
+    let is_apart = one != other
+        && !before.quorum.as_ref()?.contains(&other)
+        && !election.quorum.as_ref()?.contains(&one)
+        && at.since(before.won_at?) <= TURN;
+    // Both took part each time: the second one called already when the first one won.
+    let since = merged.acts.partition_point(|act| act.at < before.at.plus(-SECOND));
+    let mut then = merged.acts[since..].iter().take_while(|act| before.won_at.is_some_and(|won_at| act.at <= won_at));
+    if !is_apart || !then.any(|act| act.mon == other && is_alive(act)) {
+        return None;
+    }
+    // The first one goes on calling, and didn't start anew.
+    let after = merged.acts.partition_point(|act| act.at <= at);
+    let after = merged.acts[after..].iter().take_while(|act| act.at.since(at) <= TURN);
+    let next = after.filter(|act| act.mon == one).find(|act| is_alive(act) || act.what == What::Starts);
+    next.is_some_and(|act| act.what != What::Starts).then(|| vec![one, other])
+}
+
+/// Only one peon misses its leader, who is there; the others heard it all the time.
+fn missed_by_one(merged: &Merged, before: &Election, election: &Election) -> Option<Vec<usize>> {
+    let leader = before.won_by?;
+    let (members, quorum) = (before.quorum.as_ref()?, election.quorum.as_ref()?);
+    if election.reason != Reason::Lease || !quorum.contains(&leader) || members.len() < 3 {
+        return None;
+    }
+    let from = merged.acts.partition_point(|act| act.at <= before.won_at.unwrap_or(before.at));
+    let to = merged.acts.partition_point(|act| act.at <= election.won_at.unwrap_or(election.at));
+    let mut missed: Vec<usize> = Vec::new();
+    for act in merged.acts[from..to.max(from)].iter().filter(|act| act.what == What::LeaseTimeout) {
+        if !missed.contains(&act.mon) {
+            missed.push(act.mon);
+        }
+    }
+    // The others' own logs would have it, too.
+    let has_log = |mon: &usize| merged.mons[*mon].log.is_some();
+    let [peon] = missed[..] else { return None };
+    if !members.contains(&peon) {
+        return None;
+    }
+    let others = members.iter().filter(|mon| **mon != leader && **mon != peon);
+    others.clone().all(has_log).then(|| vec![leader, peon])
+}

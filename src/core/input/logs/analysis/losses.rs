@@ -1,0 +1,326 @@
+//! Monitors that leave the quorum, and come back: what became of them meanwhile, as far as the logs tell.
+
+use std::collections::BTreeSet;
+
+use crate::input::logs::analysis::elections::is_call;
+use crate::input::logs::analysis::incidents::{Incident, SECOND, is_alive};
+use crate::input::logs::analysis::merge::{Act, Merged};
+use crate::input::logs::analysis::victories;
+use crate::input::logs::parse::commands::REMOVE;
+use crate::input::logs::parse::event::{Seen, What};
+use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
+
+/// Leases are given every 3 s. Peons miss their leader 10 s after the last one; a leader misses a peon 10 s after the
+/// first one that it didn't answer. Some room for busy hosts.
+const LEADER_LOST: (i64, i64) = (10_700_000, 6_300_000);
+const PEON_LOST: (i64, i64) = (13_700_000, 9_300_000);
+/// A monitor that was only left out by an election calls the next one that soon.
+const LEFT_OUT: i64 = 12 * SECOND;
+/// Two that miss each other do so that close.
+const MUTUAL: i64 = 8 * SECOND;
+/// Connections find together again that late after a link was mended.
+const MENDED: i64 = 75 * SECOND;
+
+/// A monitor that is missing since an election.
+struct Gone {
+    mon: usize,
+    when: When,
+    /// When it was missed.
+    missed: Instant,
+    /// Did somebody miss it? Else it may only have been left out.
+    is_missed: bool,
+    lines: Vec<u32>,
+}
+
+pub(in crate::input) fn find(
+    merged: &Merged,
+    elections: &[Election],
+    broken: &[Incident],
+    end: Instant,
+) -> Vec<Incident> {
+    let has_details =
+        merged.acts.iter().any(|act| matches!(act.what, What::Round | What::RoundBumped | What::FirstBoot));
+    let by_mon = vec![Vec::new(); merged.mons.len()];
+    let mut look = Look { merged, by_mon, has_details, end, found: Vec::new() };
+    for (place, act) in merged.acts.iter().enumerate().filter(|(_, act)| act.mon < merged.mons.len()) {
+        look.by_mon[act.mon].push(place);
+    }
+    let won: Vec<&Election> = elections.iter().filter(|election| election.quorum.is_some()).collect();
+    let mut gone: Vec<Gone> = Vec::new();
+    for (place, election) in won.iter().enumerate().filter(|(_, election)| !election.is_reign()) {
+        let quorum = election.quorum.as_deref().unwrap_or_default();
+        let before = place.checked_sub(1).map(|before| won[before]);
+        for mon in look.missing(before, election) {
+            if !gone.iter().any(|gone| gone.mon == mon) {
+                gone.push(look.gone(mon, before, election));
+            }
+        }
+        if let Some(reign) = before.filter(|before| before.is_reign()) {
+            look.returned_first(reign, election);
+        }
+        let (back, still): (Vec<Gone>, Vec<Gone>) = gone.drain(..).partition(|gone| quorum.contains(&gone.mon));
+        gone = still;
+        look.returned(back, election, election.won_at.unwrap_or(election.at));
+    }
+    if let Some(last) = won.last() {
+        gone.extend(look.missed_at_last(last, elections.last()));
+    }
+    look.returned_never(gone);
+    look.unseen_stops(elections);
+    let mut found = look.found;
+    // While two take turns, others are left out now and then.
+    found.retain(|incident| {
+        !broken.iter().any(|link| {
+            let is_then =
+                incident.when.to >= link.when.from && link.until.is_none_or(|until| incident.when.from <= until);
+            is_then && matches!(incident.kind, Kind::CutOff | Kind::Lost | Kind::Back | Kind::Freeze)
+        })
+    });
+    joined(found)
+}
+
+struct Look<'a> {
+    merged: &'a Merged,
+    by_mon: Vec<Vec<usize>>,
+    /// Do the logs say more than who called and who won?
+    has_details: bool,
+    end: Instant,
+    found: Vec<Incident>,
+}
+
+impl Look<'_> {
+    /// What a monitor did in a time, both ends included.
+    fn acts(&self, mon: usize, from: Instant, to: Instant) -> impl DoubleEndedIterator<Item = &Act> {
+        let places = &self.by_mon[mon];
+        let acts = &self.merged.acts;
+        let first = places.partition_point(|place| acts[*place].at < from);
+        let last = places.partition_point(|place| acts[*place].at <= to).max(first);
+        places[first..last].iter().map(|place| &acts[*place])
+    }
+
+    /// Who was in the quorum before, but not any more; or only because it was started anew while the others elected.
+    fn missing(&self, before: Option<&Election>, election: &Election) -> Vec<usize> {
+        let is_loss =
+            matches!(election.reason, Reason::Unknown | Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout);
+        let missing = |mon: &usize| !election.quorum.as_ref().is_some_and(|quorum| quorum.contains(mon));
+        let until = election.won_at.unwrap_or(election.at);
+        let is_missed = matches!(election.reason, Reason::Lease | Reason::PeonLost);
+        let is_anew = |mon: &usize| is_missed && self.start(*mon, election.at, until).is_some();
+        match before.and_then(|before| Some((before, before.quorum.as_ref()?))) {
+            Some((before, quorum)) if is_loss || !before.is_reign() => {
+                // Who has just started was gone before the logs begin.
+                let starts = |mon: &usize| self.start(*mon, Instant(i64::MIN), until).is_some();
+                let is_new = |mon: &usize| before.is_reign() && starts(mon) && !is_anew(mon);
+                let gone = quorum.iter().copied().filter(|mon| missing(mon) || is_anew(mon));
+                gone.filter(|mon| !is_new(mon)).collect()
+            }
+            // The log begins in the middle: whoever has a rank should be there.
+            None if is_loss => {
+                let starts = |mon: &usize| self.start(*mon, Instant(i64::MIN), until).is_some();
+                let gone = victories::members(self.merged, until).into_iter().filter(missing);
+                gone.filter(|mon| !starts(mon)).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// A leader that is missed after the last election: too few are left to hold another.
+    fn missed_at_last(&self, last: &Election, latest: Option<&Election>) -> Option<Gone> {
+        let (leader, won_at) = (last.won_by?, last.won_at?);
+        if latest.is_some_and(|latest| latest.quorum.is_none()) {
+            return None;
+        }
+        let acts = &self.merged.acts;
+        let mut after = acts[acts.partition_point(|act| act.at <= won_at)..].iter();
+        let missed = after.find(|act| act.what == What::LeaseTimeout && act.mon != leader)?;
+        let when = When { from: missed.at.plus(-LEADER_LOST.0), to: missed.at.plus(-LEADER_LOST.1) };
+        Some(Gone { mon: leader, when, missed: missed.at, is_missed: true, lines: vec![missed.line] })
+    }
+
+    fn gone(&self, mon: usize, before: Option<&Election>, election: &Election) -> Gone {
+        let since = before.and_then(|before| before.won_at).unwrap_or(Instant(i64::MIN));
+        let until = election.won_at.unwrap_or(election.at);
+        let acts = &self.merged.acts;
+        let acts = &acts[acts.partition_point(|act| act.at <= since)..acts.partition_point(|act| act.at <= until)];
+        let is_leader = match before {
+            Some(before) => before.won_by == Some(mon),
+            None => acts.iter().any(|act| act.what == What::LeaseTimeout),
+        };
+        let (whats, room): (&[What], (i64, i64)) = if is_leader {
+            (&[What::LeaseTimeout], LEADER_LOST)
+        } else {
+            (&[What::LeaseAckTimeout, What::AcceptTimeout], PEON_LOST)
+        };
+        let sign = acts.iter().find(|act| whats.contains(&act.what) && act.mon != mon);
+        let missed = sign.map_or(election.at, |sign| sign.at);
+        let room = if sign.is_some() { room } else { (PEON_LOST.0, LEADER_LOST.1) };
+        let when = if sign.is_none() && election.called_by == [mon] {
+            // It was there until it called.
+            When::at(election.at)
+        } else {
+            When { from: missed.plus(-room.0).max(since), to: missed.plus(-room.1).max(since) }
+        };
+        let lines = sign.map(|sign| sign.line).into_iter().chain(election.lines.iter().copied()).collect();
+        // Only the log of the cluster may be there, which has no timeouts.
+        let is_quiet = || !self.merged.mons.iter().any(|mon| mon.log.is_some());
+        let is_missed = sign.is_some() || is_leader || election.reason == Reason::PeonLost || is_quiet();
+        Gone { mon, when, missed, is_missed, lines }
+    }
+
+    fn push(&mut self, kind: Kind, gone: &Gone, when: When, is: Sure, until: Option<Instant>) {
+        let incident = Incident::new(kind, vec![gone.mon], when, is);
+        self.found.push(Incident { lines: gone.lines.clone(), until, ..incident });
+    }
+
+    /// The last word of a monitor before it was silent, if that is its own log's.
+    fn last_word(&self, mon: usize, before: Instant) -> Option<Instant> {
+        let own = |act: &&Act| act.seen == Seen::Own;
+        Some(self.acts(mon, Instant(i64::MIN), before).rev().find(own)?.at)
+    }
+
+    fn start(&self, mon: usize, from: Instant, to: Instant) -> Option<&Act> {
+        self.acts(mon, from, to).find(|act| act.what == What::Starts)
+    }
+
+    /// Somebody, or the process itself, said why it goes.
+    fn is_explained(&self, gone: &Gone, until: Instant) -> bool {
+        let says = |act: &Act| act.what.ends() || matches!(act.what, What::Exits | What::Absent);
+        let from = gone.when.from.plus(-SECOND);
+        let acts = &self.merged.acts;
+        let all = &acts[acts.partition_point(|act| act.at < from)..];
+        // `ceph mon remove` ends it, too.
+        let is_removed =
+            |act: &Act| act.what == What::Commands && REMOVE.contains(&act.number) && act.peer == Some(gone.mon);
+        self.acts(gone.mon, from, until).any(says) || all.iter().take_while(|act| act.at <= until).any(is_removed)
+    }
+
+    /// It missed its leader when it was missed itself, and found nobody with whom to elect.
+    fn is_deaf(&self, gone: &Gone) -> bool {
+        let mut near = self.acts(gone.mon, gone.missed.plus(-MUTUAL), gone.missed.plus(MUTUAL));
+        let missed = near.find(|act| act.what == What::LeaseTimeout).map(|act| act.at);
+        missed.is_some_and(|at| !self.acts(gone.mon, at, at.plus(3 * SECOND)).any(is_call))
+    }
+
+    fn returned(&mut self, back: Vec<Gone>, election: &Election, at: Instant) {
+        // Whoever is alive among them was cut off together with the others.
+        let alive = |gone: &Gone| self.acts(gone.mon, gone.when.to, election.at.plus(-SECOND)).any(is_alive);
+        let was_cut = back.iter().any(|gone| self.start(gone.mon, gone.when.from, at).is_none() && alive(gone));
+        for gone in back {
+            if self.is_explained(&gone, gone.missed) {
+                continue;
+            }
+            if let Some(start) = self.start(gone.mon, gone.when.from, at).copied() {
+                let last = self.last_word(gone.mon, start.at.plus(-1)).unwrap_or(gone.when.from);
+                let to = gone.when.to.min(start.at);
+                let when = When { from: gone.when.from.max(last).min(to), to };
+                self.push(Kind::Stop, &gone, when, Sure::Concluded, Some(start.at));
+                continue;
+            }
+            let lives = || self.acts(gone.mon, gone.when.to, election.at.plus(-SECOND)).any(is_alive);
+            let is_deaf = self.is_deaf(&gone);
+            if !is_deaf && at.since(gone.missed) < LEFT_OUT && (!gone.is_missed || lives()) {
+                continue;
+            }
+            let first = self.acts(gone.mon, gone.missed, at).find(|act| is_alive(act) && act.seen == Seen::Own);
+            let has_log = self.has_details && self.merged.mons[gone.mon].log.is_some();
+            let returned = When { from: gone.when.to.max(election.at.plus(-MENDED)), to: at };
+            let (kind, back) = match first {
+                _ if (was_cut || is_deaf) && self.has_details => (Kind::CutOff, returned),
+                Some(first) if has_log => (Kind::Freeze, When::at(first.at)),
+                _ => (Kind::Lost, returned),
+            };
+            self.push(kind, &gone, gone.when, Sure::Concluded, Some(back.to));
+            self.push(Kind::Back, &Gone { lines: election.lines.clone(), ..gone }, back, Sure::Concluded, None);
+        }
+    }
+
+    /// Who was missing already when the logs began.
+    fn returned_first(&mut self, reign: &Election, election: &Election) {
+        let members = |election: &Election| election.quorum.clone().unwrap_or_default();
+        let (before, at) = (members(reign), election.won_at.unwrap_or(election.at));
+        for mon in members(election).into_iter().filter(|mon| !before.contains(mon)) {
+            let is_told = |act: &Act| matches!(act.what, What::Starts | What::Enters | What::Joins);
+            if !before.is_empty() && !self.acts(mon, reign.at, at).any(is_told) {
+                let when = When { from: reign.at, to: at };
+                let incident = Incident::new(Kind::Back, vec![mon], when, Sure::Concluded);
+                self.found.push(Incident { lines: election.lines.clone(), ..incident });
+            }
+        }
+    }
+
+    fn returned_never(&mut self, gone: Vec<Gone>) {
+        for gone in gone {
+            let lives = self.acts(gone.mon, gone.when.to, self.end).any(is_alive);
+            let is_deaf = self.is_deaf(&gone);
+            if !is_deaf && self.end.since(gone.missed) < LEFT_OUT && lives || self.is_explained(&gone, gone.missed) {
+                continue;
+            }
+            let start = self.start(gone.mon, gone.when.from, self.end).copied();
+            let is_alive = self.acts(gone.mon, gone.missed.plus(SECOND), self.end).any(is_alive);
+            let log = self.merged.mons[gone.mon].log;
+            let last = self.last_word(gone.mon, start.map_or(self.end, |start| start.at.plus(-1)));
+            let last = last.max(log.map(|(_, to)| to).filter(|_| start.is_none()));
+            let narrow =
+                When { from: gone.when.from.max(last.unwrap_or(gone.when.from)).min(gone.when.to), to: gone.when.to };
+            match log {
+                _ if start.is_some() => self.push(Kind::Stop, &gone, narrow, Sure::Concluded, None),
+                _ if (is_alive || is_deaf) && self.has_details => {
+                    self.push(Kind::CutOff, &gone, gone.when, Sure::Concluded, None)
+                }
+                Some((_, to)) if to <= gone.missed => self.push(Kind::Stop, &gone, narrow, Sure::Concluded, None),
+                _ => self.push(Kind::Lost, &gone, gone.when, Sure::Concluded, None),
+            }
+        }
+    }
+
+    /// A process that starts had ended before, even if it was back before anybody missed it.
+    fn unseen_stops(&mut self, elections: &[Election]) {
+        let stops = self.found.iter().filter(|incident| incident.kind == Kind::Stop);
+        let stops = stops.flat_map(|stop| stop.monitors.iter().map(|mon| (*mon, stop.until)));
+        let known: BTreeSet<(usize, Option<Instant>)> = stops.collect();
+        let at = |election: &Election| election.won_at.unwrap_or(election.at);
+        for mon in 0..self.merged.mons.len() {
+            let starts = self.acts(mon, Instant(i64::MIN), Instant(i64::MAX)).filter(|act| act.what == What::Starts);
+            let starts: Vec<(Instant, u32)> = starts.map(|act| (act.at, act.line)).collect();
+            let mut since = Instant(i64::MIN);
+            for (start, line) in starts {
+                let before = std::mem::replace(&mut since, start.plus(1));
+                let is_told = |act: &Act| act.what.ends();
+                if known.contains(&(mon, Some(start))) || self.acts(mon, before, start).any(is_told) {
+                    continue;
+                }
+                let earlier = elections[..elections.partition_point(|election| at(election) < start)].iter().rev();
+                let mut earlier = earlier.take_while(|election| at(election) >= before && !election.is_reign());
+                let was_in =
+                    |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
+                let Some(member) = earlier.find(was_in).map(at) else { continue };
+                let word = self.last_word(mon, start.plus(-1)).filter(|last| *last >= before);
+                let when = When { from: word.map_or(member, |word| word.max(member)), to: start };
+                let incident = Incident::new(Kind::Stop, vec![mon], when, Sure::Concluded);
+                self.found.push(Incident { lines: vec![line], until: Some(start), ..incident });
+            }
+        }
+    }
+}
+
+/// What happened to several monitors at once is one incident.
+fn joined(found: Vec<Incident>) -> Vec<Incident> {
+    let mut joined: Vec<Incident> = Vec::new();
+    for incident in found {
+        let same = joined.iter_mut().rev().take(16).find(|other| {
+            let is_then = other.when.from <= incident.when.to && incident.when.from <= other.when.to;
+            other.kind == incident.kind && is_then && !other.monitors.contains(&incident.monitors[0])
+        });
+        let Some(same) = same else {
+            joined.push(incident);
+            continue;
+        };
+        same.monitors.extend(&incident.monitors);
+        same.monitors.sort_unstable();
+        same.when = When { from: same.when.from.min(incident.when.from), to: same.when.to.max(incident.when.to) };
+        same.until = same.until.max(incident.until);
+        same.lines.extend(incident.lines.iter().filter(|line| !same.lines.contains(line)).copied().collect::<Vec<_>>());
+    }
+    joined
+}

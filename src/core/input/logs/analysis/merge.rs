@@ -1,0 +1,281 @@
+//! The events of all files as one sequence: each monitor by one name, each event once.
+
+use std::collections::BTreeMap;
+
+use crate::input::logs::parse::event::{Event, Seen, What, Who};
+use crate::input::logs::parse::names::Names;
+use crate::input::logs::parse::stamp::Instant;
+use crate::scenario::addr_key;
+
+/// The clocks of a log's two lines about one event may differ by so much.
+const SAME: i64 = 60_000;
+/// What arrives in the cluster's log is that late at most.
+const LATE: i64 = 60_000_000;
+
+/// No cluster has more monitors.
+const RANKS_MAX: u8 = 31;
+/// So many events around one are searched for its copies.
+const NEAR: usize = 200;
+
+/// An event whose monitors are known.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::input) struct Act {
+    pub(in crate::input) at: Instant,
+    pub(in crate::input) what: What,
+    /// The place of the monitor in [`Merged::mons`].
+    pub(in crate::input) mon: usize,
+    pub(in crate::input) peer: Option<usize>,
+    pub(in crate::input) seen: Seen,
+    pub(in crate::input) is_writing: bool,
+    pub(in crate::input) number: u32,
+    /// The place of its list in [`Merged::lists`].
+    pub(in crate::input) list: usize,
+    pub(in crate::input) line: u32,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Mon {
+    /// Without the `mon.` in front; its rank, if no line names it.
+    pub name: String,
+    /// Its last known rank.
+    pub rank: Option<u8>,
+    /// Its first one: maps change.
+    pub(in crate::input) first_rank: Option<u8>,
+    pub address: Option<String>,
+    /// From when to when its own log goes, if it is there.
+    pub log: Option<(Instant, Instant)>,
+}
+
+impl Mon {
+    /// Does a map have it? Commands and files may name others.
+    pub(in crate::input) const fn is_member(&self) -> bool {
+        self.rank.is_some() || self.address.is_some()
+    }
+}
+
+#[derive(Debug, Default)]
+pub(in crate::input) struct Merged {
+    pub(in crate::input) mons: Vec<Mon>,
+    pub(in crate::input) acts: Vec<Act>,
+    pub(in crate::input) lists: Vec<Vec<usize>>,
+}
+
+impl Merged {
+    pub(in crate::input) fn list(&self, act: &Act) -> &[usize] {
+        &self.lists[act.list]
+    }
+}
+
+/// Who is who, at an instant that moves on.
+struct Roster<'a> {
+    names: &'a Names,
+    mons: Vec<Mon>,
+    known: BTreeMap<Who, usize>,
+    /// Who has this rank now.
+    ranks: BTreeMap<u8, Who>,
+}
+
+impl Roster<'_> {
+    fn mon(&mut self, who: Who) -> Option<usize> {
+        let who = match who {
+            Who::Rank(rank) => self.ranks.get(&rank).copied().unwrap_or(who),
+            who => who,
+        };
+        let name = match who {
+            Who::Name(name) => self.names.text(name).to_owned(),
+            Who::Rank(rank) => rank.to_string(),
+            Who::Nobody | Who::Owner => return None,
+        };
+        let place = *self.known.entry(who).or_insert(self.mons.len());
+        if place == self.mons.len() {
+            let rank = if let Who::Rank(rank) = who { Some(rank) } else { None };
+            self.mons.push(Mon {
+                name,
+                rank,
+                first_rank: None,
+                address: self.names.addresses.get(&who).cloned(),
+                log: None,
+            });
+        }
+        Some(place)
+    }
+
+    /// There are monitors below the highest rank, and as many as the health counts, even if no line names them.
+    fn add_nameless(&mut self, events: &[Event]) {
+        let highest = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
+        let counted = events.iter().filter(|event| matches!(event.what, What::Lacked | What::Lacks));
+        let all = counted.map(|event| event.number).max().unwrap_or_default().max(highest);
+        for rank in 0..RANKS_MAX {
+            let members = self.mons.iter().filter(|mon| mon.is_member()).count();
+            if members < all as usize && !self.ranks.contains_key(&rank) {
+                self.mon(Who::Rank(rank));
+            }
+        }
+    }
+}
+
+pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Who, Instant, Instant)]) -> Merged {
+    events.sort_by_key(|event| event.at);
+    let mut ranks: BTreeMap<u8, Who> = BTreeMap::new();
+    for event in events.iter().filter(|event| event.what == What::Ranked) {
+        if let Who::Rank(rank) = event.peer {
+            ranks.entry(rank).or_insert(event.who);
+        }
+    }
+    guess_ranks(&events, names, &mut ranks);
+    let mut roster = Roster { names, mons: Vec::new(), known: BTreeMap::new(), ranks };
+    for who in roster.ranks.clone().into_values() {
+        roster.mon(who);
+    }
+    let mut merged = Merged { lists: vec![Vec::new()], ..Merged::default() };
+    let mut places: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
+    for event in &events {
+        if let (What::Ranked, Who::Rank(rank)) = (event.what, event.peer) {
+            roster.ranks.insert(rank, event.who);
+            if let Some(mon) = roster.mon(event.who) {
+                roster.mons[mon].rank = Some(rank);
+                roster.mons[mon].first_rank.get_or_insert(rank);
+            }
+            continue;
+        }
+        let is_of_all =
+            matches!(event.what, What::Map | What::Skewed | What::Future | What::Lacked | What::Lacks | What::Writes);
+        let Some(mon) = roster.mon(event.who).or(is_of_all.then_some(usize::MAX)) else { continue };
+        let list: Vec<usize> = match event.what {
+            What::Writes => Vec::new(),
+            _ => names.members(event.list).iter().filter_map(|who| roster.mon(*who)).collect(),
+        };
+        let list = if list.is_empty() {
+            0
+        } else {
+            *places.entry(list).or_insert_with_key(|list| {
+                merged.lists.push(list.clone());
+                merged.lists.len() - 1
+            })
+        };
+        merged.acts.push(Act {
+            at: event.at,
+            what: event.what,
+            mon,
+            peer: roster.mon(event.peer),
+            seen: event.seen,
+            is_writing: event.is_writing,
+            number: event.number,
+            list,
+            line: event.line,
+        });
+    }
+    for (who, from, to) in logs {
+        if let Some(mon) = roster.mon(*who) {
+            let log = roster.mons[mon].log.get_or_insert((*from, *to));
+            *log = (log.0.min(*from), log.1.max(*to));
+        }
+    }
+    roster.add_nameless(&events);
+    for (rank, who) in roster.ranks.clone() {
+        if let Some(mon) = roster.mon(who) {
+            roster.mons[mon].rank.get_or_insert(rank);
+        }
+    }
+    merged.mons = roster.mons;
+    without_copies(&mut merged.acts);
+    retime_late(&mut merged);
+    merged
+}
+
+/// If one rank and one name are left over, they belong together.
+fn pair_up(list: &[Who], names: &[Who], ranks: &mut BTreeMap<u8, Who>) {
+    let unnamed = |who: &&Who| matches!(who, Who::Rank(rank) if !ranks.contains_key(rank));
+    let unranked = |who: &&Who| !ranks.values().any(|known| known == *who);
+    let left: Vec<Who> = list.iter().filter(unnamed).copied().collect();
+    let names: Vec<Who> = names.iter().filter(unranked).copied().collect();
+    if let ([Who::Rank(rank)], [name]) = (&left[..], &names[..]) {
+        ranks.insert(*rank, *name);
+    }
+}
+
+/// A quorum of ranks follows from those who found each other, and a map names all ranks.
+fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, Who>) {
+    let mut outside: &[Who] = &[];
+    for event in events {
+        let list = names.members(event.list);
+        match event.what {
+            What::Outside => outside = list,
+            What::Wins | What::WinsEpoch if list.len() == outside.len() => pair_up(list, outside, ranks),
+            What::Map if names.are_ranks_old => {
+                let mut by_address = list.to_vec();
+                by_address.sort_by_cached_key(|who| names.addresses.get(who).map(|address| addr_key(address)));
+                for (rank, who) in (0..RANKS_MAX).zip(by_address) {
+                    if !ranks.values().any(|known| *known == who) {
+                        ranks.entry(rank).or_insert(who);
+                    }
+                }
+            }
+            What::Map => {
+                let all: Vec<Who> = (0..list.len().min(RANKS_MAX.into())).map(|rank| Who::Rank(rank as u8)).collect();
+                pair_up(&all, list, ranks);
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The same event stands in a monitor's own log, and in the cluster's, and the cluster's log in each of several files.
+fn without_copies(acts: &mut Vec<Act>) {
+    let is_same = |one: &Act, other: &Act| {
+        // Quorums by name and by rank are the same lists here.
+        (one.what, one.mon, one.list) == (other.what, other.mon, other.list)
+            && (one.what != What::Commands || (one.number, one.peer) == (other.number, other.peer))
+    };
+    let mut drop = vec![false; acts.len()];
+    for (place, act) in acts.iter().enumerate() {
+        let earlier = acts[..place].iter().enumerate().rev().take(NEAR);
+        // The same line, in two files or in a crash report.
+        let same_time = earlier.clone().take_while(|(_, other)| other.at == act.at);
+        drop[place] = same_time.into_iter().any(|(_, other)| {
+            is_same(act, other) && act.seen == other.seen && act.number == other.number && act.seen != Seen::Late
+        });
+        if act.seen == Seen::Own && act.what != What::Commands {
+            continue;
+        }
+        let reach = if act.seen == Seen::Late { LATE } else { SAME };
+        let near = |(_, other): &(usize, &Act)| act.at.since(other.at) <= reach;
+        let is_own = |(_, other): (usize, &Act)| other.seen == Seen::Own && is_same(act, other);
+        let mut later =
+            acts[place + 1..].iter().enumerate().take(NEAR).take_while(|(_, other)| other.at.since(act.at) <= SAME);
+        drop[place] |= earlier.take_while(near).any(is_own) || act.seen != Seen::Own && later.any(is_own);
+    }
+    let mut place = 0;
+    acts.retain(|_| {
+        place += 1;
+        !drop[place - 1]
+    });
+}
+
+/// A call that arrived in the cluster's log after the victory was made before it.
+fn retime_late(merged: &mut Merged) {
+    // The last two victories that have times of their own, and the first call for the last one.
+    let (mut won, mut previous): (Option<Act>, Option<Act>) = (None, None);
+    let (mut first, mut next_first) = (None, None);
+    let mut moved = false;
+    for place in 0..merged.acts.len() {
+        let act = merged.acts[place];
+        match (act.what, act.seen) {
+            (What::Wins, Seen::Own) => {
+                (previous, won) = (won, Some(act));
+                (first, next_first) = (next_first, None);
+            }
+            (What::Calls, Seen::Own) => next_first = next_first.or(Some(act.at)),
+            (What::Calls, Seen::Late) => {
+                let Some(won) = won.filter(|won| act.at.since(won.at) <= LATE) else { continue };
+                let was_out = previous.is_some_and(|previous| !merged.list(&previous).contains(&act.mon));
+                merged.acts[place].at = first.filter(|_| was_out).unwrap_or(won.at);
+                moved = true;
+            }
+            _ => {}
+        }
+    }
+    if moved {
+        merged.acts.sort_by_key(|act| (act.at, act.seen != Seen::Late));
+    }
+}

@@ -1,0 +1,60 @@
+//! When no map could be updated.
+
+use crate::input::logs::analysis::incidents::Incident;
+use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::run::{Election, Kind, Outage, Reason};
+
+const SECOND: i64 = 1_000_000;
+/// The leader waits that long for the answers to a write.
+const ACCEPT: i64 = 10_000_000;
+/// Peons wait as long for their leader.
+const LEASE: i64 = 10_000_000;
+
+pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident]) -> Vec<Outage> {
+    let mut found: Vec<Outage> = Vec::new();
+    let (mut before, mut leader) = (Instant(i64::MIN), None);
+    for election in elections.iter().filter(|election| !election.called_by.is_empty()) {
+        let from = match election.reason {
+            // Whoever led before never had the answers of its whole quorum.
+            Reason::CollectTimeout if before > Instant(i64::MIN) => before,
+            Reason::CollectTimeout | Reason::AcceptTimeout => election.at.plus(-ACCEPT),
+            Reason::Lease | Reason::PeonLost | Reason::Unknown => lost(incidents, election).unwrap_or(election.at),
+            Reason::Restart => ended(incidents, election, leader).unwrap_or(election.at),
+            _ => election.at,
+        };
+        leader = election.won_by;
+        let from = from.max(before).min(election.at);
+        // A peon's log may not say when somebody won: after the last call. Who goes on trying has no leader.
+        let is_open = election.won_by.is_none() && election.rounds > 1 && !election.is_settled();
+        let to = election.won_at.or((!is_open).then_some(election.tried_at));
+        before = to.unwrap_or(election.tried_at);
+        // Calls alone don't tell how long it took.
+        if !is_open && election.won_at.is_none() && election.tried_at.since(from) < SECOND {
+            continue;
+        }
+        match found.last_mut().filter(|last| last.to.is_none_or(|to| to >= from)) {
+            Some(last) => last.to = to.map(|to| last.to.map_or(to, |known| known.max(to))),
+            None => found.push(Outage { from, to }),
+        }
+    }
+    found
+}
+
+/// When the leader's process ended that called after its start, if nobody else can have led meanwhile.
+fn ended(incidents: &[Incident], election: &Election, leader: Option<usize>) -> Option<Instant> {
+    let leader = leader.or(election.won_by).filter(|leader| election.called_by.contains(leader))?;
+    let is_alone = election.quorum.as_ref().is_some_and(|quorum| quorum.len() == 1);
+    let kinds = [Kind::Stop, Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory];
+    let ends = incidents.iter().filter(|incident| kinds.contains(&incident.kind) && incident.monitors == [leader]);
+    let ends = ends.map(|incident| incident.when.to).filter(|at| *at <= election.at);
+    ends.max().filter(|at| is_alone || election.at.since(*at) <= LEASE)
+}
+
+/// When whoever was missed was gone at the latest.
+fn lost(incidents: &[Incident], election: &Election) -> Option<Instant> {
+    let kinds =
+        [Kind::Stop, Kind::Lost, Kind::CutOff, Kind::Freeze, Kind::BrokenLink, Kind::Shutdown, Kind::OutOfMemory];
+    let near = incidents.iter().filter(|incident| kinds.contains(&incident.kind));
+    let near = near.filter(|incident| (0..=15_000_000).contains(&election.at.since(incident.when.to)));
+    near.map(|incident| incident.when.to).min()
+}

@@ -1,0 +1,252 @@
+//! Who won, when, with whom, and in which epoch.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::input::logs::analysis::elections::is_call;
+use crate::input::logs::analysis::merge::{Act, Merged};
+use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::stamp::Instant;
+
+/// Lines about one victory are that close.
+const TOGETHER: i64 = 500_000;
+/// The cluster's health follows an election that soon.
+const SOON: i64 = 60_000_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::input) struct Victory {
+    /// Where it stands among the others; the instant itself only if a line has it.
+    pub(in crate::input) at: Instant,
+    pub(in crate::input) is_timed: bool,
+    pub(in crate::input) winner: Option<usize>,
+    /// In order of rank; empty: not known.
+    pub(in crate::input) quorum: Vec<usize>,
+    pub(in crate::input) epoch: Option<u32>,
+    /// Does the winner say so itself, or its cluster's log?
+    pub(in crate::input) is_told: bool,
+    pub(in crate::input) line: Option<u32>,
+}
+
+/// The epoch of the round that a monitor begins with this line.
+pub(in crate::input) const fn round(act: &Act) -> Option<u32> {
+    match act.what {
+        What::Round if act.number.is_multiple_of(2) => Some(act.number.saturating_add(1)),
+        What::Round | What::FirstBoot => Some(act.number),
+        What::RoundBumped => Some(act.number.saturating_add(2)),
+        _ => None,
+    }
+}
+
+pub(in crate::input) fn find(merged: &Merged) -> Vec<Victory> {
+    let mut found: Vec<Victory> = Vec::new();
+    let mut rounds: BTreeMap<usize, u32> = BTreeMap::new();
+    for act in &merged.acts {
+        if let Some(epoch) = round(act) {
+            rounds.insert(act.mon, epoch);
+        }
+        match act.what {
+            What::Wins | What::WinsEpoch => won(merged, act, &mut rounds, &mut found),
+            What::Follows | What::Victory => heard(merged, act, &mut found),
+            _ => {}
+        }
+    }
+    found.extend(between(merged, &found));
+    found.extend(settled(merged, &found));
+    found.extend(unsaid(merged, &found));
+    found.sort_by_key(|victory| victory.at);
+    name_epochs(merged, &mut found);
+    found
+}
+
+fn won(merged: &Merged, act: &Act, rounds: &mut BTreeMap<usize, u32>, found: &mut Vec<Victory>) {
+    let quorum = merged.list(act).to_vec();
+    let told = (act.what == What::WinsEpoch).then_some(act.number);
+    // A round of its own comes before each victory: none since the last line means that this is about the same one.
+    let round = rounds.remove(&act.mon);
+    // One that is alone needs no votes: its epochs go up by one.
+    let more = u32::from(merged.mons.len() > 1 || round == Some(1));
+    let epoch = told.or(round.map(|round| round.saturating_add(more)));
+    let recent = found.iter_mut().rev().take_while(|victory| act.at.since(victory.at) < TOGETHER);
+    let mut recent = recent.filter(|victory| victory.winner == Some(act.mon));
+    let is_same = |victory: &&mut Victory| {
+        // Peons may have heard of it before the winner wrote it down.
+        let is_heard = !victory.is_told && epoch.is_none_or(|epoch| victory.epoch.is_none_or(|known| known == epoch));
+        is_heard || victory.quorum == quorum && round.is_none()
+    };
+    if let Some(victory) = recent.find(is_same) {
+        victory.epoch = told.or(victory.epoch).or(epoch);
+        if !victory.is_told {
+            (victory.at, victory.line) = (act.at, Some(act.line));
+        }
+        (victory.quorum, victory.is_told) = (quorum, true);
+        return;
+    }
+    found.push(Victory {
+        at: act.at,
+        is_timed: true,
+        winner: Some(act.mon),
+        quorum,
+        epoch,
+        is_told: true,
+        line: Some(act.line),
+    });
+}
+
+/// A peon's log tells who won, too.
+fn heard(merged: &Merged, act: &Act, found: &mut Vec<Victory>) {
+    let Some(winner) = act.peer else { return };
+    // The elector may still have the epoch of the round, which is odd.
+    let epoch = act.number.saturating_add(act.number % 2);
+    let quorum = merged.list(act).to_vec();
+    let recent = found.iter_mut().rev().take_while(|victory| act.at.since(victory.at) < 10 * TOGETHER);
+    for victory in recent.filter(|victory| victory.winner == Some(winner)) {
+        if victory.epoch.is_none_or(|known| known == epoch) {
+            victory.epoch = Some(epoch);
+            if victory.quorum.is_empty() {
+                victory.quorum = quorum;
+            }
+            return;
+        }
+    }
+    found.push(Victory {
+        at: act.at,
+        is_timed: true,
+        winner: Some(winner),
+        quorum,
+        epoch: Some(epoch),
+        is_told: false,
+        line: Some(act.line),
+    });
+}
+
+/// Where a monitor calls after a settled epoch that it hadn't seen when it called before, somebody had won.
+fn between(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
+    let mut epochs: BTreeSet<u32> = found.iter().filter_map(|victory| victory.epoch).collect();
+    let mut called: BTreeMap<usize, (Instant, u32)> = BTreeMap::new();
+    let mut more = Vec::new();
+    for act in &merged.acts {
+        let Some(epoch) = round(act) else { continue };
+        let before = called.insert(act.mon, (act.at, epoch));
+        let Some((since, earlier)) = before else { continue };
+        let is_settled = act.what == What::Round && act.number.is_multiple_of(2) && act.number > earlier;
+        let first = found.partition_point(|victory| victory.at <= since);
+        let is_known = found.get(first).is_some_and(|victory| victory.at <= act.at);
+        if is_settled && !is_known && epochs.insert(act.number) {
+            more.push(Victory {
+                at: since.plus(1),
+                is_timed: false,
+                winner: None,
+                quorum: Vec::new(),
+                epoch: Some(act.number),
+                is_told: false,
+                line: None,
+            });
+        }
+    }
+    more
+}
+
+/// Whoever is a peon after it called heard of a victory, even if no line tells whose.
+fn settled(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
+    let mut called: BTreeMap<usize, (Instant, Option<u32>)> = BTreeMap::new();
+    let mut more: Vec<Victory> = Vec::new();
+    for act in &merged.acts {
+        if is_call(act) {
+            called.insert(act.mon, (act.at, round(act)));
+        }
+        if act.what != What::Settled {
+            continue;
+        }
+        let Some((since, round)) = called.remove(&act.mon) else { continue };
+        let epoch = round.map(|round| round.saturating_add(round % 2));
+        let is_known = |victory: &Victory| {
+            epoch.is_some() && victory.epoch == epoch || (since..=act.at.plus(TOGETHER)).contains(&victory.at)
+        };
+        if !found.iter().chain(&more).any(is_known) {
+            let (at, quorum) = (since.plus(1), Vec::new());
+            more.push(Victory { at, is_timed: false, winner: act.peer, quorum, epoch, is_told: false, line: None });
+        }
+    }
+    more
+}
+
+/// Without rounds and victories, as `grep calling` leaves it: whoever goes on trying does so every few seconds.
+fn unsaid(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
+    let calls: Vec<&Act> = merged.acts.iter().filter(|act| is_call(act)).collect();
+    // Where others have a leader, one that is cut off may call for nothing.
+    if !found.is_empty() || calls.iter().any(|act| round(act).is_some()) {
+        return Vec::new();
+    }
+    let is_pause = |pair: &&[&Act]| pair[1].at.since(pair[0].at) > SOON;
+    let victory = |pair: &[&Act]| Victory {
+        at: pair[0].at.plus(1),
+        is_timed: false,
+        winner: None,
+        quorum: Vec::new(),
+        epoch: None,
+        is_told: false,
+        line: None,
+    };
+    calls.windows(2).filter(is_pause).map(victory).collect()
+}
+
+/// Who was in the map at a victory: the leader writes that down at once, and the health counts them.
+pub(in crate::input) fn members(merged: &Merged, at: Instant) -> Vec<usize> {
+    let later = &merged.acts[merged.acts.partition_point(|act| act.at < at)..];
+    let mut soon = later.iter().take_while(|act| act.at.since(at) <= SOON).take(1_000);
+    let told = soon.find(|act| matches!(act.what, What::Map | What::Lacks | What::Lacked));
+    let is_in = |mon: &usize| match told {
+        Some(act) if act.what == What::Map => merged.list(act).contains(mon),
+        Some(act) => merged.mons[*mon].first_rank.is_none_or(|rank| u32::from(rank) < act.number),
+        None => true,
+    };
+    (0..merged.mons.len()).filter(|mon| merged.mons[*mon].is_member()).filter(is_in).collect()
+}
+
+/// The epoch that everybody has seen before the next election is that of the last victory.
+fn name_epochs(merged: &Merged, found: &mut [Victory]) {
+    for place in 0..found.len() {
+        if found[place].epoch.is_some() {
+            continue;
+        }
+        let (from, to) = (found[place].at, found.get(place + 1).map(|next| next.at));
+        let first = merged.acts.partition_point(|act| act.at <= from);
+        let until = merged.acts[first..].iter().take_while(|act| to.is_none_or(|to| act.at < to));
+        let settled = |act: &&Act| act.what == What::Round && act.number.is_multiple_of(2) && act.number > 0;
+        let members = &found[place].quorum;
+        let seen = until.filter(settled).find(|act| members.contains(&act.mon)).map(|act| act.number);
+        found[place].epoch = seen.or_else(|| {
+            // Or the round that one of its members began, if the winner's own log is missing.
+            let since = place.checked_sub(1).map(|before| found[before].at);
+            let earlier = merged.acts[..first].iter().rev().take_while(|act| since.is_none_or(|since| act.at > since));
+            let rounds = earlier.filter(|act| members.contains(&act.mon)).filter_map(round);
+            rounds.max().map(|round| round.saturating_add(1))
+        });
+    }
+}
+
+/// Who led before the first victory that a log has, as far as it tells.
+pub(in crate::input) fn before(merged: &Merged, found: &[Victory]) -> Option<Victory> {
+    let first = found.first()?;
+    let acts = &merged.acts;
+    let (early, late) = acts.split_at(acts.partition_point(|act| act.at <= first.at));
+    let soon = late.iter().take_while(|act| act.at.since(first.at) <= SOON);
+    let health = soon.take(1_000).find(|act| matches!(act.what, What::Lacked | What::Lacks));
+    let leader = early.iter().find(|act| matches!(act.what, What::LeaseAckTimeout | What::AcceptTimeout));
+    let peons: Vec<usize> = early.iter().filter(|act| act.what == What::LeaseTimeout).map(|act| act.mon).collect();
+    let mut all = members(merged, first.at);
+    all.sort_by_key(|mon| merged.mons[*mon].rank.unwrap_or(u8::MAX));
+    // With the usual strategy the lowest rank leads: who is below it was out already.
+    if let Some(leader) = leader.and_then(|act| merged.mons.get(act.mon)) {
+        all.retain(|mon| merged.mons[*mon].rank.is_none_or(|rank| Some(rank) >= leader.rank));
+    }
+    let quorum = match health {
+        Some(act) if act.what == What::Lacked => merged.list(act).to_vec(),
+        _ if health.is_some() || leader.is_some() || !peons.is_empty() => all,
+        _ => return None,
+    };
+    let mut others = quorum.iter().copied().filter(|mon| !peons.contains(mon));
+    let gone = others.clone().find(|mon| !peons.is_empty() && !first.quorum.contains(mon));
+    let winner = leader.map(|act| act.mon).or(gone).or_else(|| others.next());
+    let at = acts.first()?.at.plus(-1);
+    Some(Victory { at, is_timed: false, winner, quorum, epoch: None, is_told: false, line: None })
+}

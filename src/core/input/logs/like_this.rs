@@ -1,0 +1,168 @@
+//! A simulated run with the rhythm of a recorded one, to try cures on.
+
+use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::run::{Finding, Kind, Run, When};
+use crate::mon::rank::MONITORS_MAX;
+use crate::mon::{MonId, Span, Time};
+use crate::scenario::{
+    Action, By, Edition, Every, HealLink, How, MonSpec, Scenario, Scripted, Session, Strategy, Then, default_addr,
+    limits, read,
+};
+use crate::text::{Lang, Phrase};
+
+/// By then the simulated monitors have a leader.
+const SETTLED: i64 = 12_000_000;
+/// The first release whose elections are those of today's.
+const MODERN: u32 = 15;
+/// How long a process of a crash loop is gone.
+const GONE: Span = Span::from_ms(1_400);
+/// Long enough for all leases to run out.
+const BUSY: i64 = 11_000_000;
+const ACTIONS_MAX: usize = 500;
+
+/// The scenario in which the same happens to the same monitors; `None`: nothing was found that could be done to them.
+pub fn like_this(run: &Run) -> Option<Scenario> {
+    let mons = run.members();
+    if mons.is_empty() || mons.len() > MONITORS_MAX {
+        return None;
+    }
+    let mut scenario = Scenario::of(mons.len());
+    for (place, (spec, mon)) in scenario.monitors.iter_mut().zip(&mons).enumerate() {
+        let name = run.name(*mon).to_owned();
+        *spec = MonSpec { name, addr: default_addr(place), ..MonSpec::nth(place) };
+    }
+    let major = |release: &str| release.split('.').next().and_then(|major| major.parse::<u32>().ok());
+    let releases = run.files.iter().map(|file| file.since).chain(run.release.as_deref());
+    // Zones are as new as today's elections.
+    let has_zones = run.files.iter().any(|file| file.entries > 0 && !file.lacks_zone && !file.lacks_year);
+    if has_zones || releases.filter_map(major).any(|major| major >= MODERN) {
+        scenario.edition = Edition::Modern;
+        scenario.strategy = strategy(run);
+    }
+    scenario.rank_order = scenario.usual_rank_order();
+    scenario.network.session = Session::Messenger;
+    scenario.title = Phrase::LogsLikeThis.with("mons", mons.len() as u64).text(Lang::En);
+    let begin = run.findings.iter().filter(|finding| is_played(finding.kind)).map(|finding| finding.when.from).min()?;
+    let mut play = Play { mons: &mons, begin, script: Vec::new(), every: Vec::new() };
+    for finding in run.findings.iter().filter(|finding| is_played(finding.kind)) {
+        play.finding(finding, run);
+    }
+    play.script.retain(|scripted| scripted.at.0 <= limits::TIME_MAX);
+    play.every.retain(|every| every.to.0.saturating_add(every.period.0) <= limits::TIME_MAX);
+    if play.script.is_empty() && play.every.is_empty() {
+        return None;
+    }
+    play.script.sort_by_key(|scripted| scripted.at);
+    play.script.truncate(ACTIONS_MAX);
+    (scenario.script, scenario.every) = (play.script, play.every);
+    // Names in logs may be none that a document can have.
+    read(&scenario.to_text()).ok()
+}
+
+/// With the strategy `classic` the lowest rank of a quorum leads.
+fn strategy(run: &Run) -> Strategy {
+    let is_lowest = |election: &super::Election| {
+        let rank = |mon: &usize| run.monitors[*mon].rank;
+        let lowest = election.quorum.as_ref().and_then(|quorum| quorum.iter().filter_map(rank).min());
+        lowest.is_none() || election.won_by.as_ref().and_then(rank) == lowest
+    };
+    if run.elections.iter().all(is_lowest) { Strategy::Classic } else { Strategy::Connectivity }
+}
+
+const fn is_played(kind: Kind) -> bool {
+    matches!(
+        kind,
+        Kind::CrashLoop
+            | Kind::BrokenLink
+            | Kind::CutOff
+            | Kind::ComesAndGoes
+            | Kind::Stop
+            | Kind::Crash
+            | Kind::DiskFull
+            | Kind::Shutdown
+            | Kind::Freeze
+            | Kind::Lost
+            | Kind::SlowStore
+            | Kind::Restart
+            | Kind::Back
+            | Kind::QuorumExit
+            | Kind::QuorumEnter
+    )
+}
+
+struct Play<'a> {
+    mons: &'a [usize],
+    begin: Instant,
+    script: Vec<Scripted>,
+    every: Vec<Every>,
+}
+
+impl Play<'_> {
+    fn time(&self, at: Instant) -> Time {
+        Time(u64::try_from(at.since(self.begin) + SETTLED).unwrap_or_default())
+    }
+
+    fn push(&mut self, at: Instant, action: Action) {
+        self.script.push(Scripted { at: self.time(at), action, by: By::Author });
+    }
+
+    fn finding(&mut self, finding: &Finding, run: &Run) {
+        let id = |mon: &usize| Some(MonId(self.mons.iter().position(|known| known == mon)? as u8));
+        let Some(ids) = finding.monitors.iter().map(id).collect::<Option<Vec<MonId>>>() else { return };
+        let Some(first) = ids.first().copied() else { return };
+        let at = middle(finding.when);
+        match finding.kind {
+            Kind::CrashLoop => {
+                let pauses = u64::from(finding.count.max(2)) - 1;
+                let (from, to) = (self.time(finding.when.from), self.time(finding.when.to));
+                let period = Span((to.since(from).0 / pauses).max(limits::PERIOD_MIN));
+                let then = vec![Then { after: GONE, action: Action::Restart(ids.clone()) }];
+                self.every.push(Every { period, from, to, action: Action::Kill(ids), then });
+            }
+            Kind::ComesAndGoes => {
+                let rounds = u64::from(finding.count.max(1));
+                let (from, to) = (self.time(finding.when.from), self.time(finding.when.to));
+                let period = Span((to.since(from).0 / rounds).max(30_000_000));
+                let then = vec![Then { after: Span(period.0 / 2), action: Action::Restart(ids.clone()) }];
+                self.every.push(Every { period, from, to: to.max(from), action: Action::Kill(ids), then });
+            }
+            Kind::BrokenLink if ids.len() == 2 => {
+                self.push(at, Action::Cut { from: first, to: ids[1], both: true, how: How::Drop });
+            }
+            Kind::CutOff => {
+                let all = (0..self.mons.len()).map(|place| MonId(place as u8));
+                let rest = all.filter(|mon| !ids.contains(mon)).collect();
+                self.push(at, Action::Partition { groups: vec![rest, ids], how: How::Drop });
+            }
+            Kind::Freeze => self.push(at, Action::Pause(ids)),
+            Kind::SlowStore => {
+                self.push(finding.when.from.plus(-BUSY), Action::Pause(ids.clone()));
+                self.push(finding.when.from, Action::Resume(ids));
+            }
+            Kind::Stop | Kind::Crash | Kind::DiskFull | Kind::Lost => self.push(at, Action::Kill(ids)),
+            Kind::Shutdown => self.push(at, Action::Terminate(ids)),
+            Kind::Restart => self.push(at, Action::Restart(ids)),
+            Kind::Back => {
+                let gone = |other: &&Finding| other.kind != Kind::Back && other.monitors == finding.monitors;
+                let before = run.findings.iter().filter(gone).filter(|other| other.when.from <= finding.when.to);
+                let action = match before.max_by_key(|other| other.when.from).map(|other| other.kind) {
+                    Some(Kind::BrokenLink) if ids.len() == 2 => {
+                        Action::Heal(Some(HealLink { from: first, to: ids[1], both: true }))
+                    }
+                    Some(Kind::CutOff) => Action::Heal(None),
+                    Some(Kind::Freeze) => Action::Resume(ids),
+                    Some(Kind::Lost) => Action::Restart(ids),
+                    _ => return,
+                };
+                self.push(at, action);
+            }
+            Kind::QuorumExit => self.push(at, Action::QuorumExit(first)),
+            Kind::QuorumEnter => self.push(at, Action::QuorumEnter(first)),
+            _ => {}
+        }
+    }
+}
+
+fn middle(when: When) -> Instant {
+    when.from.plus(when.to.since(when.from) / 2)
+}

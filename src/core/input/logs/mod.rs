@@ -1,0 +1,30 @@
+//! Logs of monitors, read as the run that they tell of.
+//!
+//! ```text
+//! pieces --unpack--> lines --around--> time, who, text --forms--> events
+//! events --merge, clocks--> one sequence --> victories --> elections, incidents --> outages, states, findings
+//! ```
+//!
+//! The first line is the work of `parse`, the second that of `analysis`.
+//!
+//! [`Reader`] is fed piece by piece, tells its progress, and gives a [`Run`] at the end. It does no I/O, so that a
+//! browser's worker can stream a file through it.
+
+mod analysis;
+mod is_log;
+pub mod json_lines;
+mod like_this;
+pub(super) mod parse;
+mod reader;
+mod run;
+
+pub use analysis::clocks::Clock;
+pub use analysis::merge::Mon;
+pub use analysis::votes::Vote;
+pub use is_log::is_log;
+pub use like_this::like_this;
+pub use parse::kept::Line;
+pub use parse::stamp::Instant;
+pub(super) use reader::LogReader;
+pub use reader::{Assumed, Window};
+pub use run::{Election, File, Finding, Kind, Outage, Reason, Run, State, Stretch, Sure, Trouble, When};

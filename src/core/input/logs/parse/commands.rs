@@ -1,0 +1,67 @@
+//! What people told the cluster to do, as far as elections feel it.
+
+/// Commands that change the monmap: every monitor probes again after them.
+pub(in crate::input) const OF_THE_MAP: [&str; 14] = [
+    "mon add",
+    "mon remove",
+    "mon rm",
+    "mon add disallowed_leader",
+    "mon rm disallowed_leader",
+    "mon set election_strategy",
+    "mon set_location",
+    "mon set_new_tiebreaker",
+    "mon set-addrs",
+    "mon set-rank",
+    "mon enable-msgr2",
+    "mon enable_stretch_mode",
+    "mon disable_stretch_mode",
+    "mon feature set",
+];
+
+/// Those of them that take a monitor out, by their places.
+pub(in crate::input) const REMOVE: [u32; 2] = [1, 2];
+
+/// What such a command is: `{"prefix": "mon remove", "name": "e"}`, `[{prefix=config-key set, key=field/0}]`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::input) enum Command<'a> {
+    /// The place of its words in the list above, and the monitor that it names.
+    Map(usize, &'a [u8]),
+    /// Another that writes, by its words.
+    Write(&'a [u8]),
+}
+
+pub(in crate::input) fn read(text: &[u8]) -> Option<Command<'_>> {
+    let prefix = argument(text, b"prefix")?;
+    if let Some(place) = OF_THE_MAP.iter().position(|words| words.as_bytes() == prefix) {
+        return Some(Command::Map(place, argument(text, b"name").unwrap_or_default()));
+    }
+    let last = prefix.rsplit(|byte| *byte == b' ').next()?;
+    [&b"set"[..], b"put", b"rm", b"create", b"add"].contains(&last).then_some(Command::Write(prefix))
+}
+
+fn argument<'a>(text: &'a [u8], name: &[u8]) -> Option<&'a [u8]> {
+    let at = memchr::memmem::find(text, name)? + name.len();
+    let value = text[at..].strip_prefix(b"\"").unwrap_or(&text[at..]);
+    let value = value.strip_prefix(b":").or_else(|| value.strip_prefix(b"="))?.trim_ascii_start();
+    let end: &[u8] = if value.starts_with(b"\"") { b"\"" } else { b",}]" };
+    let value = value.strip_prefix(b"\"").unwrap_or(value);
+    value.split(|byte| end.contains(byte)).next()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn both_ways_to_print_a_command_are_read() {
+        for (text, command) in [
+            (r#"[{"prefix": "mon remove", "name": "e"}]"#, Some(Command::Map(1, b"e"))),
+            (r#"{"prefix": "mon set election_strategy", "strategy": "disallow"}"#, Some(Command::Map(5, b""))),
+            ("[{prefix=config-key set, key=field/0}]", Some(Command::Write(b"config-key set"))),
+            (r#"[{"prefix": "quorum_status", "format": "json"}]"#, None),
+            ("cmd", None),
+        ] {
+            assert_eq!(read(text.as_bytes()), command, "{text}");
+        }
+    }
+}

@@ -1,0 +1,129 @@
+//! What a line says, once it is understood.
+
+use crate::input::logs::parse::stamp::Instant;
+
+/// Whom a line names.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::input) enum Who {
+    #[default]
+    Nobody,
+    /// The place of its name among all names.
+    Name(u16),
+    Rank(u8),
+    /// Whoever writes this log.
+    Owner,
+}
+
+/// What the table of forms makes of a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::input) enum What {
+    /// The last line before a silence.
+    Silent,
+
+    Starts,
+    /// Systemd starts it.
+    Launched,
+    FirstBoot,
+    Terminated,
+    Crashed,
+    DiskFull,
+    Exits,
+    Enters,
+    Absent,
+    Commands,
+    /// Commands that write, many at a time.
+    Writes,
+    Joins,
+    Removed,
+    /// It had been removed before it started.
+    NotInMap,
+
+    LeaseTimeout,
+    LeaseAckTimeout,
+    CollectTimeout,
+    AcceptTimeout,
+
+    Calls,
+    Round,
+    RoundBumped,
+    Proposed,
+    OldProposal,
+    Defers,
+    Acked,
+    Wins,
+    WinsEpoch,
+    Follows,
+    Victory,
+
+    /// This monitor has this rank from here on.
+    Ranked,
+    Map,
+    Outside,
+    /// Another one answers, and says who is in the quorum.
+    Probed,
+    /// The quorum was this one until now; it is this one, and was whole before.
+    Lacked,
+    Lacks,
+    Skewed,
+    /// This monitor is a peon, or leads, for the first time since it called.
+    Settled,
+    /// It runs, and looks for a quorum.
+    Seeks,
+    /// The monitors that it hears belong to another cluster.
+    Foreign,
+    /// What another one sent came from the future.
+    Future,
+    /// A lease was over when it came.
+    LateLease,
+    /// The kernel ended the process to get memory; systemd saw it end.
+    OutOfMemory,
+    Ended,
+    /// A sign of life: what else it says doesn't matter here.
+    Runs,
+}
+
+impl What {
+    /// Does a process end with it?
+    pub(in crate::input) const fn ends(self) -> bool {
+        matches!(
+            self,
+            Self::Terminated
+                | Self::Crashed
+                | Self::DiskFull
+                | Self::OutOfMemory
+                | Self::Ended
+                | Self::Removed
+                | Self::NotInMap
+        )
+    }
+}
+
+/// Where a line about an event stood.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::input) enum Seen {
+    /// In the log of the monitor itself, with its clock.
+    #[default]
+    Own,
+    /// In the log of the cluster, with its clock.
+    Copy,
+    /// The same, but with the time at which it arrived there.
+    Late,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(in crate::input) struct Event {
+    pub(in crate::input) at: Instant,
+    pub(in crate::input) what: What,
+    pub(in crate::input) who: Who,
+    /// Whom else it names: who proposed, who leads.
+    pub(in crate::input) peer: Who,
+    pub(in crate::input) seen: Seen,
+    /// Was Paxos in the middle of a write?
+    pub(in crate::input) is_writing: bool,
+    /// The epoch, or whatever number the form has; 0: none.
+    pub(in crate::input) number: u32,
+    /// The place of the quorum, or of whatever list the form has, among all lists; 0: none.
+    pub(in crate::input) list: u32,
+    /// The place of its line among those that were kept.
+    pub(in crate::input) line: u32,
+}

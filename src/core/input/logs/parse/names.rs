@@ -1,0 +1,156 @@
+//! The monitors that logs name, and lists of them.
+
+use std::collections::BTreeMap;
+
+use crate::input::logs::parse::event::Who;
+
+/// More names than any cluster has: damaged logs invent them.
+const NAMES_MAX: usize = 1_000;
+const NAME_LENGTH_MAX: usize = 64;
+const LISTS_MAX: usize = 100_000;
+
+#[derive(Debug)]
+pub(in crate::input) struct Names {
+    names: Vec<String>,
+    lists: Vec<Vec<Who>>,
+    known: BTreeMap<Vec<u8>, u32>,
+    /// The rank that each had last.
+    ranks: BTreeMap<Who, u8>,
+    /// Do ranks follow the addresses?
+    pub(in crate::input) are_ranks_old: bool,
+    /// The addresses that a map gave them.
+    pub(in crate::input) addresses: BTreeMap<Who, String>,
+}
+
+impl Default for Names {
+    fn default() -> Self {
+        Self {
+            names: Vec::new(),
+            lists: vec![Vec::new()],
+            known: BTreeMap::new(),
+            ranks: BTreeMap::new(),
+            are_ranks_old: false,
+            addresses: BTreeMap::new(),
+        }
+    }
+}
+
+impl Names {
+    pub(in crate::input) fn name(&mut self, name: &[u8]) -> Who {
+        let name = name.strip_prefix(b"mon.").unwrap_or(name);
+        let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
+        if name.is_empty() || name.len() > NAME_LENGTH_MAX || !name.iter().all(is_name) {
+            return Who::Nobody;
+        }
+        if let Some(at) = self.names.iter().position(|known| known.as_bytes() == name) {
+            return Who::Name(at as u16);
+        }
+        if self.names.len() >= NAMES_MAX {
+            return Who::Nobody;
+        }
+        self.names.push(String::from_utf8_lossy(name).into_owned());
+        Who::Name(self.names.len() as u16 - 1)
+    }
+
+    /// Whose log a file is, by its name: `ceph-mon.a.log.1.gz`.
+    pub(in crate::input) fn owner_of(&mut self, file: &[u8]) -> Who {
+        let name = file.rsplit(|byte| matches!(byte, b'/' | b'\\')).next().unwrap_or_default();
+        let name = name.strip_prefix(b"ceph-").unwrap_or(name);
+        let Some(name) = name.strip_prefix(b"mon.") else { return Who::Nobody };
+        let Some(end) = memchr::memmem::find(name, b".log") else { return Who::Nobody };
+        self.name(&name[..end])
+    }
+
+    /// Notes which rank a monitor has; true: it had another, or none.
+    pub(in crate::input) fn is_new_rank(&mut self, who: Who, rank: u8) -> bool {
+        self.ranks.insert(who, rank) != Some(rank)
+    }
+
+    pub(in crate::input) fn text(&self, place: u16) -> &str {
+        self.names.get(usize::from(place)).map_or("", String::as_str)
+    }
+
+    /// The place of a list: `a,b,c`, `0,1,2`, `mon.b, mon.c`.
+    pub(in crate::input) fn list(&mut self, text: &[u8], are_ranks: bool) -> u32 {
+        let key = [if are_ranks { b"#" } else { b"=" }, text].concat();
+        if let Some(known) = self.known.get(&key) {
+            return *known;
+        }
+        let words = text.split(|byte| matches!(byte, b',' | b' ')).filter(|word| !word.is_empty());
+        let mut list: Vec<Who> = Vec::new();
+        for word in words {
+            match if are_ranks { rank(word) } else { self.name(word) } {
+                // What follows is no part of the list any more.
+                Who::Nobody => break,
+                who if list.contains(&who) => {}
+                who => list.push(who),
+            }
+        }
+        if list.is_empty() || self.lists.len() >= LISTS_MAX {
+            return 0;
+        }
+        self.lists.push(list);
+        let place = self.lists.len() as u32 - 1;
+        self.known.insert(key, place);
+        place
+    }
+
+    pub(in crate::input) fn members(&self, list: u32) -> &[Who] {
+        self.lists.get(list as usize).map_or(&[], Vec::as_slice)
+    }
+
+    /// `{a=10.0.0.1:6789/0,b=[v2:10.0.0.2:3300/0,v1:10.0.0.2:6789/0]} removed_ranks: {}`
+    pub(in crate::input) fn map(&mut self, text: &[u8]) -> u32 {
+        let Some(text) = text.strip_prefix(b"{") else { return 0 };
+        let text = String::from_utf8_lossy(text.split(|byte| *byte == b'}').next().unwrap_or_default());
+        let mut rest = text.as_ref();
+        let mut names: Vec<&str> = Vec::new();
+        while let Some((name, after)) = rest.split_once('=') {
+            let address = &after[..address_length(after)];
+            rest = after[address.len()..].trim_start_matches(',');
+            let who = self.name(name.as_bytes());
+            if who != Who::Nobody {
+                names.push(name);
+                self.addresses.insert(who, plain(address).to_owned());
+            }
+        }
+        self.list(names.join(",").as_bytes(), false)
+    }
+}
+
+/// Commas within brackets are part of it: `[v2:[2001:db8::1]:3300/0,v1:[2001:db8::1]:6789/0],b=…`
+fn address_length(text: &str) -> usize {
+    let mut open = 0_usize;
+    let mut is_end = |letter: char| {
+        match letter {
+            '[' => open += 1,
+            ']' => open = open.saturating_sub(1),
+            _ => {}
+        }
+        letter == ',' && open == 0
+    };
+    text.find(&mut is_end).unwrap_or(text.len())
+}
+
+/// Of several addresses the older protocol's, without its nonce.
+fn plain(address: &str) -> &str {
+    let address = if address.starts_with("[v") { address.trim_start_matches('[') } else { address };
+    let one = address.split(',').find_map(|one| one.strip_prefix("v1:"));
+    let one = one.unwrap_or_else(|| address.split(',').next().unwrap_or_default());
+    one.trim_start_matches("v2:").split('/').next().unwrap_or_default()
+}
+
+pub(in crate::input) fn rank(text: &[u8]) -> Who {
+    let digits = text.len();
+    if !(1..=3).contains(&digits) || !text.iter().all(u8::is_ascii_digit) {
+        return Who::Nobody;
+    }
+    let number = text.iter().fold(0_u32, |number, digit| number * 10 + u32::from(digit - b'0'));
+    u8::try_from(number).map_or(Who::Nobody, Who::Rank)
+}
+
+/// The number with which a text begins; 0 if with none.
+pub(in crate::input) fn number(text: &[u8]) -> u32 {
+    let digits = text.iter().take_while(|byte| byte.is_ascii_digit());
+    digits.fold(0_u32, |number, digit| number.saturating_mul(10).saturating_add(u32::from(digit - b'0')))
+}

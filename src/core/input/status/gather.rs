@@ -1,0 +1,170 @@
+//! Goes through a text, and through texts inside it, and hands what it finds to the readers of the commands.
+
+use super::commands::{FORMS, Form, Lines, text_of};
+use super::merge::Merged;
+use super::objects::{Piece, pieces};
+use super::{xml, yaml};
+use crate::input::status::import::hint;
+use crate::scenario::syntax::json::parse;
+use crate::scenario::syntax::{Data, DocError, Node, Place, Value};
+use crate::text::Phrase;
+
+/// Tools put a text into an answer, others put that into a log.
+const DEPTH_MAX: usize = 4;
+
+/// What the text is called where a log has an object for each line.
+const LOGGED: [&str; 3] = ["\"log\"", "\"MESSAGE\"", "\"message\""];
+
+pub(super) fn gather(text: &str, depth: usize, into: &mut Merged) {
+    let mut rest = String::with_capacity(text.len());
+    let mut from = 0;
+    let mut logged: Vec<String> = Vec::new();
+    let mut named: Vec<Value> = Vec::new();
+    for piece in pieces(text) {
+        let end = piece.start + piece.text.len();
+        rest.push_str(&text[from..piece.start]);
+        // Lines keep their numbers.
+        rest.extend(piece.text.matches('\n'));
+        from = end;
+        let is_line = LOGGED.iter().any(|name| piece.text.contains(name));
+        if !is_of_monitors(piece.text) && !is_line {
+            continue;
+        }
+        let value = piece.value();
+        if let Ok(value) = &value
+            && is_line
+        {
+            let said = LOGGED.iter().find_map(|name| text_of(&Node::root(value), name.trim_matches('"')));
+            logged.extend(said.map(|said| said.trim_end_matches('\n').to_owned()));
+        }
+        match value {
+            Ok(value) if is_torn_out(&value, text, &piece) => {
+                into.damaged(DocError::new(first_field(&rest).unwrap_or(value.at), Phrase::GivenTornOut));
+            }
+            // One monitor after the other, as `jq '.[]'` prints them: that is a list.
+            Ok(value) if is_one_of_several(&value) => {
+                named.push(value);
+            }
+            Ok(value) => look_into(&Node::root(&value), depth, into),
+            Err(error) if !piece.text.contains("mons") => drop(error),
+            Err(error) => {
+                let place = Place { line: error.line, column: error.column };
+                into.damaged(DocError::new(place, Phrase::GivenDamaged.with("what", error.said.clone())));
+            }
+        }
+    }
+    rest.push_str(&text[from..]);
+    if hint::is_cut_off(&rest) {
+        // These are the first entries of a monmap whose end is missing, not a smaller cluster.
+        named.retain(|value| Node::root(value).get("rank").is_none());
+    }
+    if let Some(value) = if named.len() > 1 { Some(named.into()) } else { named.pop() } {
+        look_into(&Node::root(&value), depth, into);
+    }
+    if logged.len() > 1 && depth < DEPTH_MAX {
+        gather(&logged.join("\n"), depth + 1, into);
+    }
+    if depth == 0 && hint::is_cut_off(&rest) {
+        into.damaged(DocError::new(first_field(&rest).unwrap_or_else(|| end_of(&rest)), Phrase::PrintedCutOff));
+    }
+    for text in escaped(&rest).filter(|_| depth < DEPTH_MAX) {
+        gather(&text, depth + 1, into);
+    }
+    for value in yaml::values(&rest).iter().chain(&xml::values(&rest)) {
+        look_into(&Node::root(value), depth, into);
+    }
+    let lines: Vec<&str> = rest.lines().collect();
+    for at in 0..lines.len() {
+        if !["mon", "epoch ", "=", "uorum", "MicroCeph"].iter().any(|word| lines[at].contains(word)) {
+            continue;
+        }
+        let found = FORMS.iter().find_map(|(command, form)| {
+            let Form::Line(words, read) = form else { return None };
+            let fits = words.iter().all(|word| lines[at].contains(word));
+            Some((*command, fits.then(|| read(&Lines { all: &lines, at })).flatten()?))
+        });
+        if let Some((command, found)) = found {
+            into.add(command, found);
+        }
+    }
+}
+
+/// Texts with JSON inside, as logs put them in quotes: `msg="{\"name\": \"a\"}"`.
+fn escaped(text: &str) -> impl Iterator<Item = String> {
+    let mut rest = text;
+    std::iter::from_fn(move || {
+        let begins = rest.find("{\\\"")?;
+        let inside = &rest[begins..];
+        let mut before = ' ';
+        let ends = inside.find(|sign| {
+            let is_end = sign == '\n' || sign == '"' && before != '\\';
+            before = sign;
+            is_end
+        });
+        let (inside, after) = inside.split_at(ends.unwrap_or(inside.len()));
+        rest = after;
+        let value = parse(&["\"", inside, "\""].concat()).ok();
+        Some(value.and_then(|value| Node::root(&value).as_text().map(str::to_owned)).unwrap_or_default())
+    })
+}
+
+fn is_one_of_several(value: &Value) -> bool {
+    let has = |name: &str| Node::root(value).get(name).is_some();
+    (has("name") || has("daemon_id")) && !has("monmap") && !has("mons")
+}
+
+fn is_of_monitors(text: &str) -> bool {
+    ["mon", "\"ceph_version\"", ":6789", ":3300"].iter().any(|word| text.contains(word))
+}
+
+/// Looks for what Ceph printed in a value; in what is inside it if it is none itself.
+fn look_into(node: &Node<'_>, depth: usize, into: &mut Merged) {
+    let first = node.value.items().first().map(Node::root);
+    let has = |name: &&str| first.as_ref().unwrap_or(node).get(name).is_some();
+    let found = FORMS.iter().find_map(|(command, form)| {
+        let Form::Object(fields, read) = form else { return None };
+        Some((*command, fields.iter().all(has).then(|| read(node)).flatten()?))
+    });
+    if let Some((command, found)) = found {
+        return into.add(command, found);
+    }
+    match &node.value.data {
+        Data::Text(text) if depth < DEPTH_MAX && is_of_monitors(text) => gather(text, depth + 1, into),
+        Data::Object(fields) => fields.iter().for_each(|field| look_into(&Node::root(&field.value), depth, into)),
+        Data::List(items) => {
+            // Ansible prints a text as a list of its lines.
+            let lines: Option<Vec<&str>> = items.iter().map(|item| Node::root(item).as_text()).collect();
+            match lines {
+                Some(lines) if lines.len() > 1 && depth < DEPTH_MAX => gather(&lines.join("\n"), depth + 1, into),
+                _ => items.iter().for_each(|item| look_into(&Node::root(item), depth, into)),
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Is this the map out of something larger that can't be read as a whole? Without what stood around it nobody knows who
+/// is alive. (`ceph mon dump` has a quorum beside its map.)
+fn is_torn_out(value: &Value, text: &str, piece: &Piece<'_>) -> bool {
+    let node = Node::root(value);
+    if node.get("mons").is_none() || node.get("quorum").is_some() {
+        return false;
+    }
+    let name = text[..piece.start].trim_end().strip_suffix(':').map(str::trim_end);
+    name.is_some_and(|name| name.ends_with('"') || name.ends_with("monmap"))
+        || text[piece.start + piece.text.len()..].trim_start().starts_with('}')
+}
+
+/// Where a field begins a line: what comes before the first one is missing, too.
+fn first_field(text: &str) -> Option<Place> {
+    let is_field = |line: &str| line.trim_start().starts_with('"') && line.contains("\":");
+    let (index, line) = text.lines().enumerate().find(|(_, line)| is_field(line))?;
+    Some(Place { line: index as u32 + 1, column: (line.len() - line.trim_start().len()) as u32 + 1 })
+}
+
+/// The place behind the last sign of a text.
+pub(super) fn end_of(text: &str) -> Place {
+    let text = text.trim_end();
+    let last = text.lines().last().unwrap_or_default();
+    Place { line: text.lines().count() as u32, column: last.chars().count() as u32 + 1 }
+}

@@ -1,0 +1,199 @@
+//! Ceph's text forms: `ceph mon dump` line by line, and `ceph mon stat` (which older releases print inside
+//! `ceph status`, too).
+
+use super::hint::instead;
+use super::{Import, Location, Member, build, strategy};
+use crate::mon::{Rank, RankSet};
+use crate::scenario::syntax::{DocError, Place};
+use crate::scenario::{Edition, Scenario, addr_key};
+use crate::text::{Phrase, Said};
+
+pub(crate) fn read(text: &str) -> Option<Result<Scenario, DocError>> {
+    let (line, import) = stat(text).or_else(|| dump(text))?;
+    let place = Place { line, column: 1 };
+    let import = import.map_err(|said| DocError::new(place, said));
+    Some(import.and_then(|import| build(import).map_err(|error| error.at(place))))
+}
+
+pub(crate) type Found = Option<(u32, Result<Import, Said>)>;
+
+/// The newest of the maps in a text: `ceph mon dump` can print older ones, too.
+fn dump(text: &str) -> Found {
+    let begins = |line: &str| line.trim().strip_prefix("epoch ").is_some_and(|epoch| epoch.parse::<u64>().is_ok());
+    let starts: Vec<usize> = text.lines().enumerate().filter(|(_, line)| begins(line)).map(|(nth, _)| nth).collect();
+    if starts.len() < 2 {
+        return one_dump(text);
+    }
+    let lines: Vec<&str> = text.lines().collect();
+    let ends = starts.iter().skip(1).copied().chain([lines.len()]);
+    let maps = starts.iter().zip(ends).filter_map(|(from, to)| {
+        let (line, import) = one_dump(&lines[*from..to].join("\n"))?;
+        Some((line + *from as u32, import))
+    });
+    let epoch = |import: &Result<Import, Said>| import.as_ref().ok().and_then(|import| import.monmap_epoch);
+    let (mut newest, mut count): (Found, u64) = (None, 0);
+    for map in maps {
+        count += 1;
+        newest = match newest {
+            Some(best) if epoch(&map.1) <= epoch(&best.1) => Some(best),
+            _ => Some(map),
+        };
+    }
+    let (line, mut import) = newest?;
+    if let Ok(import) = &mut import
+        && count > 1
+    {
+        let epoch = import.monmap_epoch.unwrap_or_default();
+        import.remarks.push(Phrase::PrintedNewest.with("count", count).with("epoch", epoch));
+    }
+    Some((line, import))
+}
+
+/// `0: 10.0.0.1:6789/0 mon.a` and what stands around such lines.
+pub(crate) fn one_dump(text: &str) -> Found {
+    let mut import = Import { command: "ceph mon dump", ..Import::default() };
+    let mut first = None;
+    let mut refused = None;
+    for (index, line) in text.lines().enumerate() {
+        let line = line.trim();
+        let after = |name: &str| line.strip_prefix(name)?.trim_start_matches(':').trim().split(' ').next();
+        if let Some((rank, member)) = dump_line(line, &mut import) {
+            first.get_or_insert(index as u32 + 1);
+            if rank != import.mons.len() {
+                let order = Phrase::PrintedRankOrder.with("expected", import.mons.len() as u64);
+                return Some((index as u32 + 1, Err(order.with("found", rank as u64))));
+            }
+            import.mons.push(member);
+        } else if let Some(word) = after("epoch ") {
+            import.monmap_epoch = import.number("epoch", word);
+        } else if let Some(word) = after("election_strategy") {
+            import.edition = Edition::Modern;
+            match import.number("election_strategy", word).map(strategy) {
+                Some(Ok(known)) => import.strategy = known,
+                Some(Err(said)) => refused = Some((index as u32 + 1, Err(said))),
+                None => {}
+            }
+        } else if let Some(names) = line.strip_prefix("disallowed_leaders ") {
+            names.clone_into(&mut import.disallowed);
+        } else if let Some(word) = after("stretch_mode_enabled ") {
+            import.stretch = import.number("stretch_mode_enabled", word) == Some(1);
+        } else if let Some(name) = after("tiebreaker_mon ") {
+            name.clone_into(&mut import.tiebreaker);
+        } else if let Some(names) = line.strip_prefix("stretch_marked_down_mons ") {
+            names.clone_into(&mut import.marked_down);
+        } else if let Some(word) = after("min_mon_release ") {
+            import.min_release = import.number("min_mon_release", word).unwrap_or_default();
+        } else if let Some(fsid) = after("fsid ") {
+            import.fsid = Some(fsid.to_owned());
+        }
+    }
+    refused.or(Some((first?, Ok(import))))
+}
+
+fn dump_line(line: &str, import: &mut Import) -> Option<(usize, Member)> {
+    let (rank, rest) = line.split_once(": ")?;
+    let rank = rank.parse().ok()?;
+    let (addr, rest) = rest.split_once(" mon.")?;
+    let name = rest.split([';', ' ']).next()?;
+    let mut member = Member::new(name, addr.trim());
+    for said in rest.split(';').skip(1) {
+        let mut number = |name, word| import.number(name, word).unwrap_or_default();
+        match said.trim().split_once(' ') {
+            Some(("crush_location", location)) => member.location = Location::of_text(location),
+            Some(("priority", word)) => member.priority = number("priority", word),
+            Some(("weight", word)) => member.weight = number("weight", word),
+            _ => {}
+        }
+    }
+    Some((rank, member))
+}
+
+impl Import {
+    fn number(&mut self, name: &str, word: &str) -> Option<u64> {
+        self.if_read(name, word.trim().parse().ok())
+    }
+}
+
+/// `e1: 3 mons at {a=…,b=…,c=…}, election epoch 6, leader 0 a, quorum 0,1,2 a,b,c`
+pub(crate) fn stat(text: &str) -> Found {
+    let (before, rest) = text.split_once(" mons at {")?;
+    let (inside, after) = rest.split_once('}')?;
+    let line = before.lines().count().max(1) as u32;
+    let mut import = Import { command: "ceph mon stat", ..Import::default() };
+    if after.trim_start().starts_with("removed_ranks") {
+        import.edition = Edition::Modern;
+    }
+    if before.contains("monmap e") {
+        import.command = "ceph status";
+    }
+    let epoch = before.rsplit('e').next()?.split(':').next()?;
+    import.monmap_epoch = epoch.parse().ok();
+    import.election_epoch = number_after(after, "election epoch ");
+    let mut listed = Vec::new();
+    for entry in split_outside_brackets(inside) {
+        let Some((name, addr)) = entry.split_once('=') else {
+            let found = Phrase::DocWord.with("word", entry);
+            return Some((line, Err(Phrase::DocExpected.with("expected", Phrase::PrintedMember).with("found", found))));
+        };
+        listed.push(Member::new(name.trim(), addr.trim()));
+    }
+    Some((line, in_rank_order(&mut import, listed, after).map(|()| import)))
+}
+
+/// This form is sorted by name. The quorum says who has which rank; the ranks that are left go to the others in
+/// order of their addresses, as luminous gives them.
+fn in_rank_order(import: &mut Import, mut listed: Vec<Member>, after: &str) -> Result<(), Said> {
+    let quorum = after.split_once("quorum ").map(|(_, quorum)| quorum);
+    let mut words = quorum.unwrap_or_default().split_whitespace();
+    let (ranks, names) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+    let mut places: Vec<Option<Member>> = vec![None; listed.len()];
+    let mut set = RankSet::EMPTY;
+    for (rank, name) in ranks.split(',').zip(names.split(',')) {
+        let place = rank.parse::<usize>().ok().filter(|rank| *rank < places.len());
+        let member = listed.iter().position(|member| member.name == name);
+        let (Some(place), Some(member)) = (place, member) else {
+            continue;
+        };
+        set.insert(Rank(place as u8));
+        places[place] = Some(listed.swap_remove(member));
+    }
+    let key = |member: &Member| (addr_key(&member.addr), member.name.clone());
+    let keys: Vec<_> = listed.iter().map(key).collect();
+    listed.sort_by_cached_key(|member| keys.iter().filter(|other| **other < key(member)).count() as u64);
+    let mut others = listed.into_iter();
+    import.mons = places.into_iter().filter_map(|place| place.or_else(|| others.next())).collect();
+    // A line that was cut off or folded has fewer names than ranks.
+    import.quorum = (set.len() == ranks.split(',').count()).then_some(set);
+    import.is_quorum_assumed = import.quorum.is_none();
+    let disallowed = after.split_once("disallowed_leaders: {").is_some_and(|(_, rest)| !rest.starts_with('}'));
+    let leader: Option<usize> = number_after(after, "leader ").map(|rank| rank as usize);
+    if let Some(member) = leader.and_then(|leader| import.mons.get(leader)) {
+        import.leader.clone_from(&member.name);
+    }
+    if disallowed || leader.is_some_and(|leader| set.first().is_some_and(|first| first.index() != leader)) {
+        return Err(instead(Phrase::PrintedNotClassic.into()));
+    }
+    import.guess_edition();
+    if import.edition == Edition::Modern {
+        import.remarks.push(Phrase::PrintedGuessed.with("command", import.command));
+    }
+    Ok(())
+}
+
+fn number_after(text: &str, words: &str) -> Option<u64> {
+    let rest = text.split_once(words)?.1;
+    rest[..rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len())].parse().ok()
+}
+
+/// Splits at commas that stand in no brackets.
+fn split_outside_brackets(text: &str) -> impl Iterator<Item = &str> {
+    let mut depth = 0;
+    text.split(move |c| {
+        match c {
+            '[' => depth += 1,
+            ']' => depth -= 1,
+            _ => {}
+        }
+        c == ',' && depth == 0
+    })
+}

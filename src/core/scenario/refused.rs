@@ -1,0 +1,111 @@
+//! What Ceph would refuse of a scenario. Here it runs all the same: people try things out, and what they saved goes on.
+
+use crate::mon::release::options::{OPTIONS, OptionInfo};
+use crate::scenario::syntax::Number;
+use crate::scenario::{Scenario, Strategy};
+use crate::text::{Phrase, Said};
+
+/// An option, and the smallest and the largest value that Ceph takes: as they are stored here, and as it says them.
+type Range = (&'static str, (u64, u64), [&'static str; 2]);
+
+const RANGES: &[Range] = &[
+    ("mon_lease_renew_interval_factor", (0, 999), ["", "1"]),
+    ("mon_lease_ack_timeout_factor", (1_001, 100_000), ["1.0001", "100"]),
+    ("mon_con_tracker_score_halflife", (60_000_000, u64::MAX), ["60", ""]),
+    ("mon_con_tracker_persist_interval", (1, 100_000), ["1", "100000"]),
+    ("mon_stretch_cluster_recovery_ratio", (510, 1_000), ["0.51", "1"]),
+    ("mon_stretch_recovery_min_wait", (1_000_000, u64::MAX), ["1", ""]),
+];
+
+#[doc(hidden)]
+impl Scenario {
+    pub fn refused_by_ceph(&self) -> Vec<Said> {
+        let mut refused = Vec::new();
+        if self.tiebreaker.is_some() && self.strategy != Strategy::Connectivity {
+            let strategy = self.strategy.name();
+            refused.push(Phrase::CephRefusesStretch.with("strategy", strategy));
+        }
+        for range in RANGES {
+            let option = OPTIONS.iter().find(|option| option.name == range.0);
+            refused.extend(option.and_then(|option| refuses(range, option, self)));
+        }
+        refused
+    }
+}
+
+fn refuses((name, (least, most), says): &Range, option: &OptionInfo, of: &Scenario) -> Option<Said> {
+    let stored = option.get(&of.options);
+    if (*least..=*most).contains(&stored) {
+        return None;
+    }
+    let (scale, _) = crate::scenario::limits::of_option(option.unit);
+    let value = Number::millionths(stored * u64::from(1_000_000 / scale)).to_string();
+    let [lowest, highest] = *says;
+    let range = match (lowest, highest) {
+        ("", _) => Phrase::CephBelow,
+        (_, "") => Phrase::CephAtLeast,
+        _ => Phrase::CephBetween,
+    };
+    let range = range.with("lowest", lowest).with("highest", highest);
+    Some(Phrase::CephRefusesOption.with("value", value).with("name", *name).with("range", range))
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::scenario::read;
+    use crate::text::Lang;
+
+    fn refused(document: &str) -> Vec<String> {
+        let said = read(document).expect("a scenario").refused_by_ceph();
+        said.iter().map(|said| said.text(Lang::En)).collect()
+    }
+
+    #[test]
+    fn a_value_that_ceph_refuses_runs_and_is_told() {
+        let all = "here it runs all the same.";
+        for (line, says) in [
+            ("mon_lease_renew_interval_factor 0.999", ""),
+            (
+                "mon_lease_renew_interval_factor 1",
+                "Ceph refuses 1 for mon_lease_renew_interval_factor: it accepts less than 1.",
+            ),
+            (
+                "mon_lease_ack_timeout_factor 0.5",
+                "Ceph refuses 0.5 for mon_lease_ack_timeout_factor: it accepts 1.0001 to 100.",
+            ),
+            ("mon_con_tracker_score_halflife 60", ""),
+            (
+                "mon_con_tracker_score_halflife 59.5",
+                "Ceph refuses 59.5 for mon_con_tracker_score_halflife: it accepts 60 or more.",
+            ),
+            (
+                "mon_con_tracker_persist_interval 0",
+                "Ceph refuses 0 for mon_con_tracker_persist_interval: it accepts 1 to 100000.",
+            ),
+            (
+                "mon_stretch_cluster_recovery_ratio 0.5",
+                "Ceph refuses 0.5 for mon_stretch_cluster_recovery_ratio: it accepts 0.51 to 1.",
+            ),
+            (
+                "mon_stretch_recovery_min_wait 0.5",
+                "Ceph refuses 0.5 for mon_stretch_recovery_min_wait: it accepts 1 or more.",
+            ),
+        ] {
+            let said = refused(&["monitors 3\nedition modern\noption ", line].concat());
+            if says.is_empty() {
+                assert!(said.is_empty(), "{line}: {said:?}");
+            } else {
+                assert_eq!(said.len(), 1, "{line}");
+                assert!(said[0].starts_with(says), "{line}: {said:?}");
+                assert!(said[0].to_lowercase().ends_with(all), "{line}: {said:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_stretch_cluster_elects_by_its_scores() {
+        let stretch = "monitors 3\nedition modern\ntiebreaker 2\n";
+        assert_eq!(refused(stretch).len(), 1);
+        assert_eq!(refused(&[stretch, "strategy connectivity"].concat()).len(), 0);
+    }
+}
