@@ -73,6 +73,12 @@ phrases! {
     LogsCheckMemory = "On the host of {mon}, check free memory: `{command}`",
     LogsCheckDisk = "On the host of {mon}, check free disk space: `{command}`",
 
+    // Files that cannot be decoded. These are clauses of a longer message.
+    DecodeArchive = "this file is in {format} format, which monscope does not read",
+    DecodeUnpack = "unpack it first with `{command}`",
+    DecodeTruncated = "this compressed file or archive is truncated",
+    DecodeDamaged = "this compressed file or archive is corrupt",
+
     // What was assumed, or couldn't be read.
     LogsNoLog = "{file}: no line of it begins with a time, so that it is no log.",
     LogsCut = "{file} stops in the middle: what it had until there was read, {lines} lines.",

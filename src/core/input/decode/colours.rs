@@ -1,58 +1,53 @@
-//! Takes out what a terminal is told about colours: `ESC[01;31m`, as `grep --color` and journals have it.
+//! Removes terminal escape sequences such as `ESC[01;31m`, which `grep --color` and journals write.
 
-use memchr::memchr;
+use memchr::memchr2;
 
-const ESCAPE: u8 = 0x1b;
+pub(super) const ESCAPE: u8 = 0x1b;
 
-#[derive(Debug, Default)]
-pub(in crate::input) enum Colours {
-    #[default]
-    Text,
-    /// Behind the escape.
-    Begun,
-    /// Behind its bracket.
-    Within,
+/// Also removes colour codes whose escape character was lost in a paste: `[01;31m`.
+pub(in crate::input) fn strip_colours(text: &str) -> String {
+    // Only ASCII is removed, so the rest is still UTF-8.
+    String::from_utf8(strip(text.as_bytes())).unwrap_or_default()
 }
 
-impl Colours {
-    pub(in crate::input) fn feed(&mut self, piece: &[u8], each: &mut impl FnMut(&[u8])) {
-        let mut rest = piece;
-        while !rest.is_empty() {
-            match self {
-                Self::Text => {
-                    let end = memchr(ESCAPE, rest);
-                    each(&rest[..end.unwrap_or(rest.len())]);
-                    let Some(end) = end else { return };
-                    rest = &rest[end + 1..];
-                    *self = Self::Begun;
-                }
-                Self::Begun if rest[0] == b'[' => {
-                    rest = &rest[1..];
-                    *self = Self::Within;
-                }
-                Self::Begun => *self = Self::Text,
-                Self::Within => {
-                    let end = rest.iter().position(|byte| matches!(byte, b'@'..=b'~' | b'\n'));
-                    let Some(end) = end else { return };
-                    rest = &rest[end + usize::from(rest[end] != b'\n')..];
-                    *self = Self::Text;
-                }
-            }
+pub(super) fn strip(mut bytes: &[u8]) -> Vec<u8> {
+    let mut text = Vec::with_capacity(bytes.len());
+    while let Some(start) = memchr2(ESCAPE, b'[', bytes) {
+        let length = sequence_length(&bytes[start..]);
+        text.extend(&bytes[..start + usize::from(length.is_none())]);
+        bytes = &bytes[start + length.unwrap_or(1)..];
+    }
+    text.extend(bytes);
+    text
+}
+
+/// The length of the sequence at the start of `bytes`; `None` for an ordinary bracket.
+fn sequence_length(bytes: &[u8]) -> Option<usize> {
+    match bytes {
+        [ESCAPE, b'[', rest @ ..] => {
+            let parameters = rest.iter().take_while(|byte| matches!(byte, b'0'..=b'?')).count();
+            Some(2 + parameters + usize::from(matches!(rest.get(parameters), Some(b'@'..=b'~'))))
         }
+        [b'[', rest @ ..] => {
+            let parameters = rest.iter().take_while(|byte| matches!(byte, b'0'..=b'9' | b';')).count();
+            (parameters > 0 && rest.get(parameters) == Some(&b'm')).then_some(parameters + 2)
+        }
+        _ => Some(1),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use super::strip_colours;
 
     #[test]
-    fn only_the_text_is_left_wherever_a_piece_ends() {
-        let text = b"a \x1b[01;31m\x1b[Kcalling\x1b[m\x1b[K b \x1b= c\x1b[0\nd\x1b";
-        for length in 1..text.len() {
-            let (mut colours, mut left) = (Colours::default(), Vec::new());
-            text.chunks(length).for_each(|piece| colours.feed(piece, &mut |text| left.extend(text)));
-            assert_eq!(String::from_utf8_lossy(&left), "a calling b = c\nd", "{length}");
+    fn only_the_text_remains() {
+        for (coloured, text) in [
+            ("a \x1b[01;31m\x1b[Kcalling\x1b[m\x1b[K b \x1b= c\x1b[0\nd\x1b", "a calling b = c\nd"),
+            ("[1;32mHEALTH_OK[0m", "HEALTH_OK"),
+            ("[mon] [0,1] [v2:10.0.0.1] \x1b[主", "[mon] [0,1] [v2:10.0.0.1] 主"),
+        ] {
+            assert_eq!(strip_colours(coloured), text);
         }
     }
 }

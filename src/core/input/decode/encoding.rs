@@ -1,89 +1,69 @@
-//! From the bytes of a file to its text, however it was saved; or what it is if it is no text.
+//! Decodes a whole file to a string.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
-use infer::MatcherType;
 
-use crate::input::status::refusal::refuse;
-use crate::scenario::DocError;
+use super::format::refusal;
+use super::{Decoder, Problem, Sink};
+use crate::scenario::{DocError, Place};
 use crate::text::Phrase;
 
 /// The longest file that is read, in bytes.
 pub const FILE_MAX: usize = 64 << 20;
 
+/// Returns the text with `\n` line breaks. The text files of an archive are concatenated.
 pub(in crate::input) fn decode(bytes: &[u8]) -> Result<String, DocError> {
-    if bytes.len() > FILE_MAX {
-        return refuse(Phrase::GivenLong);
-    }
-    if let Some((encoding, mark)) = Encoding::for_bom(bytes) {
-        return Ok(encoding.decode_without_bom_handling(&bytes[mark..]).0.into_owned());
-    }
-    let controls = bytes.iter().filter(|byte| is_control(**byte)).count();
-    if let Some(what) = no_text(bytes, controls > 0) {
-        return refuse(what);
-    }
-    if let Some(encoding) = without_mark(bytes) {
-        return Ok(encoding.decode_without_bom_handling(bytes).0.into_owned());
-    }
-    // Logs have holes of zeros after a power cut: those alone make no binary.
-    if controls > bytes.len() / 8 {
-        return refuse(Phrase::GivenBinary);
-    }
-    Ok(by_letters(bytes).replace('\0', ""))
-}
-
-/// Terminals and printers write some of them into text.
-const fn is_control(byte: u8) -> bool {
-    byte < b' ' && !matches!(byte, b'\t'..=b'\r' | 0x1b | 0x07 | 0x08)
-}
-
-fn no_text(bytes: &[u8], has_controls: bool) -> Option<Phrase> {
-    if is_monmap(bytes) {
-        return Some(Phrase::GivenMonmap);
-    }
-    let found = infer::get(bytes)?;
-    let phrase = match (found.matcher_type(), found.mime_type()) {
-        (_, "application/pdf") => return Some(Phrase::GivenPdf),
-        (_, "application/rtf") => return Some(Phrase::GivenDocument),
-        (MatcherType::Text, _) => return None,
-        (MatcherType::Image, _) => Phrase::GivenPicture,
-        (MatcherType::Doc | MatcherType::Book, _) => Phrase::GivenDocument,
-        // Office programs pack theirs.
-        (MatcherType::Archive, "application/zip") if has(bytes, b"word/") || has(bytes, b"xl/") => {
-            Phrase::GivenDocument
+    let mut text = Text::default();
+    let mut decoder = Decoder::new("", &mut text);
+    for chunk in bytes.chunks(64 << 10) {
+        // The limit applies before and after decompression.
+        if bytes.len().max(text.bytes.len()) > FILE_MAX {
+            return Err(DocError::new(Place::NOWHERE, refusal(Phrase::GivenLong)));
         }
-        (MatcherType::Archive, _) => Phrase::GivenPacked,
-        _ => Phrase::GivenBinary,
+        decoder.feed(chunk, &mut text);
+    }
+    decoder.finish(&mut text);
+    let message = match text.problem {
+        _ if text.bytes.len() > FILE_MAX => refusal(Phrase::GivenLong),
+        Some(Problem::Truncated) => refusal(Phrase::DecodeTruncated),
+        Some(Problem::Damaged) => refusal(Phrase::DecodeDamaged),
+        Some(Problem::Unsupported(message)) if text.bytes.is_empty() => message,
+        _ => return Ok(String::from_utf8(text.bytes).unwrap_or_else(|error| to_utf8(error.as_bytes()))),
     };
-    // Some begin with two letters that text can begin with, too.
-    has_controls.then_some(phrase)
+    Err(DocError::new(Place::NOWHERE, message))
 }
 
-fn has(bytes: &[u8], word: &[u8]) -> bool {
-    const ENOUGH: usize = 1 << 16;
-    bytes[..bytes.len().min(ENOUGH)].windows(word.len()).any(|part| part == word)
+#[derive(Default)]
+struct Text {
+    bytes: Vec<u8>,
+    problem: Option<Problem>,
 }
 
-/// As `ceph mon getmap` saves it: the version of its form, the oldest that can read it, and how many bytes follow.
-fn is_monmap(bytes: &[u8]) -> bool {
-    let [version @ 3..=30, compat, length @ ..] = bytes else { return false };
-    let Some((length, rest)) = length.split_first_chunk() else { return false };
-    compat <= version && *compat > 0 && u32::from_le_bytes(*length) as usize == rest.len() && rest.len() > 16
-}
+impl Sink for Text {
+    fn begin(&mut self, _name: &str) {
+        if self.bytes.last().is_some_and(|byte| *byte != b'\n') {
+            self.line(b"");
+        }
+    }
 
-/// UTF-16 that doesn't say so: every other byte of plain letters is zero.
-fn without_mark(bytes: &[u8]) -> Option<&'static Encoding> {
-    let (pairs, _) = bytes[..bytes.len().min(4096)].as_chunks::<2>();
-    let zeros = |place: usize| pairs.iter().filter(|pair| pair[place] == 0).count();
-    match (zeros(0), zeros(1)) {
-        (0, some) if 2 * some > pairs.len() => Some(UTF_16LE),
-        (some, 0) if 2 * some > pairs.len() => Some(UTF_16BE),
-        _ => None,
+    fn line(&mut self, line: &[u8]) {
+        self.unterminated_line(line);
+        self.unterminated_line(b"\n");
+    }
+
+    fn unterminated_line(&mut self, line: &[u8]) {
+        self.bytes.extend(&line[..line.len().min(FILE_MAX + 1 - self.bytes.len())]);
+    }
+
+    fn end(&mut self, problem: Option<Problem>) {
+        // Damage matters more than a binary file in an archive.
+        if problem.is_some() && matches!(self.problem, None | Some(Problem::Unsupported(_))) {
+            self.problem = problem;
+        }
     }
 }
 
-/// UTF-8 if it is, or was before a few bytes were damaged; else whatever its letters are likely in.
-fn by_letters(bytes: &[u8]) -> String {
+/// Reads bytes as UTF-8, even if a few are damaged, or else in the legacy encoding that they most likely have.
+pub(in crate::input) fn to_utf8(bytes: &[u8]) -> String {
     if let Ok(text) = str::from_utf8(bytes) {
         return text.to_owned();
     }
@@ -95,11 +75,11 @@ fn by_letters(bytes: &[u8]) -> String {
     if letters > damaged {
         return String::from_utf8_lossy(bytes).into_owned();
     }
-    // The letters tell: what stands before them is in every encoding alike.
-    const ENOUGH: usize = 1 << 16;
+    // ASCII is the same in all candidates, so the sample starts near the first other byte.
+    const SAMPLE_BYTES: usize = 1 << 16;
     let first = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or_default().saturating_sub(16);
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(&bytes[first..bytes.len().min(first + ENOUGH)], true);
+    detector.feed(&bytes[first..bytes.len().min(first + SAMPLE_BYTES)], true);
     let encoding = detector.guess(None, Utf8Detection::Deny);
     encoding.decode_without_bom_handling(bytes).0.into_owned()
 }
@@ -138,13 +118,13 @@ mod tests {
         let monmap = [&[9, 6, 20, 0, 0, 0][..], &[7; 20]].concat();
         for (bytes, phrase) in [
             (&b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"[..], Phrase::GivenPicture),
-            (b"\x1f\x8b\x08\0\0\0\0\0\0\x03", Phrase::GivenPacked),
+            (b"Rar!\x1a\x07\x01\0", Phrase::GivenPacked),
             (b"%PDF-1.7\n", Phrase::GivenPdf),
             (b"{\\rtf1\\ansi monitors 5}", Phrase::GivenDocument),
             (&monmap, Phrase::GivenMonmap),
             (&[0; 100], Phrase::GivenBinary),
         ] {
-            assert_eq!(decode(bytes), refuse(phrase), "{phrase:?}");
+            assert_eq!(decode(bytes), Err(DocError::new(Place::NOWHERE, refusal(phrase))), "{phrase:?}");
         }
         assert!(decode(b"BM stands for big map\n").is_ok());
     }

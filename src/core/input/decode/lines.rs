@@ -1,68 +1,109 @@
-//! Pieces of a file, as they come, cut into lines. A line within a piece is handed on where it lies.
+//! Splits text into lines. A plain line that lies within one chunk is passed on without a copy.
 
-use memchr::memchr;
+use std::borrow::Cow;
 
-use crate::input::decode::colours::Colours;
+use encoding_rs::Encoding;
+use memchr::{memchr, memchr3};
 
-/// What is longer is no line of a log; its end is left out.
-const LONGEST: usize = 64 << 10;
+use super::colours::{self, ESCAPE};
+use super::encoding::FILE_MAX;
+use super::{Sink, json_records};
 
-#[derive(Debug, Default)]
-pub(in crate::input) struct Lines {
-    /// The beginning of a line whose end is still to come.
-    begun: Vec<u8>,
-    colours: Colours,
+pub(super) struct Lines {
+    utf16: Option<encoding_rs::Decoder>,
+    /// The start of a line whose end has not arrived.
+    partial: Vec<u8>,
+    /// Carriage returns since the last line ended. Before a line feed, any number of them is one line break.
+    returns: usize,
 }
 
 impl Lines {
-    pub(in crate::input) fn feed(&mut self, piece: &[u8], each: &mut impl FnMut(&[u8])) {
-        self.colours.feed(piece, &mut |text| cut(&mut self.begun, text, each));
+    pub(super) fn new(utf16: Option<&'static Encoding>) -> Self {
+        Self { utf16: utf16.map(Encoding::new_decoder), partial: Vec::new(), returns: 0 }
     }
 
-    /// The last line may have no end.
-    pub(in crate::input) fn end(&mut self, each: &mut impl FnMut(&[u8])) {
-        if !self.begun.is_empty() {
-            each(without_return(&self.begun));
-            self.begun.clear();
+    pub(super) fn feed(&mut self, chunk: &[u8], sink: &mut impl Sink) {
+        // Small pieces stay in the processor's cache for the several passes over them.
+        for piece in chunk.chunks(32 << 10) {
+            let text = self.transcode(piece, false);
+            self.split(&text, sink);
         }
     }
-}
 
-fn cut(begun: &mut Vec<u8>, piece: &[u8], each: &mut impl FnMut(&[u8])) {
-    let mut rest = piece;
-    if !begun.is_empty() {
-        let end = memchr(b'\n', rest);
-        let more = &rest[..end.unwrap_or(rest.len())];
-        begun.extend(more.iter().take(LONGEST - begun.len().min(LONGEST)));
-        let Some(end) = end else { return };
-        each(without_return(begun));
-        begun.clear();
-        rest = &rest[end + 1..];
-    }
-    while let Some(end) = memchr(b'\n', rest) {
-        each(without_return(&rest[..end]));
-        rest = &rest[end + 1..];
-    }
-    begun.extend(rest.iter().take(LONGEST));
-}
-
-fn without_return(line: &[u8]) -> &[u8] {
-    line.strip_suffix(b"\r").unwrap_or(line)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Lines;
-
-    #[test]
-    fn lines_are_the_same_however_the_file_is_cut() {
-        let text = b"one\r\n\ntwo three\nfour";
-        for size in 1..=text.len() {
-            let (mut lines, mut found) = (Lines::default(), Vec::new());
-            let mut each = |line: &[u8]| found.push(String::from_utf8_lossy(line).into_owned());
-            text.chunks(size).for_each(|piece| lines.feed(piece, &mut each));
-            lines.end(&mut each);
-            assert_eq!(found, ["one", "", "two three", "four"], "{size}");
+    pub(super) fn finish(mut self, sink: &mut impl Sink) {
+        let text = self.transcode(&[], true);
+        self.split(&text, sink);
+        let line = clean(&self.partial);
+        if !line.is_empty() && !json_records::convert(&line, sink) {
+            sink.unterminated_line(&line);
         }
+    }
+
+    fn transcode<'a>(&mut self, bytes: &'a [u8], is_last: bool) -> Cow<'a, [u8]> {
+        let Some(decoder) = &mut self.utf16 else { return bytes.into() };
+        let mut text = String::with_capacity(decoder.max_utf8_buffer_length(bytes.len()).unwrap_or_default());
+        // The capacity suffices for all of the input.
+        let _ = decoder.decode_to_string(bytes, &mut text, is_last);
+        text.into_bytes().into()
+    }
+
+    fn split(&mut self, mut text: &[u8], sink: &mut impl Sink) {
+        let is_plain = is_plain(text);
+        while let Some(first) = text.first() {
+            if self.returns > 0 {
+                match first {
+                    b'\r' => self.returns = self.returns.saturating_add(1),
+                    b'\n' => self.returns = 0,
+                    _ => {
+                        (1..std::mem::take(&mut self.returns)).for_each(|_| sink.line(b""));
+                        continue;
+                    }
+                }
+                text = &text[1..];
+                continue;
+            }
+            let Some(end) = memchr3(b'\n', b'\r', 0, text) else { return self.append(text) };
+            let (line, rest) = text.split_at(end);
+            if rest[0] == 0 {
+                self.append(line);
+                text = &rest[rest.iter().take_while(|byte| **byte == 0).count()..];
+                continue;
+            }
+            if is_plain && self.partial.is_empty() {
+                emit(line, sink);
+            } else {
+                self.append(line);
+                emit(&clean(&self.partial), sink);
+                self.partial.clear();
+            }
+            self.returns = usize::from(rest[0] == b'\r');
+            text = &rest[1..];
+        }
+    }
+
+    /// Keeps one byte more than the limit, so that a sink can tell that a line was too long.
+    fn append(&mut self, bytes: &[u8]) {
+        self.partial.extend(&bytes[..bytes.len().min(FILE_MAX + 1 - self.partial.len())]);
+    }
+}
+
+fn emit(line: &[u8], sink: &mut impl Sink) {
+    if !json_records::convert(line, sink) {
+        sink.line(line);
+    }
+}
+
+fn is_plain(text: &[u8]) -> bool {
+    text.is_ascii() && memchr(ESCAPE, text).is_none()
+}
+
+/// Removes colours and a byte order mark, and replaces non-breaking spaces.
+fn clean(line: &[u8]) -> Cow<'_, [u8]> {
+    let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
+    let line = if memchr(ESCAPE, line).is_some() { colours::strip(line).into() } else { Cow::Borrowed(line) };
+    match str::from_utf8(&line) {
+        // In a legacy encoding, the same two bytes can be a letter.
+        Ok(text) if text.contains('\u{a0}') => text.replace('\u{a0}', " ").into_bytes().into(),
+        _ => line,
     }
 }

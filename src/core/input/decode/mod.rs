@@ -1,30 +1,45 @@
 //! Turns the bytes of a file into lines of text: decompression, archives, encodings and terminal colours.
+//!
+//! Input is pushed in chunks and nothing here does I/O, so the same code runs in the CLI and in a browser's worker.
 
-pub(super) mod colours;
+mod archive;
+mod colours;
 pub(super) mod encoding;
-pub(super) mod lines;
+mod format;
+mod gzip;
+mod json_records;
+mod lines;
 pub(super) mod signs;
-pub(super) mod unpack;
 
+use archive::Archive;
+pub(super) use colours::strip_colours;
+use format::Format;
+use gzip::Gzip;
 use lines::Lines;
-use unpack::Packing;
 
-use crate::text::Said;
+use crate::text::{Phrase, Said};
+
+/// Enough for a `.gz` in a `.tar.gz` in a `.tar.gz`. It also stops an archive that contains itself.
+const MAX_NESTING: u8 = 6;
 
 /// Receives the text files in an input. An archive has several.
 pub(super) trait Sink {
     fn begin(&mut self, name: &str);
     /// A line without its line break, in UTF-8 or another encoding that is compatible with ASCII.
     fn line(&mut self, line: &[u8]);
+    /// The last line of a file that does not end with a line break.
+    fn unterminated_line(&mut self, line: &[u8]) {
+        self.line(line);
+    }
     fn end(&mut self, problem: Option<Problem>);
 }
 
 /// Why a file was not read to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Problem {
-    /// Compressed data ends early.
+    /// Compressed data or an archive ends early.
     Truncated,
-    /// Compressed data is invalid, or fails its checksum.
+    /// Compressed data or an archive is invalid, or fails its checksum.
     Damaged,
     /// The file is not text. The message names the format, and how to convert it.
     Unsupported(Said),
@@ -32,28 +47,91 @@ pub(super) enum Problem {
 
 /// Decodes one input, in chunks of any size.
 pub(super) struct Decoder {
-    packing: Packing,
-    lines: Lines,
-    problem: Option<Problem>,
+    name: String,
+    depth: u8,
+    stage: Stage,
+}
+
+enum Stage {
+    /// Collecting enough bytes to detect the format.
+    Detecting(Vec<u8>),
+    Text(Lines),
+    Gzip(Box<Gzip>, Box<Decoder>),
+    Archive(Box<Archive>),
+    Unsupported(Said),
 }
 
 impl Decoder {
-    pub(super) fn new(name: &str, sink: &mut impl Sink) -> Self {
-        sink.begin(name);
-        Self { packing: Packing::default(), lines: Lines::default(), problem: None }
+    /// The sink's `begin` is called later, once the format is known: an archive has no lines of its own.
+    pub(super) fn new(name: &str, _sink: &mut impl Sink) -> Self {
+        Self::nested(name.to_owned(), 0)
+    }
+
+    fn nested(name: String, depth: u8) -> Self {
+        Self { name, depth, stage: Stage::Detecting(Vec::new()) }
     }
 
     pub(super) fn feed(&mut self, chunk: &[u8], sink: &mut impl Sink) {
-        let lines = &mut self.lines;
-        if self.problem.is_none()
-            && self.packing.feed(chunk, &mut |text| lines.feed(text, &mut |line| sink.line(line))).is_err()
-        {
-            self.problem = Some(Problem::Damaged);
+        match &mut self.stage {
+            Stage::Detecting(head) => {
+                let (start, rest) = chunk.split_at(chunk.len().min(format::HEAD_BYTES - head.len()));
+                head.extend(start);
+                if !rest.is_empty() {
+                    self.detect(false, sink);
+                    self.feed(rest, sink);
+                }
+            }
+            Stage::Text(lines) => lines.feed(chunk, sink),
+            Stage::Gzip(gzip, inner) => gzip.feed(chunk, &mut |data| inner.feed(data, sink)),
+            Stage::Archive(archive) => archive.feed(chunk, sink),
+            Stage::Unsupported(_) => {}
         }
     }
 
-    pub(super) fn finish(mut self, sink: &mut impl Sink) {
-        self.lines.end(&mut |line| sink.line(line));
-        sink.end(self.problem.or(self.packing.is_cut().then_some(Problem::Truncated)));
+    pub(super) fn finish(self, sink: &mut impl Sink) {
+        self.close(None, sink);
+    }
+
+    fn detect(&mut self, is_complete: bool, sink: &mut impl Sink) {
+        let Stage::Detecting(head) = &mut self.stage else { return };
+        let head = std::mem::take(head);
+        self.stage = match format::detect(&head, is_complete) {
+            Format::Gzip | Format::Tar if self.depth >= MAX_NESTING => {
+                Stage::Unsupported(format::refusal(Phrase::GivenPacked))
+            }
+            Format::Gzip => Stage::Gzip(Box::default(), Box::new(Self::nested(self.name.clone(), self.depth + 1))),
+            Format::Tar => Stage::Archive(Box::new(Archive::new(self.name.clone(), self.depth + 1))),
+            Format::Text(utf16) => {
+                sink.begin(&self.name);
+                Stage::Text(Lines::new(utf16))
+            }
+            Format::Unsupported(message) => Stage::Unsupported(message),
+        };
+        self.feed(&head, sink);
+    }
+
+    /// `outer` is the problem of the container that this file is in.
+    fn close(mut self, outer: Option<Problem>, sink: &mut impl Sink) {
+        self.detect(true, sink);
+        let problem = match self.stage {
+            Stage::Detecting(_) => None,
+            Stage::Text(lines) => {
+                lines.finish(sink);
+                return sink.end(outer);
+            }
+            Stage::Gzip(gzip, mut inner) => {
+                let problem = gzip.finish(&mut |data| inner.feed(data, sink));
+                return inner.close(outer.or(problem), sink);
+            }
+            Stage::Archive(archive) => archive.finish(outer, sink),
+            Stage::Unsupported(message) => outer.or(Some(Problem::Unsupported(message))),
+        };
+        if problem.is_some() {
+            sink.begin(&self.name);
+            sink.end(problem);
+        }
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -2,11 +2,9 @@
 
 use memchr::memmem;
 
-use crate::input::decode::lines::Lines;
-use crate::input::decode::unpack::Packing;
+use crate::input::decode::{Decoder, Problem, Sink};
 use crate::input::logs::parse::around;
-use crate::input::logs::parse::source::{Found, Source};
-use crate::input::logs::reader::Assumed;
+use crate::input::logs::reader::LogReader;
 
 /// So much of a file tells.
 const ENOUGH: usize = 256 << 10;
@@ -23,26 +21,45 @@ const QUIET: u64 = 20;
 /// True for a log, packed or not; what it says of monitors may come later. A log has `mons at {` in it, as
 /// `ceph mon stat` does; the state of a cluster may have some lines of a log around it.
 pub fn is_log(bytes: &[u8]) -> bool {
-    let mut found = Found::default();
-    let mut source = Source::new(0, "", Assumed::default(), &mut found);
-    let (mut written, mut has_state, mut has_status) = (0, false, false);
-    let mut each = |line: &[u8]| {
-        let bare = around::unquoted(line);
-        written += u64::from(!bare.is_empty());
-        let entries = source.entries;
-        source.line(line, &mut found);
-        if source.entries == entries {
-            has_state |= OF_A_STATE.iter().any(|words| memmem::find(bare, words).is_some());
-            has_status |= memmem::find(bare, OF_THE_STATUS).is_some();
-        }
-    };
-    let mut lines = Lines::default();
-    let front = &bytes[..bytes.len().min(ENOUGH)];
-    // What is damaged further on is a log all the same.
-    let _damaged = Packing::default().feed(front, &mut |text| lines.feed(text, &mut each));
-    lines.end(&mut each);
+    let mut sample = Sample::default();
+    let mut decoder = Decoder::new("", &mut sample);
+    decoder.feed(&bytes[..bytes.len().min(ENOUGH)], &mut sample);
+    decoder.finish(&mut sample);
+    let Sample { logs, lines, entries, has_state, has_status } = sample;
     // Mails break each line into two or three.
-    let least = if has_status { written / 2 } else { written / 4 };
-    let least = if found.events.is_empty() { (written * 9 / 10).max(QUIET) } else { least };
-    !has_state && source.entries >= least
+    let least = if has_status { lines / 2 } else { lines / 4 };
+    let least = if logs.event_count() == 0 { (lines * 9 / 10).max(QUIET) } else { least };
+    !has_state && entries >= least
+}
+
+#[derive(Default)]
+struct Sample {
+    logs: LogReader,
+    /// Lines that are not blank, and those of them that have a timestamp.
+    lines: u64,
+    entries: u64,
+    has_state: bool,
+    has_status: bool,
+}
+
+impl Sink for Sample {
+    fn begin(&mut self, _name: &str) {
+        self.logs.begin("");
+    }
+
+    fn line(&mut self, line: &[u8]) {
+        let bare = around::unquoted(line);
+        self.lines += u64::from(!bare.is_empty());
+        if self.logs.line(line).is_some() {
+            self.entries += 1;
+        } else {
+            self.has_state |= OF_A_STATE.iter().any(|words| memmem::find(bare, words).is_some());
+            self.has_status |= memmem::find(bare, OF_THE_STATUS).is_some();
+        }
+    }
+
+    /// The sample usually ends in the middle of a compressed file, so its problem means nothing.
+    fn end(&mut self, _problem: Option<Problem>) {
+        self.logs.end(None);
+    }
 }

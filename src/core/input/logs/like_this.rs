@@ -1,6 +1,6 @@
 //! A simulated run with the rhythm of a recorded one, to try cures on.
 
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Finding, Kind, Run, When};
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{MonId, Span, Time};

@@ -1,8 +1,8 @@
 //! Collects the events of log files, line by line.
 
 use crate::input::decode::Problem;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::source::{Found, Source};
-use crate::input::logs::parse::stamp::Instant;
 use crate::input::logs::run::{File, Run, Trouble};
 
 /// Defaults for timestamps that omit the year or the time zone.

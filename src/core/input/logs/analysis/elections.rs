@@ -3,7 +3,7 @@
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::victories::{Victory, round};
 use crate::input::logs::parse::event::What;
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Reason, Sure};
 
 const SECOND: i64 = 1_000_000;

@@ -2,7 +2,7 @@
 
 use crate::input::logs::analysis::incidents::Incident;
 use crate::input::logs::parse::commands::OF_THE_MAP;
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Finding, Kind, Reason, Run, Sure, When};
 use crate::shell::{Command, Target};
 use crate::text::{Phrase, Said};

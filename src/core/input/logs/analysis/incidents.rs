@@ -6,7 +6,7 @@ use crate::input::logs::analysis::losses;
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::outside;
 use crate::input::logs::parse::event::{Seen, What};
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 pub(in crate::input) const SECOND: i64 = 1_000_000;

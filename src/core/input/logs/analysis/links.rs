@@ -3,7 +3,7 @@
 use crate::input::logs::analysis::incidents::{Incident, SECOND, is_alive};
 use crate::input::logs::analysis::merge::Merged;
 use crate::input::logs::parse::event::What;
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 /// Two that take the lead from each other do so that soon.

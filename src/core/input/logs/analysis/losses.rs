@@ -8,7 +8,7 @@ use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::victories;
 use crate::input::logs::parse::commands::REMOVE;
 use crate::input::logs::parse::event::{Seen, What};
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 /// Leases are given every 3 s. Peons miss their leader 10 s after the last one; a leader misses a peon 10 s after the

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::input::logs::parse::event::{Event, Seen, What, Who};
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::names::Names;
-use crate::input::logs::parse::stamp::Instant;
 use crate::scenario::addr_key;
 
 /// The clocks of a log's two lines about one event may differ by so much.

@@ -1,7 +1,7 @@
 //! When no map could be updated.
 
 use crate::input::logs::analysis::incidents::Incident;
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Outage, Reason};
 
 const SECOND: i64 = 1_000_000;

@@ -3,7 +3,7 @@
 use crate::input::logs::analysis::incidents::Incident;
 use crate::input::logs::analysis::merge::{Merged, Mon};
 use crate::input::logs::parse::event::What;
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, State, Stretch, Sure};
 
 pub(in crate::input) fn find(

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::input::logs::analysis::elections::is_call;
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::parse::event::What;
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 
 /// Lines about one victory are that close.
 const TOGETHER: i64 = 500_000;

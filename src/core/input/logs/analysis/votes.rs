@@ -2,7 +2,7 @@
 
 use super::merge::Merged;
 use crate::input::logs::parse::event::What;
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 
 /// Places in [`crate::input::logs::Run::monitors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! What surrounds a line's text: the time, the thread, the monitor's state; and what other people's tools put in front
 //! of that.
 
-use memchr::{memchr, memmem};
+use memchr::{memchr, memchr_iter, memmem};
 
 use crate::input::logs::parse::event::Seen;
 use crate::input::logs::parse::forms::Place;
@@ -104,19 +104,22 @@ pub(in crate::input) fn unquoted(line: &[u8]) -> &[u8] {
 
 /// The next time in the front of a line.
 fn next_stamp(line: &[u8]) -> Option<(usize, Stamp)> {
-    let front = &line[..line.len().min(FRONT)];
-    let mut from = 0;
-    // Every time has a colon behind two digits.
-    while let Some(colon) = memchr(b':', &front[from..]).map(|at| from + at) {
-        for before in [13, 9] {
-            let start = colon.checked_sub(before);
-            if let Some((start, stamp)) = start.and_then(|start| Some((start, stamp::read(&line[start..])?))) {
-                return Some((start, stamp));
-            }
+    stamp::unix(line).map(|stamp| (0, stamp)).or_else(|| stamps(line, FRONT).next())
+}
+
+/// The timestamps that start within `limit` bytes, and their offsets.
+fn stamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, Stamp)> {
+    // The first colon of a time follows `2026-11-23T03`, or a month's name and ` 23 03`.
+    memchr_iter(b':', &line[..line.len().min(limit)]).filter_map(|colon| {
+        if line.get(colon + 3) != Some(&b':') {
+            return None;
         }
-        from = colon + 1;
-    }
-    None
+        let read = |start: usize| Some((start, stamp::read(&line[start..])?));
+        colon.checked_sub(13).and_then(read).or_else(|| {
+            let month_end = colon.checked_sub(6).filter(|end| line[*end] == b' ')?;
+            (month_end.saturating_sub(stamp::MAX_MONTH_BYTES)..month_end).find_map(read)
+        })
+    })
 }
 
 /// `7f99aaffd6c0 `: eight digits in 2011, twelve since.

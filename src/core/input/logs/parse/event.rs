@@ -1,6 +1,6 @@
 //! What a line says, once it is understood.
 
-use crate::input::logs::parse::stamp::Instant;
+use crate::input::logs::parse::instant::Instant;
 
 /// Whom a line names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,9 +4,10 @@ use crate::input::logs::parse::around::{self, Entry, Said};
 use crate::input::logs::parse::commands::{self, Command};
 use crate::input::logs::parse::event::{Event, Seen, What, Who};
 use crate::input::logs::parse::forms::{self, Place, Values};
+use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::kept::Kept;
 use crate::input::logs::parse::names::{Names, number, rank};
-use crate::input::logs::parse::stamp::{Instant, Stamp};
+use crate::input::logs::parse::stamp::Stamp;
 use crate::input::logs::reader::{Assumed, LogLine};
 
 /// A monitor that writes nothing for so long may have stood still.

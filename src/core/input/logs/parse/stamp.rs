@@ -1,71 +1,25 @@
-//! Instants in logs, as each release and each tool writes them.
+//! Timestamps as each Ceph release and each tool writes them.
 
-use std::fmt;
+use std::cell::Cell;
 
-/// Microseconds since 1970 began in UTC.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Instant(pub i64);
+use super::instant::{Instant, MINUTE, SECOND};
 
-const SECOND: i64 = 1_000_000;
-const DAY: i64 = 86_400 * SECOND;
-
-impl Instant {
-    /// How many microseconds after `earlier` this is; negative when it is before it.
-    pub const fn since(self, earlier: Self) -> i64 {
-        self.0.saturating_sub(earlier.0)
-    }
-
-    #[must_use]
-    pub const fn plus(self, micros: i64) -> Self {
-        Self(self.0.saturating_add(micros))
-    }
-
-    pub const fn year(self) -> i64 {
-        date_of(self.0.div_euclid(DAY)).0
-    }
-
-    /// The same day and time of another year.
-    pub(in crate::input) const fn in_year(self, year: i64) -> Self {
-        let (_, month, day) = date_of(self.0.div_euclid(DAY));
-        Self(days_to(year, month, day) * DAY + self.0.rem_euclid(DAY))
-    }
-
-    /// `09:14:24`
-    pub fn time_of_day(self) -> String {
-        let seconds = self.0.rem_euclid(DAY) / SECOND;
-        format!("{:02}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
-    }
-}
-
-/// `2026-11-23T03:24:04.374524Z`
-impl fmt::Display for Instant {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (year, month, day) = date_of(self.0.div_euclid(DAY));
-        let micros = self.0.rem_euclid(SECOND);
-        write!(f, "{year:04}-{month:02}-{day:02}T{}.{micros:06}Z", self.time_of_day())
-    }
-}
-
-/// Days since 1970 began, by the civil calendar (Howard Hinnant's `days_from_civil`).
-const fn days_to(year: i64, month: i64, day: i64) -> i64 {
-    let year = if month <= 2 { year - 1 } else { year };
-    let era = year.div_euclid(400);
-    let of_era = year.rem_euclid(400);
-    let of_year = (153 * ((month + 9) % 12) + 2) / 5 + day - 1;
-    era * 146_097 + of_era * 365 + of_era / 4 - of_era / 100 + of_year - 719_468
-}
-
-/// Year, month and day of such a day.
-const fn date_of(days: i64) -> (i64, i64, i64) {
-    let days = days + 719_468;
-    let (era, of_era) = (days.div_euclid(146_097), days.rem_euclid(146_097));
-    let year = (of_era - of_era / 1_460 + of_era / 36_524 - of_era / 146_096) / 365;
-    let of_year = of_era - (365 * year + year / 4 - year / 100);
-    let month = (5 * of_year + 2) / 153;
-    let day = of_year - (153 * month + 2) / 5 + 1;
-    let month = if month < 10 { month + 3 } else { month - 9 };
-    (year + era * 400 + (month <= 2) as i64, month, day)
-}
+/// Month names as `journalctl` abbreviates them in English, German, French and Spanish.
+const MONTHS: [&[&str]; 12] = [
+    &["jan", "janv", "ene"],
+    &["feb", "févr", "fév"],
+    &["mar", "mär", "mrz", "mars"],
+    &["apr", "avr", "avril", "abr"],
+    &["may", "mai"],
+    &["jun", "juin"],
+    &["jul", "juil"],
+    &["aug", "août", "ago"],
+    &["sep", "sept"],
+    &["oct", "okt"],
+    &["nov"],
+    &["dec", "dez", "déc", "dic"],
+];
+pub(in crate::input) const MAX_MONTH_BYTES: usize = 6;
 
 /// A time stamp as it stands there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,14 +29,15 @@ pub(in crate::input) struct Stamp {
     pub(in crate::input) has_zone: bool,
     /// Syslog names neither year nor zone.
     pub(in crate::input) has_year: bool,
+    pub(in crate::input) has_fraction: bool,
     /// How many bytes it takes.
     pub(in crate::input) length: usize,
 }
 
 /// The stamp with which these bytes begin: `2026-11-23T03:24:04.374524+0000`, `2017-09-02 15:17:13.687831`,
-/// `Oct 03 23:16:21`.
+/// `Oct 03 23:16:21`, `1795404296.454687`.
 pub(in crate::input) fn read(bytes: &[u8]) -> Option<Stamp> {
-    if bytes.first()?.is_ascii_digit() { full(bytes) } else { of_syslog(bytes) }
+    full(bytes).or_else(|| unix(bytes)).or_else(|| syslog(bytes))
 }
 
 /// Two digits.
@@ -102,20 +57,38 @@ fn full(bytes: &[u8]) -> Option<Stamp> {
     if bytes.len() < 19 || bytes[4] != b'-' || bytes[7] != b'-' || !matches!(bytes[10], b' ' | b'T') {
         return None;
     }
-    let year = pair(bytes, 0)? * 100 + pair(bytes, 2)?;
-    let (month, day) = (pair(bytes, 5)?, pair(bytes, 8)?);
-    if !(1..=12).contains(&month) || !(1..=31).contains(&day) {
-        return None;
-    }
     let (more, digits) = fraction(&bytes[19..]);
-    let mut at = days_to(year, month, day) * DAY + clock(bytes, 11)? + more;
+    let mut at = midnight(bytes.first_chunk()?)?.0 + clock(bytes, 11)? + more;
     let mut length = 19 + digits;
     let zone = zone(&bytes[length..]);
     if let Some((minutes, more)) = zone {
-        at -= minutes * 60 * SECOND;
+        at -= minutes * MINUTE;
         length += more;
     }
-    Some(Stamp { at: Instant(at), has_zone: zone.is_some(), has_year: true, length })
+    Some(Stamp { at: Instant(at), has_zone: zone.is_some(), has_year: true, has_fraction: digits > 0, length })
+}
+
+/// `2026-11-23`. The last date is cached, because nearly every line has the date of the one before.
+fn midnight(date: &[u8; 10]) -> Option<Instant> {
+    thread_local!(static LAST: Cell<([u8; 10], Instant)> = const { Cell::new((*b"1970-01-01", Instant(0))) });
+    let (last, at) = LAST.get();
+    if last == *date {
+        return Some(at);
+    }
+    let at = Instant::from_date(pair(date, 0)? * 100 + pair(date, 2)?, pair(date, 5)?, pair(date, 8)?)?;
+    LAST.set((*date, at));
+    Some(at)
+}
+
+/// `journalctl -o short-unix`
+pub(in crate::input) fn unix(bytes: &[u8]) -> Option<Stamp> {
+    if bytes.get(10) != Some(&b'.') || bytes.get(17) != Some(&b' ') {
+        return None;
+    }
+    let seconds = (0..5).try_fold(0, |seconds, index| Some(seconds * 100 + pair(bytes, 2 * index)?))?;
+    let (micros, 7) = fraction(&bytes[10..]) else { return None };
+    let at = Instant(seconds * SECOND + micros);
+    Some(Stamp { at, has_zone: true, has_year: true, has_fraction: true, length: 17 })
 }
 
 /// `.374524`: in microseconds, and how long that is.
@@ -131,7 +104,7 @@ fn fraction(bytes: &[u8]) -> (i64, usize) {
 }
 
 /// `+0200`, `-05:00` or `Z`: minutes east of Greenwich, and how long that is.
-fn zone(bytes: &[u8]) -> Option<(i64, usize)> {
+pub(super) fn zone(bytes: &[u8]) -> Option<(i64, usize)> {
     let sign = match bytes.first()? {
         b'Z' => return Some((0, 1)),
         b'+' => 1,
@@ -139,24 +112,33 @@ fn zone(bytes: &[u8]) -> Option<(i64, usize)> {
         _ => return None,
     };
     let colon = usize::from(bytes.get(3) == Some(&b':'));
-    Some((sign * (pair(bytes, 1)? * 60 + pair(bytes, 3 + colon)?), 5 + colon))
+    let (hours, minutes) = (pair(bytes, 1)?, pair(bytes, 3 + colon)?);
+    (hours < 24 && minutes < 60).then_some((sign * (hours * 60 + minutes), 5 + colon))
 }
 
-fn of_syslog(bytes: &[u8]) -> Option<Stamp> {
-    const MONTHS: &[u8; 36] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
-    let name = bytes.get(..3)?;
-    let month = MONTHS.chunks(3).position(|month| month == name)? as i64 + 1;
-    let day = match bytes.get(4..6)? {
-        [b' ', ones @ b'1'..=b'9'] => i64::from(ones - b'0'),
-        _ => pair(bytes, 4)?,
+fn syslog(bytes: &[u8]) -> Option<Stamp> {
+    let name_length = bytes.iter().take(MAX_MONTH_BYTES + 1).position(|byte| *byte == b' ')?;
+    let (name, rest) = bytes.split_at(name_length);
+    let day = match rest.get(1..4)? {
+        [b' ', ones @ b'1'..=b'9', b' '] => i64::from(ones - b'0'),
+        [_, _, b' '] => pair(rest, 1)?,
+        _ => return None,
     };
-    if bytes[3] != b' ' || bytes.get(6) != Some(&b' ') || !(1..=31).contains(&day) {
-        return None;
+    let time = clock(rest, 4)?;
+    let (micros, digits) = fraction(&rest[12..]);
+    // The year is a placeholder; a leap year has every date.
+    let at = Instant::from_date(2000, month(name)?, day)?.plus(time + micros);
+    Some(Stamp { at, has_zone: false, has_year: false, has_fraction: digits > 0, length: name_length + 12 + digits })
+}
+
+fn month(name: &[u8]) -> Option<i64> {
+    let name = str::from_utf8(name).ok()?.trim_end_matches('.');
+    // Chinese and Japanese.
+    if let Some(number) = name.strip_suffix('月') {
+        return number.parse().ok();
     }
-    // A leap year: its days are those of any other.
-    let at = days_to(2000, month, day) * DAY + clock(bytes, 7)?;
-    let (more, digits) = fraction(&bytes[15..]);
-    Some(Stamp { at: Instant(at + more), has_zone: false, has_year: false, length: 15 + digits })
+    let index = MONTHS.iter().position(|names| names.iter().any(|known| known.eq_ignore_ascii_case(name)))?;
+    Some(index as i64 + 1)
 }
 
 #[cfg(test)]
@@ -172,6 +154,11 @@ mod tests {
             ("2025-06-05T13:38:56.920138021+08:00 x", "2025-06-05T05:38:56.920138Z"),
             ("2020-03-14 11:57:47.785 7f", "2020-03-14T11:57:47.785000Z"),
             ("2012-02-29 00:00:00.000001 7f", "2012-02-29T00:00:00.000001Z"),
+            ("1795404296.454687 box7", "2026-11-23T03:24:56.454687Z"),
+            ("Mär 03 23:16:21 box7", "2000-03-03T23:16:21.000000Z"),
+            ("févr. 29 23:16:21 box7", "2000-02-29T23:16:21.000000Z"),
+            ("dic 25 23:16:21 box7", "2000-12-25T23:16:21.000000Z"),
+            ("12月 25 23:16:21 box7", "2000-12-25T23:16:21.000000Z"),
             ("Oct  3 23:16:21 box7", "2000-10-03T23:16:21.000000Z"),
             ("Oct 03 23:16:21.220114 box7", "2000-10-03T23:16:21.220114Z"),
         ] {

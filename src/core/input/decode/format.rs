@@ -1,0 +1,107 @@
+//! Detects the format of a file from its first bytes.
+
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
+use infer::MatcherType;
+use memchr::memmem;
+
+use super::archive::is_tar;
+use crate::text::{Phrase, Said};
+
+/// How much of a file is examined. A binary monmap must fit.
+pub(super) const HEAD_BYTES: usize = 8 << 10;
+
+/// MIME type, name, and the command that unpacks the format.
+const UNSUPPORTED_ARCHIVES: [(&str, &str, &str); 5] = [
+    ("application/zstd", "zstd", "zstd -d FILE"),
+    ("application/x-xz", "xz", "xz -dk FILE"),
+    ("application/x-bzip2", "bzip2", "bzip2 -dk FILE"),
+    ("application/zip", "ZIP", "unzip FILE"),
+    ("application/x-7z-compressed", "7z", "7z x FILE"),
+];
+
+pub(super) enum Format {
+    Gzip,
+    Tar,
+    /// With the byte order if it is UTF-16; other encodings are compatible with ASCII.
+    Text(Option<&'static Encoding>),
+    Unsupported(Said),
+}
+
+/// `is_complete`: `head` is the whole file.
+pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
+    if head.starts_with(b"\x1f\x8b") {
+        return Format::Gzip;
+    }
+    if is_tar(head) {
+        return Format::Tar;
+    }
+    if let Some((encoding, _)) = Encoding::for_bom(head) {
+        return Format::Text(Some(encoding).filter(|encoding| *encoding != UTF_8));
+    }
+    if is_complete && is_monmap(head) {
+        return Format::Unsupported(refusal(Phrase::GivenMonmap));
+    }
+    if let Some(message) = known_binary(head) {
+        return Format::Unsupported(message);
+    }
+    if let Some(encoding) = utf16_without_bom(head) {
+        return Format::Text(Some(encoding));
+    }
+    // A power cut or logrotate's `copytruncate` leaves a run of zeros in a log, so a run counts as one byte.
+    let bytes = || head.chunk_by(|byte, next| *byte == 0 && *next == 0).map(|run| run[0]);
+    let is_leading_hole = !is_complete && head.first() == Some(&0) && bytes().count() < 8;
+    if !is_leading_hole && bytes().filter(|byte| is_control(*byte)).count() > bytes().count() / 8 {
+        return Format::Unsupported(refusal(Phrase::GivenBinary));
+    }
+    Format::Text(None)
+}
+
+/// Says what the file is, and what to provide instead.
+pub(super) fn refusal(what: Phrase) -> Said {
+    Phrase::GivenThen.with("what", what).with("instead", Phrase::GivenInstead)
+}
+
+/// Excludes the control characters that terminals and printers write into text.
+const fn is_control(byte: u8) -> bool {
+    byte < b' ' && !matches!(byte, b'\t'..=b'\r' | 0x1b | 0x07 | 0x08)
+}
+
+fn known_binary(head: &[u8]) -> Option<Said> {
+    let found = infer::get(head)?;
+    let contains = |word: &[u8]| memmem::find(head, word).is_some();
+    let message = match (found.matcher_type(), found.mime_type()) {
+        (_, "application/pdf") => return Some(refusal(Phrase::GivenPdf)),
+        (_, "application/rtf") => return Some(refusal(Phrase::GivenDocument)),
+        (MatcherType::Text, _) => return None,
+        (MatcherType::Image, _) => refusal(Phrase::GivenPicture),
+        (MatcherType::Doc | MatcherType::Book, _) => refusal(Phrase::GivenDocument),
+        // Office documents are ZIP files.
+        (_, "application/zip") if contains(b"word/") || contains(b"xl/") => refusal(Phrase::GivenDocument),
+        (MatcherType::Archive, mime) => match UNSUPPORTED_ARCHIVES.iter().find(|(known, ..)| *known == mime) {
+            Some((_, format, command)) => Phrase::GivenThen
+                .with("what", Phrase::DecodeArchive.with("format", *format))
+                .with("instead", Phrase::DecodeUnpack.with("command", *command)),
+            None => refusal(Phrase::GivenPacked),
+        },
+        _ => refusal(Phrase::GivenBinary),
+    };
+    // Some signatures are just two letters, with which text can start too.
+    head.iter().any(|byte| is_control(*byte)).then_some(message)
+}
+
+/// `ceph mon getmap` writes the encoding version, the oldest compatible version, and the length of the rest.
+fn is_monmap(bytes: &[u8]) -> bool {
+    let [version @ 3..=30, compat, length @ ..] = bytes else { return false };
+    let Some((length, rest)) = length.split_first_chunk() else { return false };
+    compat <= version && *compat > 0 && u32::from_le_bytes(*length) as usize == rest.len() && rest.len() > 16
+}
+
+/// In UTF-16, every other byte of ASCII text is zero.
+fn utf16_without_bom(head: &[u8]) -> Option<&'static Encoding> {
+    let (pairs, _) = head.as_chunks::<2>();
+    let is_mostly_ascii = |high: usize| {
+        let is_ascii = |pair: &&[u8; 2]| pair[high] == 0 && !is_control(pair[1 - high]);
+        2 * pairs.iter().filter(is_ascii).count() > pairs.len()
+    };
+    [(1, UTF_16LE), (0, UTF_16BE)].into_iter().find(|(high, _)| is_mostly_ascii(*high)).map(|(_, encoding)| encoding)
+}

@@ -1,0 +1,65 @@
+//! Converts log records in JSON to the lines that the same tool prints as text.
+
+use jiff::Timestamp;
+use memchr::memmem;
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::Sink;
+
+/// A record of `ceph log last -f json`.
+#[derive(Deserialize)]
+struct ClusterRecord {
+    stamp: String,
+    name: String,
+    rank: String,
+    seq: u64,
+    channel: String,
+    priority: String,
+    message: String,
+}
+
+/// Passes the converted lines to the sink. Returns false, and passes nothing, if `line` has no log records.
+#[inline]
+pub(super) fn convert(line: &[u8], sink: &mut impl Sink) -> bool {
+    let text = match line {
+        [b'{', ..] => journal_record(line),
+        [b'[', b'{', ..] => cluster_records(line),
+        _ => None,
+    };
+    text.inspect(|text| text.lines().for_each(|line| sink.line(line.as_bytes()))).is_some()
+}
+
+/// From `journalctl -o json` to `journalctl -o short-iso-precise --utc`.
+fn journal_record(line: &[u8]) -> Option<String> {
+    memmem::find(line, b"\"__REALTIME_TIMESTAMP\"")?;
+    let record: Value = serde_json::from_slice(line).ok()?;
+    let field = |names: &[&str]| names.iter().find_map(|name| field_text(record.get(name)?));
+    let micros = field(&["_SOURCE_REALTIME_TIMESTAMP", "__REALTIME_TIMESTAMP"])?.parse().ok()?;
+    let time = format!("{:.6}", Timestamp::from_microsecond(micros).ok()?).replace('Z', "+00:00");
+    let host = field(&["_HOSTNAME"]).unwrap_or_else(|| "localhost".to_owned());
+    let program = field(&["SYSLOG_IDENTIFIER", "_COMM"]).unwrap_or_else(|| "unknown".to_owned());
+    let pid = field(&["_PID", "SYSLOG_PID"]).map(|pid| format!("[{pid}]")).unwrap_or_default();
+    let message = super::strip_colours(&field(&["MESSAGE"]).unwrap_or_default());
+    Some(format!("{time} {host} {program}{pid}: {}", message.trim_end().replace('\n', "\n    ")))
+}
+
+/// The journal writes an array of bytes for a value with unprintable characters, and of values for a repeated field.
+fn field_text(value: &Value) -> Option<String> {
+    match value {
+        Value::String(text) => Some(text.clone()),
+        Value::Array(items) => match Vec::<u8>::deserialize(value) {
+            Ok(bytes) => Some(String::from_utf8_lossy(&bytes).into_owned()),
+            Err(_) => field_text(items.first()?),
+        },
+        _ => None,
+    }
+}
+
+fn cluster_records(line: &[u8]) -> Option<String> {
+    let records: Vec<ClusterRecord> = serde_json::from_slice(line).ok()?;
+    let format = |ClusterRecord { stamp, name, rank, seq, channel, priority, message }| {
+        format!("{stamp} {name} ({rank}) {seq} : {channel} {priority} {message}")
+    };
+    Some(records.into_iter().map(format).collect::<Vec<_>>().join("\n"))
+}

@@ -1,0 +1,197 @@
+use std::io::Write;
+
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use tar::{Builder, EntryType, Header};
+
+use super::encoding::{FILE_MAX, decode};
+use super::{Decoder, Problem, Sink};
+use crate::text::Lang;
+
+/// Records the calls as `<name>line|line|problem;`.
+#[derive(Default)]
+struct Transcript(String);
+
+impl Sink for Transcript {
+    fn begin(&mut self, name: &str) {
+        self.0 += &format!("<{name}>");
+    }
+
+    fn line(&mut self, line: &[u8]) {
+        self.0 += &format!("{}|", String::from_utf8_lossy(line));
+    }
+
+    fn end(&mut self, problem: Option<Problem>) {
+        self.0 += &match problem {
+            Some(Problem::Unsupported(message)) => format!("{};", message.text(Lang::En)),
+            Some(problem) => format!("{problem:?};"),
+            None => ";".to_owned(),
+        };
+    }
+}
+
+fn in_chunks(bytes: &[u8], size: usize) -> String {
+    let mut sink = Transcript::default();
+    let mut decoder = Decoder::new("f", &mut sink);
+    bytes.chunks(size).for_each(|chunk| decoder.feed(chunk, &mut sink));
+    decoder.finish(&mut sink);
+    sink.0
+}
+
+/// Also checks that the size of the chunks makes no difference.
+fn transcript(bytes: &[u8]) -> String {
+    let whole = in_chunks(bytes, usize::MAX);
+    for size in [1, 7, 512, 9_973] {
+        assert!(in_chunks(bytes, size) == whole, "chunks of {size}");
+    }
+    whole
+}
+
+fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
+    encoder.write_all(bytes).expect("memory");
+    encoder.finish().expect("memory")
+}
+
+fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut builder = Builder::new(Vec::new());
+    for (path, bytes) in files {
+        let mut header = Header::new_gnu();
+        header.set_size(bytes.len() as u64);
+        header.set_entry_type(if path.ends_with('/') { EntryType::Directory } else { EntryType::Regular });
+        builder.append_data(&mut header, path, *bytes).expect("memory");
+    }
+    builder.into_inner().expect("memory")
+}
+
+/// Longer than the part that format detection buffers, and not very compressible.
+fn long_text() -> String {
+    (0..20_000_u64).map(|number| format!("{}\n", number * number * 7_919)).collect()
+}
+
+#[test]
+fn line_breaks_spaces_and_colours_are_normalized() {
+    let text = "\u{feff}one\r\n\ntwo\u{a0}2\rthree\r\rfour\r\r\n\x1b[1mfi\0\0ve\x1b[m";
+    assert_eq!(transcript(text.as_bytes()), "<f>one||two 2|three||four|five|;");
+    let long = long_text();
+    let expected = format!("<f>{}one||two 2|three||four|five|;", long.replace('\n', "|"));
+    assert!(transcript((long + text).as_bytes()) == expected);
+}
+
+#[test]
+fn utf16_is_transcoded() {
+    let text = long_text() + "主 😀\r\n";
+    for (bom, to_bytes) in [("", u16::to_le_bytes as fn(_) -> _), ("\u{feff}", u16::to_be_bytes)] {
+        let bytes: Vec<u8> = [bom, &text].concat().encode_utf16().flat_map(to_bytes).collect();
+        assert!(transcript(&bytes) == transcript(text.as_bytes()));
+        assert!(transcript(&gzip(&bytes)) == transcript(text.as_bytes()));
+    }
+}
+
+#[test]
+fn empty_files_have_no_lines_and_no_problem() {
+    assert_eq!(transcript(b""), "<f>;");
+    assert_eq!(transcript(&gzip(b"")), "<f>;");
+}
+
+#[test]
+fn a_log_may_start_with_a_hole() {
+    for hole in [600, 20_000] {
+        assert_eq!(transcript(&[&vec![0; hole][..], b"the first line\n"].concat()), "<f>the first line|;");
+    }
+}
+
+#[test]
+fn long_lines_are_kept_up_to_the_limit() {
+    let line = vec![b'x'; FILE_MAX + 100];
+    assert_eq!(in_chunks(&line[..1 << 20], 9_973).len(), (1 << 20) + 5);
+    assert_eq!(in_chunks(&line, 1 << 20).len(), FILE_MAX + 1 + 5);
+}
+
+#[test]
+fn gzip_members_and_padding_are_read() {
+    let bytes = [gzip(b"one\ntw"), vec![0; 3], gzip(b"o\n"), vec![0; 10_000]].concat();
+    assert_eq!(transcript(&bytes), "<f>one|two|;");
+    assert_eq!(decode(&bytes).as_deref(), Ok("one\ntwo\n"));
+}
+
+#[test]
+fn gzip_damage_is_reported() {
+    let (text, short) = (long_text(), gzip(b"one\ntwo\n"));
+    for length in 2..short.len() {
+        assert!(transcript(&short[..length]).ends_with("Truncated;"), "{length}");
+    }
+    let mut bytes = gzip(text.as_bytes());
+    let half = transcript(&bytes[..bytes.len() / 2]);
+    assert!(half.ends_with("Truncated;") && half.len() > text.len() / 3);
+    let checksum = bytes.len() - 8;
+    bytes[checksum] ^= 1;
+    assert!(transcript(&bytes).ends_with("|Damaged;") && decode(&bytes).is_err());
+    assert!(transcript(&[bytes, short].concat()).ends_with("|Damaged;"));
+}
+
+#[test]
+fn archives_yield_their_files() {
+    let long = format!("{}/b.log.gz", "d".repeat(150));
+    let bytes = tar(&[("log/", b""), ("log/a.log", b"one\ntwo"), ("empty", b""), (&long, &gzip(b"three\n"))]);
+    let expected = format!("<f/log/a.log>one|two|;<f/empty>;<f/{long}>three|;");
+    assert_eq!(transcript(&bytes), expected);
+    assert_eq!(transcript(&gzip(&bytes)), expected);
+    assert_eq!(transcript(&bytes[..1_024 + 5]), "<f/log/a.log>one|t|Truncated;<f>Truncated;");
+    let mut damaged = bytes;
+    damaged[1_536] ^= 1;
+    assert_eq!(transcript(&damaged), "<f/log/a.log>one|two|;<f>Damaged;");
+}
+
+#[test]
+fn pax_attributes_name_the_next_file() {
+    let mut builder = Builder::new(Vec::new());
+    builder.append_pax_extensions([("path", &b"./long/\x1bname"[..])]).expect("memory");
+    let bytes = [builder.get_ref().clone(), tar(&[("short", b"one\n"), ("next", b"")])].concat();
+    assert_eq!(transcript(&bytes), "<f/long/?name>one|;<f/next>;");
+}
+
+#[test]
+fn nesting_is_bounded() {
+    let nested = |depth| (0..depth).fold(b"one\n".to_vec(), |bytes, _| gzip(&bytes));
+    assert_eq!(transcript(&nested(6)), "<f>one|;");
+    assert!(transcript(&nested(7)).contains("unpack it"));
+}
+
+#[test]
+fn other_archives_name_the_command_that_unpacks_them() {
+    for (signature, command) in [
+        (&b"\x28\xb5\x2f\xfd"[..], "`zstd -d FILE`"),
+        (b"\xfd7zXZ\0", "`xz -dk FILE`"),
+        (b"BZh91AY&SY", "`bzip2 -dk FILE`"),
+        (b"PK\x03\x04", "`unzip FILE`"),
+        (b"7z\xbc\xaf\x27\x1c", "`7z x FILE`"),
+    ] {
+        let message = transcript(&[signature, &[1; 60]].concat());
+        assert!(message.contains(command), "{message}");
+    }
+}
+
+#[test]
+fn json_log_records_become_lines() {
+    let time = r#"{"__REALTIME_TIMESTAMP":"1795404296454680","_HOSTNAME":"h","#;
+    for (json, line) in [
+        (
+            format!(r#"{time}"SYSLOG_IDENTIFIER":"ceph-mon","_PID":"7","MESSAGE":"one\n"}}"#),
+            "2026-11-23T03:24:56.454680+00:00 h ceph-mon[7]: one",
+        ),
+        (
+            format!(r#"{time}"SYSLOG_IDENTIFIER":"kernel","MESSAGE":[27,91,109,111,107]}}"#),
+            "2026-11-23T03:24:56.454680+00:00 h kernel: ok",
+        ),
+        (
+            r#"[{"name":"mon.a","rank":"mon.0","addrs":{},"stamp":"T","seq":4,"channel":"cluster",
+                "priority":"[INF]","message":"one"}]"#
+                .replace('\n', ""),
+            "T mon.a (mon.0) 4 : cluster [INF] one",
+        ),
+        (r#"[{"name":"a"}]"#.to_owned(), r#"[{"name":"a"}]"#),
+    ] {
+        assert_eq!(transcript(json.as_bytes()), format!("<f>{line}|;"));
+    }
+}

@@ -1,0 +1,141 @@
+//! A point in time, and its calendar date.
+
+use std::fmt;
+
+use jiff::Timestamp;
+use jiff::civil::{Date, DateTime};
+use jiff::tz::Offset;
+
+use super::stamp;
+
+/// Microseconds since 1970 began in UTC.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Instant(pub i64);
+
+pub(in crate::input) const SECOND: i64 = 1_000_000;
+pub(in crate::input) const MINUTE: i64 = 60 * SECOND;
+pub(in crate::input) const HOUR: i64 = 60 * MINUTE;
+pub(in crate::input) const DAY: i64 = 24 * HOUR;
+
+impl Instant {
+    /// How many microseconds after `earlier` this is; negative when it is before it.
+    pub const fn since(self, earlier: Self) -> i64 {
+        self.0.saturating_sub(earlier.0)
+    }
+
+    #[must_use]
+    pub const fn plus(self, micros: i64) -> Self {
+        Self(self.0.saturating_add(micros))
+    }
+
+    /// The year in UTC.
+    pub const fn year(self) -> i64 {
+        // This function was released as `const`, and jiff's conversions are not.
+        let days = self.0.div_euclid(DAY) + 719_162; // since 1 January of year 1
+        let centuries = (4 * days + 3).div_euclid(146_097);
+        (4 * (days + centuries - centuries.div_euclid(4)) + 3).div_euclid(1_461) + 1
+    }
+
+    /// Parses `2026-12-25`, `2026-12-25 00:28` or `2026-12-25T00:28:56.5+02:00`.
+    ///
+    /// A date alone means its midnight. A time without an offset is `zone_minutes` east of UTC.
+    pub fn parse(text: &str, zone_minutes: i64) -> Option<Self> {
+        let (date, rest) = text.trim().split_at_checked(10)?;
+        let rest = if rest.is_empty() { "00:00" } else { rest.strip_prefix(['T', 't', ' '])? };
+        let (time, zone) = rest.split_at(rest.find(['+', '-', 'Z', 'z', 'U', ' ']).unwrap_or(rest.len()));
+        let zone = match zone.trim_start() {
+            "" => zone_minutes,
+            "UTC" | "z" => 0,
+            hours if hours.len() == 3 => stamp::zone(format!("{hours}00").as_bytes())?.0,
+            offset => stamp::zone(offset.as_bytes()).filter(|(_, length)| *length == offset.len())?.0,
+        };
+        let local = format!("{date}T{time}{}", if time.len() == 5 { ":00" } else { "" });
+        let stamp = stamp::read(local.as_bytes()).filter(|stamp| stamp.has_year && stamp.length == local.len())?;
+        Some(stamp.at.plus(zone.saturating_mul(-MINUTE)))
+    }
+
+    /// `2026-12-25 00:28:56 UTC`, or `2026-12-25 02:28:56 +02:00` for a zone 120 minutes east of UTC.
+    pub fn in_zone(self, zone_minutes: i64) -> String {
+        let local = self.plus(zone_minutes.saturating_mul(MINUTE));
+        format!("{} {} {}", local.civil().date(), local.time_of_day(), zone_name(zone_minutes))
+    }
+
+    /// `09:14:24`
+    pub fn time_of_day(self) -> String {
+        format!("{:.0}", self.civil().time())
+    }
+
+    /// Date and time in UTC, limited to the years that jiff supports.
+    pub(in crate::input) fn civil(self) -> DateTime {
+        let limit = if self.0 < 0 { Timestamp::MIN } else { Timestamp::MAX };
+        Offset::UTC.to_datetime(Timestamp::from_microsecond(self.0).unwrap_or(limit))
+    }
+
+    /// Midnight in UTC; `None` if there is no such date.
+    pub(in crate::input) fn from_date(year: i64, month: i64, day: i64) -> Option<Self> {
+        let date = Date::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?).ok()?;
+        Some(Self(date.duration_since(Date::constant(1970, 1, 1)).as_secs() * SECOND))
+    }
+
+    /// The same day and time in another year. 29 February becomes 1 March if that is not a leap year.
+    pub(in crate::input) fn in_year(self, year: i64) -> Self {
+        let date = self.civil().date();
+        let in_month = i64::from(date.day() - 1) * DAY + self.0.rem_euclid(DAY);
+        Self::from_date(year, date.month().into(), 1).map_or(self, |month| month.plus(in_month))
+    }
+}
+
+/// `UTC` or `+02:00`
+pub(in crate::input) fn zone_name(minutes: i64) -> String {
+    let (sign, size) = (if minutes < 0 { '-' } else { '+' }, minutes.unsigned_abs());
+    if minutes == 0 { "UTC".to_owned() } else { format!("{sign}{:02}:{:02}", size / 60, size % 60) }
+}
+
+/// `2026-11-23T03:24:04.374524Z`
+impl fmt::Display for Instant {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:.6}Z", self.civil())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_year_agrees_with_the_calendar() {
+        for year in -500..2_500 {
+            let start = Instant::from_date(year, 1, 1).expect("a date");
+            assert_eq!((start.plus(-1).year(), start.year()), (year - 1, year));
+        }
+    }
+
+    #[test]
+    fn times_are_parsed_in_the_given_zone() {
+        for (text, utc) in [
+            ("2026-12-25", "2026-12-24 22:00:00 UTC"),
+            ("2026-12-25 02:28", "2026-12-25 00:28:00 UTC"),
+            ("2026-12-25T02:28:56.9", "2026-12-25 00:28:56 UTC"),
+            ("2026-12-25T02:28Z", "2026-12-25 02:28:00 UTC"),
+            ("2026-12-25 02:28:56 UTC", "2026-12-25 02:28:56 UTC"),
+            ("2026-12-25 02:28:56 -05:30", "2026-12-25 07:58:56 UTC"),
+            ("2026-12-25T02:28:56+0100", "2026-12-25 01:28:56 UTC"),
+            ("2026-12-25T02:28+01", "2026-12-25 01:28:00 UTC"),
+        ] {
+            assert_eq!(Instant::parse(text, 120).map(|at| at.in_zone(0)).as_deref(), Some(utc), "{text}");
+        }
+        for text in
+            ["", "today", "2026-02-30", "2026-12-25 2", "2026-12-25 25:00", "2026-12-25 02:28+99:99", "主主主主"]
+        {
+            assert_eq!(Instant::parse(text, 0), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn times_are_printed_with_their_zone() {
+        let at = Instant::parse("2026-12-25 00:28:56", 0).expect("a time");
+        assert_eq!(at.in_zone(120), "2026-12-25 02:28:56 +02:00");
+        assert_eq!(at.in_zone(-210), "2026-12-24 20:58:56 -03:30");
+        assert!(!Instant(i64::MIN).in_zone(i64::MAX).is_empty());
+    }
+}
