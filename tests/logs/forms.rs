@@ -2,7 +2,7 @@
 
 use monscope_core::logs::is_log;
 
-use super::{all, findings, read};
+use super::{all, findings, read, remarks};
 
 const STORY: &str = "a: peon_lost; a wins with a,b in 5000 ms";
 
@@ -83,7 +83,7 @@ fn wide_letters_are_read() {
     assert_eq!(all(&read([("log", &wide[..])])), [STORY]);
 }
 
-/// The clock of `mon.b` is an hour wrong, or its host in another zone: the messages tell.
+/// Times with a zone that are an hour apart prove skew, by the messages. Without a zone, the host is in another one.
 #[test]
 fn clocks_are_brought_together() {
     let a = "\
@@ -100,7 +100,8 @@ fn clocks_are_brought_together() {
 2019-03-27 11:00:00.012 7f3ac1cd 10 mon.b@1(electing) e1 lose_election, epoch 10 leader is mon0 quorum is 0,1 features
 ";
     let (a, b) = (&written(a), &written(b));
-    let run = read([("ceph-mon.a.log", a.as_bytes()), ("ceph-mon.b.log", b.as_bytes())]);
+    let zoned = |log: &str| log.replace(" 7f3a", "+0000 7f3a");
+    let run = read([("ceph-mon.a.log", zoned(a).as_bytes()), ("ceph-mon.b.log", zoned(b).as_bytes())]);
     assert_eq!(all(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
     let ahead = run.clocks.last().and_then(|clock| clock.ahead).expect("a known clock");
     assert!((ahead - 3_600_000_000).abs() < 5_000, "{ahead}");
@@ -109,8 +110,12 @@ fn clocks_are_brought_together() {
     let plain = |log: &str| {
         log.lines().filter(|line| !line.contains("cd 10") && !line.contains("cd  5")).collect::<Vec<_>>().join("\n")
     };
-    let run = read([("ceph-mon.a.log", plain(a).as_bytes()), ("ceph-mon.b.log", plain(b).as_bytes())]);
-    assert_eq!(all(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
+    for (a, b) in [(a.clone(), b.clone()), (plain(a), plain(b))] {
+        let run = read([("ceph-mon.a.log", a.as_bytes()), ("ceph-mon.b.log", b.as_bytes())]);
+        assert_eq!(all(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
+        assert_eq!(findings(&run), [""; 0]);
+        assert!(remarks(&run).contains("mon.b are 1 h ahead of the other logs"), "{}", remarks(&run));
+    }
 }
 
 /// A process that is started again and again, as its own log and the others' show it.

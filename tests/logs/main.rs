@@ -3,19 +3,24 @@
 
 mod advice;
 mod damage;
+mod faults;
 mod field;
 mod forms;
 mod fragments;
 mod kinds;
 mod like_this;
+mod long;
 mod posts;
 mod recorded;
+mod rewritten;
+mod timeline;
 mod truth;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use monscope_core::logs::{Assumed, Election, Finding, Kind, Reader, Reason, Run};
+use monscope_core::text::Lang;
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/logs")
@@ -34,6 +39,29 @@ fn read<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Run {
         bytes.chunks(9_973).for_each(|piece| reader.feed(piece));
     }
     reader.finish()
+}
+
+/// Reads a file, or the files in a folder.
+fn read_path(path: &str) -> Run {
+    let path = folder().join(path);
+    let list = |entries: fs::ReadDir| entries.map(|entry| entry.expect("an entry").path()).collect();
+    let mut paths: Vec<PathBuf> = fs::read_dir(&path).map_or_else(|_| vec![path], list);
+    paths.sort();
+    read_paths(&paths)
+}
+
+fn read_paths(paths: &[PathBuf]) -> Run {
+    let files: Vec<_> = paths.iter().map(|path| (path.to_string_lossy(), fs::read(path).expect("a file"))).collect();
+    read(files.iter().map(|(name, bytes)| (name.as_ref(), &bytes[..])))
+}
+
+/// The sentences of all findings, the summary first.
+fn sentences(run: &Run) -> String {
+    run.findings.iter().map(|finding| finding.text.text(Lang::En) + "\n").collect()
+}
+
+fn remarks(run: &Run) -> String {
+    run.remarks.iter().map(|remark| remark.text(Lang::En) + "\n").collect()
 }
 
 fn names(run: &Run, monitors: &[usize]) -> String {

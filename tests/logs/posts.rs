@@ -204,17 +204,17 @@ pacific (stable), process ceph-mon, pid 7
 
 #[test]
 fn a_full_store_ends_a_process_and_its_next_start() {
-    let (_, findings) = told(
-        "\
+    let post = "\
 2022-12-24T06:30:02.771+0000 7f3311bfd700 -1 rocksdb: submit_common error: IO error: No space left on device: While \
 appending to file: /var/lib/ceph/mon/ceph-h7/store.db/281044.log: No space left on device code = 5 Rocksdb transaction:
 2022-12-24T06:30:02.779+0000 7f3311bfd700 -1 *** Caught signal (Aborted) **
 2022-12-24T06:30:13.101+0000 7f0c99fd8540  0 ceph version 16.2.10 (45fa) pacific (stable), process ceph-mon, pid 401
 2022-12-24T06:30:13.104+0000 7f0c99fd8540 -1 error: monitor data filesystem reached concerning levels of available \
 storage space (available: 0% 0 B)
-",
-    );
-    assert_eq!(findings, ["disk_full h7", "disk_full h7", "restart h7"]);
+";
+    let (_, findings) = told(post);
+    assert_eq!(findings, ["disk_full h7", "restart h7"]);
+    assert_eq!(read([("-", post.as_bytes())]).findings[1].count, 2);
 }
 
 #[test]

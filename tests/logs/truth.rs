@@ -123,14 +123,18 @@ pub(crate) fn compare(run: &Run, wins: &[Win], deeds: &[Deed], complain: &mut dy
     rates.wins_false = left.len();
     left.iter().for_each(|election| complain(format!("no such election: {}", super::told(run, election))));
 
+    // A finding for repeated incidents covers the time between them, so the incidents are compared in its place.
+    let is_summary = |finding: &&Finding| matches!(finding.kind, Kind::CrashLoop | Kind::ComesAndGoes);
+    let summaries = run.findings.iter().filter(is_summary).cloned();
+    let findings: Vec<Finding> = (0..).map_while(|index| run.incident(index)).chain(summaries).collect();
     for deed in deeds {
-        let is_found = run.findings.iter().any(|finding| deed.fits(run, finding));
+        let is_found = findings.iter().any(|finding| deed.fits(run, finding));
         rates.deeds_found += usize::from(is_found);
         if !is_found {
             complain(format!("not found: {}", deed.text));
         }
     }
-    for finding in run.findings.iter().filter(|finding| finding.kind != Kind::Elections) {
+    for finding in findings.iter().chain(&run.findings).filter(|finding| finding.kind != Kind::Elections) {
         assert!(!finding.lines.is_empty(), "{finding:?} has no proof");
         if !deeds.iter().any(|deed| deed.fits(run, finding)) {
             rates.findings_false += 1;

@@ -1,7 +1,8 @@
 //! A simulated run with the rhythm of a recorded one, to try cures on.
 
+use super::analysis::incidents::Incident;
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Finding, Kind, Run, When};
+use crate::input::logs::run::{Kind, Run, When};
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{
@@ -42,10 +43,10 @@ pub fn like_this(run: &Run) -> Option<Scenario> {
     scenario.rank_order = scenario.usual_rank_order();
     scenario.network.session = Session::Messenger;
     scenario.title = Phrase::LogsLikeThis.with("mons", mons.len() as u64).text(Lang::En);
-    let begin = run.findings.iter().filter(|finding| is_played(finding.kind)).map(|finding| finding.when.from).min()?;
-    let mut play = Play { mons: &mons, begin, script: Vec::new(), every: Vec::new() };
-    for finding in run.findings.iter().filter(|finding| is_played(finding.kind)) {
-        play.finding(finding, run);
+    let played: Vec<&Incident> = run.episodes.iter().filter(|it| is_played(it.kind)).take(ACTIONS_MAX).collect();
+    let mut play = Play { mons: &mons, begin: played.first()?.when.from, script: Vec::new(), every: Vec::new() };
+    for incident in &played {
+        play.incident(incident, &played);
     }
     play.script.retain(|scripted| scripted.at.0 <= limits::TIME_MAX);
     play.every.retain(|every| every.to.0.saturating_add(every.period.0) <= limits::TIME_MAX);
@@ -106,22 +107,22 @@ impl Play<'_> {
         self.script.push(Scripted { at: self.time(at), action, by: By::Author });
     }
 
-    fn finding(&mut self, finding: &Finding, run: &Run) {
+    fn incident(&mut self, incident: &Incident, all: &[&Incident]) {
         let id = |mon: &usize| Some(MonId(self.mons.iter().position(|known| known == mon)? as u8));
-        let Some(ids) = finding.monitors.iter().map(id).collect::<Option<Vec<MonId>>>() else { return };
+        let Some(ids) = incident.monitors.iter().map(id).collect::<Option<Vec<MonId>>>() else { return };
         let Some(first) = ids.first().copied() else { return };
-        let at = middle(finding.when);
-        match finding.kind {
+        let at = middle(incident.when);
+        match incident.kind {
             Kind::CrashLoop => {
-                let pauses = u64::from(finding.count.max(2)) - 1;
-                let (from, to) = (self.time(finding.when.from), self.time(finding.when.to));
+                let pauses = u64::from(incident.number.max(2)) - 1;
+                let (from, to) = (self.time(incident.when.from), self.time(incident.when.to));
                 let period = Span((to.since(from).0 / pauses).max(limits::PERIOD_MIN));
                 let then = vec![Then { after: GONE, action: Action::Restart(ids.clone()) }];
                 self.every.push(Every { period, from, to, action: Action::Kill(ids), then });
             }
             Kind::ComesAndGoes => {
-                let rounds = u64::from(finding.count.max(1));
-                let (from, to) = (self.time(finding.when.from), self.time(finding.when.to));
+                let rounds = u64::from(incident.number.max(1));
+                let (from, to) = (self.time(incident.when.from), self.time(incident.when.to));
                 let period = Span((to.since(from).0 / rounds).max(30_000_000));
                 let then = vec![Then { after: Span(period.0 / 2), action: Action::Restart(ids.clone()) }];
                 self.every.push(Every { period, from, to: to.max(from), action: Action::Kill(ids), then });
@@ -136,15 +137,15 @@ impl Play<'_> {
             }
             Kind::Freeze => self.push(at, Action::Pause(ids)),
             Kind::SlowStore => {
-                self.push(finding.when.from.plus(-BUSY), Action::Pause(ids.clone()));
-                self.push(finding.when.from, Action::Resume(ids));
+                self.push(incident.when.from.plus(-BUSY), Action::Pause(ids.clone()));
+                self.push(incident.when.from, Action::Resume(ids));
             }
             Kind::Stop | Kind::Crash | Kind::DiskFull | Kind::Lost => self.push(at, Action::Kill(ids)),
             Kind::Shutdown => self.push(at, Action::Terminate(ids)),
             Kind::Restart => self.push(at, Action::Restart(ids)),
             Kind::Back => {
-                let gone = |other: &&Finding| other.kind != Kind::Back && other.monitors == finding.monitors;
-                let before = run.findings.iter().filter(gone).filter(|other| other.when.from <= finding.when.to);
+                let gone = |other: &&&Incident| other.kind != Kind::Back && other.monitors == incident.monitors;
+                let before = all.iter().filter(gone).filter(|other| other.when.from <= incident.when.to);
                 let action = match before.max_by_key(|other| other.when.from).map(|other| other.kind) {
                     Some(Kind::BrokenLink) if ids.len() == 2 => {
                         Action::Heal(Some(HealLink { from: first, to: ids[1], both: true }))

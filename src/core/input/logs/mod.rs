@@ -1,8 +1,8 @@
 //! Logs of monitors, read as the run that they tell of.
 //!
 //! ```text
-//! pieces --unpack--> lines --around--> time, who, text --forms--> events
-//! events --merge, clocks--> one sequence --> victories --> elections, incidents --> outages, states, findings
+//! chunks --decode--> lines --around--> time, who, text --forms--> events
+//! events --times, merge, clocks--> one sequence --> victories --> elections, incidents --> outages, states, findings
 //! ```
 //!
 //! The first line is the work of `parse`, the second that of `analysis`.
@@ -16,6 +16,7 @@ pub mod json_lines;
 mod like_this;
 pub(super) mod parse;
 mod reader;
+mod remarks;
 mod run;
 
 pub use analysis::clocks::Clock;

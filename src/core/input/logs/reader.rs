@@ -1,9 +1,11 @@
 //! Collects the events of log files, line by line.
 
 use crate::input::decode::Problem;
+use crate::input::logs::parse::found::Found;
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::parse::source::{Found, Source};
+use crate::input::logs::parse::source::Source;
 use crate::input::logs::run::{File, Run, Trouble};
+use crate::text::Said;
 
 /// Defaults for timestamps that omit the year or the time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +34,12 @@ impl Window {
     pub fn contains(self, at: Instant) -> bool {
         self.since.is_none_or(|since| since <= at) && self.until.is_none_or(|until| at <= until)
     }
+
+    /// The part of a period that is inside the window.
+    pub(super) fn clip(self, from: Instant, to: Instant) -> Option<(Instant, Instant)> {
+        let (from, to) = (self.since.map_or(from, |since| since.max(from)), self.until.map_or(to, |end| end.min(to)));
+        (from <= to).then_some((from, to))
+    }
 }
 
 /// The parts of a line that has a timestamp.
@@ -49,36 +57,43 @@ pub(in crate::input) struct LogLine<'a> {
 #[derive(Default)]
 pub(in crate::input) struct LogReader {
     assumed: Assumed,
-    window: Window,
     found: Found,
     files: Vec<File>,
+    /// Indices of the files that have their newest line first.
+    reversed: Vec<usize>,
+    unsupported: Vec<(usize, Said)>,
     source: Option<Source>,
 }
 
 impl LogReader {
     pub fn new(assumed: Assumed, window: Window) -> Self {
-        Self { assumed, window, ..Self::default() }
+        Self { assumed, found: Found { window, ..Found::default() }, ..Self::default() }
     }
 
     /// Starts the next file. Its name may identify the monitor that wrote it.
     pub fn begin(&mut self, name: &str) {
-        let file = u16::try_from(self.files.len()).unwrap_or(u16::MAX);
-        self.source = Some(Source::new(file, name, self.assumed, &mut self.found));
+        self.end(None);
+        self.source = Some(Source::new(self.files.len(), name, self.assumed, &mut self.found));
         self.files.push(File { name: name.to_owned(), ..File::default() });
     }
 
-    /// Returns `None` for a line without a timestamp.
+    /// Returns `None` for a line without a timestamp. The time is provisional: see `Run::corrected_time`.
     pub fn line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
         self.source.as_mut()?.line(line, &mut self.found)
     }
 
     pub fn end(&mut self, problem: Option<&Problem>) {
-        let (Some(mut source), Some(file)) = (self.source.take(), self.files.last_mut()) else { return };
-        source.end(&mut self.found);
+        let Some(mut source) = self.source.take() else { return };
+        let index = self.files.len() - 1;
+        if source.end(&mut self.found) {
+            self.reversed.push(index);
+        }
+        if let Some(Problem::Unsupported(message)) = problem {
+            self.unsupported.push((index, message.clone()));
+        }
+        let file = &mut self.files[index];
         (file.lines, file.entries) = (source.lines, source.entries);
         (file.level, file.since) = (source.level, source.since);
-        (file.from, file.to) = (source.from, source.to);
-        (file.lacks_zone, file.lacks_year) = (source.lacks_zone, source.lacks_year);
         file.trouble = match problem {
             Some(Problem::Truncated) => Some(Trouble::Cut),
             Some(Problem::Damaged) => Some(Trouble::Damaged),
@@ -90,7 +105,74 @@ impl LogReader {
         self.found.events.len() as u64
     }
 
-    pub fn finish(self) -> Run {
-        Run::of(self.found, self.files, self.assumed)
+    pub fn finish(mut self) -> Run {
+        self.end(None);
+        let Found { events, timebase, .. } = &mut self.found;
+        timebase.finish(self.assumed);
+        let file_of = |segment: u32| timebase.segments[segment as usize].file;
+        for events in events.chunk_by_mut(|event, next| file_of(event.segment) == file_of(next.segment)) {
+            if self.reversed.contains(&file_of(events[0].segment)) {
+                events.reverse();
+            }
+        }
+        for segment in &timebase.segments {
+            self.files[segment.file].lacks_year |= segment.lacks_year;
+            self.files[segment.file].lacks_zone |= segment.lacks_zone;
+        }
+        Run::of(self.found, self.files, self.unsupported, self.assumed.zone)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn at(text: &str) -> Instant {
+        Instant::parse(text, 0).expect("a time")
+    }
+
+    /// Reads one file for each list of timestamps. Returns the run and the corrected time of each line.
+    fn read(window: Window, files: &[&[&str]]) -> (Run, Vec<Instant>) {
+        let mut reader = LogReader::new(Assumed { year: 2026, zone: 0 }, window);
+        let mut provisional = Vec::new();
+        for (file, stamps) in files.iter().enumerate() {
+            reader.begin("");
+            for (line, stamp) in (1..).zip(*stamps) {
+                let text = format!("{stamp} mon.a [INF] mon.a is new leader, mons a in quorum (ranks 0)");
+                provisional.push((file, line, reader.line(text.as_bytes()).expect("a log line").at));
+            }
+        }
+        let run = reader.finish();
+        let times = provisional.into_iter().map(|(file, line, at)| run.corrected_time(file, line, at)).collect();
+        (run, times)
+    }
+
+    #[test]
+    fn later_lines_correct_the_year() {
+        let (_, times) = read(Window::default(), &[&["Dec 31 23:59:00"], &["Jan 01 00:01:00"]]);
+        assert_eq!(times, [at("2025-12-31 23:59"), at("2026-01-01 00:01")]);
+        let (_, times) = read(Window::default(), &[&["Mar 01 10:00:00"], &["2019-03-01T10:05:00Z"]]);
+        assert_eq!(times[0], at("2019-03-01 10:00"));
+    }
+
+    #[test]
+    fn later_lines_correct_the_zone() {
+        let stamps = ["2026-10-25 02:50:00", "2026-10-25 02:55:00", "2026-10-25 02:05:00"];
+        let (_, times) = read(Window::default(), &[&stamps, &["2026-10-25 02:06:00"]]);
+        assert_eq!(times, ["01:50", "01:55", "02:05", "02:06"].map(|time| at(&format!("2026-10-25 {time}"))));
+        let stamps = ["Mar 01 12:00:00", "Mar 01 12:05:00 host bash[7]: debug 2026-03-01T10:05:00Z"];
+        assert_eq!(read(Window::default(), &[&stamps]).1[0], at("2026-03-01 10:00"));
+    }
+
+    #[test]
+    fn the_window_applies_to_corrected_times() {
+        let window = Window { since: Some(at("2025-12-31 23:00")), until: Some(at("2026-01-01 00:01")) };
+        let syslog = ["Dec 31 22:00:00", "Dec 31 23:59:00", "Jan 01 00:01:00", "Jan 01 00:02:00"];
+        let zoned = ["2025-12-31T22:00:00Z", "2025-12-31T23:59:00Z", "2026-01-01T00:01:00Z", "2026-01-01T00:02:00Z"];
+        for stamps in [syslog, zoned] {
+            let (run, times) = read(window, &[&stamps]);
+            assert_eq!(run.elections.iter().map(|election| election.at).collect::<Vec<_>>(), times[1..3]);
+            assert_eq!((run.from, run.to, run.window()), (window.since, window.until, window));
+        }
     }
 }

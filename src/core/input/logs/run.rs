@@ -1,21 +1,21 @@
 //! What happened, as data that can be drawn or printed. Monitors are named by their places in [`Run::monitors`], lines
 //! of logs by theirs in [`Run::lines`].
 
-use crate::input::logs::analysis::clocks::{self, Clock};
-use crate::input::logs::analysis::elections;
-use crate::input::logs::analysis::findings;
-use crate::input::logs::analysis::incidents::{self, Incident};
-use crate::input::logs::analysis::merge::{self, Mon};
-use crate::input::logs::analysis::outages;
-use crate::input::logs::analysis::states;
-use crate::input::logs::analysis::victories;
-use crate::input::logs::analysis::votes::{self, Vote};
-use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::parse::kept::Line;
-use crate::input::logs::parse::source::Found;
-use crate::input::logs::reader::Assumed;
+use super::analysis::clocks::{self, Clock};
+use super::analysis::incidents::{self, Incident};
+use super::analysis::merge::{self, Mon};
+use super::analysis::times::Times;
+use super::analysis::votes::{self, Vote};
+use super::analysis::{elections, findings, outages, skew, stalls, states, victories};
+use super::parse::event::{What, Who};
+use super::parse::found::Found;
+use super::parse::instant::Instant;
+use super::parse::kept::{Kept, Line};
+use super::parse::timebase::extent;
+use super::reader::Window;
+use super::remarks::{Notes, remarks};
 use crate::mon::named;
-use crate::text::{Phrase, Said};
+use crate::text::Said;
 
 /// A file as it was read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -238,9 +238,6 @@ pub struct Finding {
     pub lines: Vec<u32>,
 }
 
-/// Clocks that differ by more are of other zones, or wrong.
-const HOST: i64 = 60_000_000;
-
 /// All that the logs say.
 #[derive(Debug, Default)]
 pub struct Run {
@@ -263,50 +260,87 @@ pub struct Run {
     pub release: Option<String>,
     /// What was assumed, and what couldn't be read.
     pub remarks: Vec<Said>,
-    kept: crate::input::logs::parse::kept::Kept,
+    kept: Kept,
+    /// The incidents with crash loops and flapping summed up, in order of time.
+    pub(super) episodes: Vec<Incident>,
+    pub(super) times: Times,
+    /// Minutes east of UTC, for times in sentences.
+    pub(super) zone: i64,
+    window: Window,
 }
 
 impl Run {
-    pub(in crate::input) fn of(found: Found, files: Vec<File>, assumed: Assumed) -> Self {
-        let Found { events, names, kept, logs, releases } = found;
-        let is_full = !kept.has_room();
+    pub(super) fn of(mut found: Found, mut files: Vec<File>, unsupported: Vec<(usize, Said)>, zone: i64) -> Self {
+        let (times, logs) = Times::apply(&mut found);
+        for (index, file) in files.iter_mut().enumerate() {
+            (file.from, file.to) = times.of_file(index).unzip();
+        }
+        let Found { mut events, names, kept, release, mut window, dropped_until, .. } = found;
+        events.retain(|event| event.what == What::Ranked || window.contains(event.at));
+        if dropped_until.is_some() {
+            let first = events.iter().filter(|event| event.what != What::Ranked).map(|event| event.at).min();
+            window.since = window.since.max(first);
+        }
+        let logs: Vec<_> = logs.into_iter().filter_map(|(who, from, to)| Some((who, window.clip(from, to)?))).collect();
         let mut merged = merge::merge(events, &names, &logs);
         let clocks = clocks::align(&mut merged);
-        let victories = victories::find(&merged);
+        let mut victories = victories::find(&merged);
+        if clocks::order_by_epochs(&mut merged, &victories) {
+            victories = victories::find(&merged);
+        }
         let reign = victories::before(&merged, &victories);
         let mut elections = elections::find(&merged, reign.as_ref(), &victories);
-        let is_moved = clocks.iter().any(|clock| clock.ahead.is_some_and(|ahead| ahead.abs() > HOST));
+        drop(victories);
+
+        let is_moved = !times.zone_offsets.is_empty() || clocks.iter().any(Clock::is_far_off);
+        let periods = files.iter().filter_map(|file| window.clip(file.from?, file.to?));
         let (from, to) = match (merged.acts.first(), merged.acts.last()) {
             // The files' own times are those of several clocks.
             (Some(first), Some(last)) if is_moved => (Some(first.at), Some(last.at)),
-            _ => (files.iter().filter_map(|file| file.from).min(), files.iter().filter_map(|file| file.to).max()),
+            _ => extent(periods).unzip(),
         };
-        let mut incidents = incidents::find(&merged, &elections, to.unwrap_or_default());
-        let outages = outages::find(&elections, &incidents);
         let (begin, end) = (from.unwrap_or_default(), to.unwrap_or_default());
-        let states = states::find(&merged, &elections, &incidents, begin, end);
-        let mut each = incidents.clone();
-        each.sort_by_key(|incident| incident.when.from);
-        incidents::sum_up(&merged, &mut incidents);
+        let stalls = stalls::find(&merged, &elections);
+        let last_stall = stalls.last().filter(|stall| stall.until.is_none());
+        let mut incidents = incidents::find(&merged, &elections, skew::find(&merged), last_stall, end);
+        incidents.sort_by_key(|incident| incident.when.from);
+        let outages = outages::find(&elections, &incidents, &stalls);
+        let states = states::find(&merged, &elections, &incidents, last_stall, begin, end);
         elections.drain(..usize::from(reign.is_some()));
+        let name = |who: &Who| if let Who::Name(name) = who { Some(names.text(*name).to_owned()) } else { None };
+        let zone_offsets = times.zone_offsets.iter().filter_map(|(who, offset)| Some((name(who)?, *offset))).collect();
         let mut run = Self {
             from,
             to,
             outages,
             states,
             votes: votes::find(&merged),
-            incidents: each,
-            release: releases.into_iter().max_by_key(|(at, _)| *at).map(|(_, release)| release),
+            episodes: incidents::sum_up(&merged, &incidents),
+            incidents,
+            release: release.map(|(_, release)| release),
             monitors: merged.mons,
             files,
             elections,
             clocks,
             kept,
+            times,
+            zone,
+            window,
             ..Self::default()
         };
-        run.findings = findings::find(&run, incidents);
-        run.remarks = remarks(&run, assumed, is_full);
+        run.findings = findings::find(&run);
+        run.remarks = remarks(&run, Notes { unsupported, zone_offsets, is_over_limit: dropped_until.is_some() });
         run
+    }
+
+    /// The period that was analyzed: the one requested, less what was dropped at the event limit.
+    pub const fn window(&self) -> Window {
+        self.window
+    }
+
+    /// The start of an outage that has not ended when the logs do.
+    pub(in crate::input) fn quorum_lost_at(&self) -> Option<Instant> {
+        self.outages.last().filter(|outage| outage.to.is_none()).map(|outage| outage.from)
     }
 
     /// The places of those that a map has, in order of rank; those without a known one last.
@@ -328,12 +362,13 @@ impl Run {
 
     /// One of [`Run::incidents`] in words, by its place.
     pub fn incident(&self, place: usize) -> Option<Finding> {
-        self.incidents.get(place).map(|incident| findings::finding(self, incident.clone()))
+        self.incidents.get(place).map(|incident| findings::finding(self, incident))
     }
 
     /// Applies what later lines revealed about a file's year and zone to the time that `LogReader::line` returned.
-    pub(in crate::input) fn corrected_time(&self, _file: usize, _line: u64, at: Instant) -> Instant {
-        at
+    /// `file` is an index into `files`, and `line` counts from 1.
+    pub(in crate::input) fn corrected_time(&self, file: usize, line: u64, at: Instant) -> Instant {
+        self.times.of_line(file, line, at)
     }
 
     /// A line that proves something.
@@ -353,41 +388,11 @@ impl Run {
 
     /// Who leads at the end, with which quorum; `None`: nobody, or the log doesn't say.
     pub fn last_quorum(&self) -> Option<(usize, &[usize])> {
-        let last = self.elections.last()?;
+        let last = self.elections.last().filter(|_| self.quorum_lost_at().is_none())?;
         Some((last.won_by?, last.quorum.as_deref()?))
     }
 
     pub fn name(&self, monitor: usize) -> &str {
         self.monitors.get(monitor).map_or("", |monitor| monitor.name.as_str())
     }
-}
-
-fn remarks(run: &Run, assumed: Assumed, is_full: bool) -> Vec<Said> {
-    let mut remarks: Vec<Said> = Vec::new();
-    for file in &run.files {
-        let phrase = match file.trouble {
-            Some(Trouble::NoLog) => Phrase::LogsNoLog,
-            Some(Trouble::Cut) => Phrase::LogsCut,
-            Some(Trouble::Damaged) => Phrase::LogsDamaged,
-            None => continue,
-        };
-        remarks.push(phrase.with("file", file.name.as_str()).with("lines", file.lines));
-    }
-    if run.files.iter().any(|file| file.lacks_zone && file.entries > 0) {
-        let (hours, minutes) = (assumed.zone.abs() / 60, assumed.zone.abs() % 60);
-        let sign = if assumed.zone < 0 { '-' } else { '+' };
-        remarks.push(Phrase::LogsNoZone.with("zone", format!("{sign}{hours:02}:{minutes:02}")));
-    }
-    if let Some(file) = run.files.iter().find(|file| file.lacks_year && file.entries > 0) {
-        remarks.push(Phrase::LogsNoYear.with("year", file.to.map_or(assumed.year, Instant::year).to_string()));
-    }
-    let unknown = run.clocks.iter().filter(|clock| clock.ahead.is_none()).map(|clock| clock.monitor);
-    let unknown: Vec<usize> = unknown.collect();
-    if !unknown.is_empty() {
-        remarks.push(Phrase::LogsNoClock.with("mons", findings::names(run, &unknown)));
-    }
-    if is_full {
-        remarks.push(Phrase::LogsFull.into());
-    }
-    remarks
 }

@@ -1,14 +1,15 @@
 //! Brings the clocks of several hosts together, by what the monitors told each other.
 //!
 //! A message that both sides logged is received after it was sent. Of many in both directions the quickest leave little
-//! room for how far one clock is ahead. Default levels have no messages, only rounds: all monitors of a quorum
-//! call within a moment after the same epoch.
+//! room for how far one clock is ahead. Default levels have no messages. There, simultaneous rounds
+//! show that clocks agree, but rounds at different times prove nothing: monitors reach an epoch at different times.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::input::logs::analysis::merge::{Act, Merged};
-use crate::input::logs::analysis::victories::round;
+use crate::input::logs::analysis::skew;
+use crate::input::logs::analysis::victories::{Victory, round};
 use crate::input::logs::parse::event::{Seen, What};
 
 /// Two monitors, the first one's clock being compared with the second's.
@@ -19,7 +20,8 @@ const LEAST: i64 = 20_000;
 /// Monitors hear of an election that late.
 const LEAST_BY_ROUNDS: i64 = 2_000_000;
 
-const HALF_AN_HOUR: i64 = 1_800_000_000;
+/// Skew that Ceph tolerates, and delays in logging, displace a line by less than this.
+const MAX_DISPLACEMENT: i64 = 1_000_000;
 
 /// How far a monitor's clock is ahead of the first one's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,12 +30,51 @@ pub struct Clock {
     pub monitor: usize,
     /// In microseconds; `None`: nothing says so.
     pub ahead: Option<i64>,
-    /// By messages, to some milliseconds; else by calls, to about a second.
+    /// By messages, to some milliseconds; else by calls or by Ceph's own check, to about a second.
     pub is_exact: bool,
+}
+
+impl Clock {
+    pub(in crate::input) fn is_far_off(&self) -> bool {
+        self.ahead.is_some_and(|ahead| ahead.abs() > 60_000_000)
+    }
 }
 
 /// Sets all clocks by that of one monitor, which comes first in the answer.
 pub(in crate::input) fn align(merged: &mut Merged) -> Vec<Clock> {
+    let measured = skew::compensate(merged);
+    let offset = |monitor: usize| measured.get(&monitor).copied().unwrap_or_default();
+    let mut clocks = align_by_messages(merged);
+    let reference = clocks.first().map_or(0, |clock| offset(clock.monitor));
+    for clock in clocks.iter_mut().filter(|clock| offset(clock.monitor) != reference) {
+        let ahead = clock.ahead.unwrap_or_default() + offset(clock.monitor) - reference;
+        (clock.ahead, clock.is_exact) = (Some(ahead), false);
+    }
+    clocks
+}
+
+/// Moves a call that is stamped just after the victory that ended its round to before it. Returns whether any moved.
+pub(in crate::input) fn order_by_epochs(merged: &mut Merged, victories: &[Victory]) -> bool {
+    let mut moves = Vec::new();
+    for victory in victories.iter().filter(|victory| victory.is_timed) {
+        let start = merged.acts.partition_point(|act| act.at <= victory.at);
+        let after = merged.acts[start..].iter().take(100).take_while(|it| it.at.since(victory.at) <= MAX_DISPLACEMENT);
+        for (index, act) in (start..).zip(after) {
+            if victory.quorum.contains(&act.mon) && round(act).is_some_and(|round| Some(round) < victory.epoch) {
+                let call = (start..index).rfind(|call| merged.acts[*call].mon == act.mon);
+                let call = call.filter(|call| merged.acts[*call].what == What::Calls);
+                moves.extend(call.into_iter().chain([index]).map(|index| (index, victory.at.plus(-1))));
+            }
+        }
+    }
+    for (index, at) in &moves {
+        merged.acts[*index].at = *at;
+    }
+    merged.acts.sort_by_key(|act| act.at);
+    !moves.is_empty()
+}
+
+fn align_by_messages(merged: &mut Merged) -> Vec<Clock> {
     let mut own: Vec<usize> = Vec::new();
     for act in merged.acts.iter().filter(|act| act.seen == Seen::Own && act.mon != usize::MAX) {
         if !own.contains(&act.mon) {
@@ -134,31 +175,16 @@ fn by_messages(acts: &[Act]) -> BTreeMap<Pair, i64> {
     .collect()
 }
 
+/// The pairs whose clocks agree, because they started some round together.
 fn by_rounds(acts: &[Act]) -> BTreeMap<Pair, i64> {
-    let mut calls: BTreeMap<u32, BTreeMap<usize, i64>> = BTreeMap::new();
-    for act in acts {
-        if let Some(round) = round(act) {
-            calls.entry(round).or_default().entry(act.mon).or_insert(act.at.0);
+    let mut latest: BTreeMap<usize, &Act> = BTreeMap::new();
+    let mut agreeing = BTreeMap::new();
+    for act in acts.iter().filter(|act| round(act).is_some()) {
+        latest.insert(act.mon, act);
+        let is_together = |other: &&&Act| round(other) == round(act) && act.at.since(other.at) < LEAST_BY_ROUNDS;
+        for other in latest.values().filter(|other| other.mon != act.mon).filter(is_together) {
+            agreeing.insert((act.mon.min(other.mon), act.mon.max(other.mon)), 0);
         }
     }
-    let mut apart: BTreeMap<Pair, Vec<i64>> = BTreeMap::new();
-    for round in calls.values() {
-        for (one, at) in round {
-            for (other, its) in round.range(one + 1..) {
-                apart.entry((*one, *other)).or_default().push(at - its);
-            }
-        }
-    }
-    apart.into_iter().filter_map(|(pair, apart)| Some((pair, alike(apart)?))).collect()
-}
-
-/// What all rounds agree on. Monitors miss each other seconds apart: one round alone shows another zone at most.
-fn alike(mut apart: Vec<i64>) -> Option<i64> {
-    apart.sort_unstable();
-    let (least, most) = (*apart.first()?, *apart.last()?);
-    let middle = apart[apart.len() / 2];
-    let is_near = apart.iter().any(|by| by.abs() < LEAST_BY_ROUNDS);
-    let from_zone = (middle + HALF_AN_HOUR / 2).rem_euclid(HALF_AN_HOUR) - HALF_AN_HOUR / 2;
-    let is_zone = middle.abs() > HALF_AN_HOUR / 2 && from_zone.abs() < HALF_AN_HOUR / 60;
-    if is_near { Some(0) } else { (is_zone || apart.len() > 2 && most - least < LEAST_BY_ROUNDS).then_some(middle) }
+    agreeing
 }

@@ -130,7 +130,10 @@ impl Look<'_> {
             let won = self.victory?.at;
             return calls.find(|act| won.since(act.at) < 10 * SECOND).or(calls.next_back());
         };
-        calls.find(|act| member.at.since(act.at) <= HEARD)
+        let first = calls.find(|act| member.at.since(act.at) <= HEARD)?;
+        // Timestamps are coarse. Of simultaneous calls, the first is one with a cause, or else an outsider's.
+        let simultaneous = calls.take_while(|act| act.at == first.at).take(100);
+        [first].into_iter().chain(simultaneous).min_by_key(|act| (self.cause(act).is_none(), self.was_member(act.mon)))
     }
 
     /// Who made the first one call, where that one's log tells and its own doesn't.
@@ -171,6 +174,9 @@ impl Look<'_> {
         if let Some(cause) = self.cause(first) {
             return match cause.what {
                 What::LeaseTimeout if self.was_busy() => (Reason::SlowStore, Sure::Concluded),
+                What::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
+                    (Reason::PeonLost, Sure::Concluded)
+                }
                 What::LeaseTimeout => in_log(Reason::Lease),
                 What::LeaseAckTimeout => in_log(Reason::PeonLost),
                 What::CollectTimeout => in_log(Reason::CollectTimeout),
@@ -211,6 +217,14 @@ impl Look<'_> {
         let earlier = acts[..acts.partition_point(|act| act.at < first.at)].iter().rev();
         let mut earlier = earlier.take_while(|act| first.at.since(act.at) <= TIMER);
         earlier.any(|act| act.mon == first.mon && is_call(act))
+    }
+
+    /// The leader kept the lead and this peon, but lost another: it sent no leases while it waited for that one.
+    fn lost_other_peon(&self, peon: usize) -> bool {
+        let (Some(before), Some(victory)) = (self.before, self.victory) else { return false };
+        before.winner == victory.winner
+            && victory.quorum.contains(&peon)
+            && before.quorum.iter().any(|mon| !victory.quorum.contains(mon))
     }
 
     /// All peons waited in the middle of a write, and the leader was there all the time: it won again, with everybody.

@@ -1,23 +1,30 @@
 //! Incidents in words, what matters most first.
 
-use crate::input::logs::analysis::incidents::Incident;
+use std::collections::BTreeMap;
+
+use super::incidents::{Incident, JOINS, NOT_IN_MAP, REMOVED};
+use super::verdict::verdict;
 use crate::input::logs::parse::commands::OF_THE_MAP;
-use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Finding, Kind, Reason, Run, Sure, When};
+use crate::input::logs::parse::instant::{Instant, SECOND};
+use crate::input::logs::run::{Finding, Kind, Run, Sure, When};
 use crate::shell::{Command, Target};
 use crate::text::{Phrase, Said};
 
-const SECOND: i64 = 1_000_000;
 /// Clocks may differ by so much before Ceph complains.
 const SKEW: i64 = 50_000;
-/// So many elections are never normal.
-const MANY: usize = 6;
 const LINES_MAX: usize = 50;
 
-pub(in crate::input) fn find(run: &Run, incidents: Vec<Incident>) -> Vec<Finding> {
+pub(in crate::input) fn find(run: &Run) -> Vec<Finding> {
+    let mut repeats: BTreeMap<_, Vec<&Incident>> = BTreeMap::new();
+    for incident in &run.episodes {
+        // Changes of the monmap differ by their command and its success.
+        let change = (incident.kind == Kind::Monmap).then_some((incident.number, incident.is));
+        repeats.entry((incident.kind, &incident.monitors, change)).or_default().push(incident);
+    }
     let mut found: Vec<Finding> = vec![all(run)];
-    found.extend(incidents.into_iter().map(|incident| finding(run, incident)));
-    found.extend(run.clocks.iter().filter_map(|clock| {
+    found.extend(repeats.values().map(|incidents| repeated(run, incidents)));
+    // Only a message that arrived before it was sent proves skew that Ceph did not report.
+    found.extend(run.clocks.iter().filter(|clock| clock.is_exact).filter_map(|clock| {
         let ahead = clock.ahead.filter(|ahead| ahead.abs() > SKEW)?;
         let phrase = if ahead > 0 { Phrase::LogsClockAhead } else { Phrase::LogsClockBehind };
         let first = run.clocks.first()?.monitor;
@@ -52,6 +59,8 @@ pub(in crate::input) fn names(run: &Run, monitors: &[usize]) -> Said {
 
 /// `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h`, `2 days`
 fn span(micros: i64) -> String {
+    // Rounded, so that a skew of 7.999 s is not printed as 7.9 s.
+    let micros = if (100_000..10 * SECOND).contains(&micros) { micros + 50_000 } else { micros };
     let seconds = if micros < 10 * SECOND { micros / SECOND } else { (micros + SECOND / 2) / SECOND };
     match seconds {
         0 if micros < 100_000 => format!("{} ms", micros / 1_000),
@@ -63,12 +72,47 @@ fn span(micros: i64) -> String {
     }
 }
 
-fn when(when: When) -> Said {
-    // Within a day the time is enough.
-    let is_short = when.to.since(when.from) < 86_400 * SECOND;
-    let words = |at: Instant| if is_short { at.time_of_day() } else { at.to_string()[..19].replace('T', " ") };
-    let (from, to) = (words(when.from), words(when.to));
-    if from == to { Phrase::LogsAt.with("at", from) } else { Phrase::LogsBetween.with("from", from).with("to", to) }
+/// One finding for incidents of the same kind and monitors, which are in order of time.
+fn repeated(run: &Run, incidents: &[&Incident]) -> Finding {
+    let (first, last) = (incidents[0], incidents[incidents.len() - 1]);
+    let latest = finding(run, last);
+    if incidents.len() == 1 {
+        return latest;
+    }
+    let text = match period(incidents.iter().map(|incident| incident.when.from)) {
+        Some(period) => Phrase::LogsRepeatedEvery.with("period", span(period)),
+        None => Phrase::LogsRepeated.into(),
+    };
+    let text = text.with("latest", latest.text).with("count", incidents.len() as u64);
+    let end = incidents.iter().map(|incident| incident.when.to).max().unwrap_or(last.when.to);
+    Finding {
+        when: When { from: first.when.from, to: end },
+        is: incidents.iter().map(|incident| incident.is).max().unwrap_or_default(),
+        count: incidents.len() as u32,
+        text: text.with("first", first.when.from.in_zone(run.zone)),
+        lines: incidents.iter().rev().flat_map(|incident| incident.lines.iter().copied()).take(LINES_MAX).collect(),
+        ..latest
+    }
+}
+
+/// The median interval between the times, if most intervals are close to it.
+fn period(times: impl Iterator<Item = Instant> + Clone) -> Option<i64> {
+    let mut intervals: Vec<i64> = times.clone().zip(times.skip(1)).map(|(at, next)| next.since(at)).collect();
+    intervals.sort_unstable();
+    let median = *intervals.get(intervals.len() / 2)?;
+    let close = intervals.iter().filter(|interval| (*interval - median).abs() <= median / 4).count();
+    (intervals.len() >= 2 && median >= SECOND && 5 * close >= 4 * intervals.len()).then_some(median)
+}
+
+/// `between 2026-11-23 03:24:42 and 03:24:47 UTC`
+fn when(when: When, zone: i64) -> Said {
+    let (from, to) = (when.from.in_zone(zone), when.to.in_zone(zone));
+    if from == to {
+        return Phrase::LogsAt.with("at", from);
+    }
+    let from = from.rsplit_once(' ').map_or(&*from, |(time, _zone)| time);
+    let to = to.split_once(' ').filter(|(date, _)| from.starts_with(date)).map_or(&*to, |(_, time)| time);
+    Phrase::LogsBetween.with("from", from).with("to", to)
 }
 
 fn all(run: &Run) -> Finding {
@@ -85,37 +129,28 @@ fn all(run: &Run) -> Finding {
         next: None,
         lines,
     };
+    let no_quorum = run.quorum_lost_at().map(|at| Phrase::LogsNoQuorumSince.with("at", at.in_zone(run.zone)));
     if count == 0 {
-        return finding(Phrase::LogsNone.into());
+        return finding(no_quorum.map_or(Phrase::LogsNone.into(), |it| Phrase::LogsNoneLost.with("outage", it)));
     }
     let elections = match count {
         1 => Phrase::LogsOneElection.into(),
         _ => Phrase::LogsSomeElections.with("count", count),
     };
-    let outage = match run.outage_ms() {
+    let outage = no_quorum.unwrap_or_else(|| match run.outage_ms() {
         0 if run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
         0 => Phrase::LogsNoOutage.into(),
         ms => Phrase::LogsOutage.with("span", span(ms as i64 * 1_000)),
-    };
-    let verdict = verdict(run);
+    });
+    let verdict = verdict(run, &run.episodes);
+    // An outage can begin before the first line, which is the timeout that detected it.
+    let from = run.outages.first().map_or(from, |outage| outage.from.min(from));
     let text = match pause(run) {
         Some(pause) => Phrase::LogsRhythm.with("pause", pause),
         None => Phrase::LogsElections.into(),
     };
     let text = text.with("count", elections).with("span", span(to.since(from)));
     finding(text.with("outage", outage).with("verdict", verdict))
-}
-
-fn verdict(run: &Run) -> Phrase {
-    let wanted = [Reason::Restart, Reason::QuorumExit, Reason::QuorumEnter, Reason::Monmap];
-    let is_over = run.outages.iter().all(|outage| outage.to.is_some());
-    let mut others = run.elections.iter().map(|election| election.reason).filter(|reason| !wanted.contains(reason));
-    match others.next() {
-        _ if run.elections.len() >= MANY || !is_over => Phrase::LogsNotNormal,
-        None => Phrase::LogsNormal,
-        Some(Reason::Unknown) if others.all(|reason| reason == Reason::Unknown) => Phrase::LogsMaybeNormal,
-        Some(_) => Phrase::LogsNotNormal,
-    }
 }
 
 /// From one election to the next, if that is always about as long.
@@ -133,10 +168,12 @@ fn pause(run: &Run) -> Option<Said> {
     )
 }
 
-pub(in crate::input) fn finding(run: &Run, incident: Incident) -> Finding {
-    let Incident { kind, monitors, is, mut lines, number, .. } = incident;
+pub(in crate::input) fn finding(run: &Run, incident: &Incident) -> Finding {
+    let Incident { kind, is, number, skew, .. } = *incident;
+    let monitors = incident.monitors.clone();
     let phrase = match kind {
         Kind::Elections => Phrase::LogsNoElection,
+        Kind::NoMajority if number == 0 => Phrase::LogsQuorumLost,
         Kind::NoMajority => Phrase::LogsNoMajority,
         Kind::CrashLoop => Phrase::LogsCrashLoop,
         Kind::BrokenLink => Phrase::LogsBrokenLink,
@@ -155,21 +192,33 @@ pub(in crate::input) fn finding(run: &Run, incident: Incident) -> Finding {
         Kind::Freeze => Phrase::LogsFreeze,
         Kind::Lost => Phrase::LogsLost,
         Kind::SlowStore => Phrase::LogsSlowStore,
-        Kind::ClockSkew => Phrase::LogsClockSkew,
+        Kind::ClockSkew => match skew {
+            Some(skew) if !skew.has_direction => Phrase::LogsClockDiffers,
+            Some(skew) if skew.micros > 0 => Phrase::LogsClockAhead,
+            Some(_) => Phrase::LogsClockBehind,
+            None => Phrase::LogsClockSkew,
+        },
         Kind::Restart => Phrase::LogsRestart,
         Kind::Back => Phrase::LogsBack,
         Kind::QuorumExit => Phrase::LogsQuorumExit,
         Kind::QuorumEnter => Phrase::LogsQuorumEnter,
-        Kind::Monmap if number == crate::input::logs::analysis::incidents::JOINS => Phrase::LogsJoined,
-        Kind::Monmap if number == crate::input::logs::analysis::incidents::REMOVED => Phrase::LogsRemoved,
-        Kind::Monmap if number == crate::input::logs::analysis::incidents::NOT_IN_MAP => Phrase::LogsNotInMap,
+        Kind::Monmap if number == JOINS => Phrase::LogsJoined,
+        Kind::Monmap if number == REMOVED => Phrase::LogsRemoved,
+        Kind::Monmap if number == NOT_IN_MAP => Phrase::LogsNotInMap,
+        Kind::Monmap if is == Sure::Unknown => Phrase::LogsMonmapRequested,
         Kind::Monmap => Phrase::LogsMonmap,
         Kind::Writes => Phrase::LogsWrites,
     };
     let command = OF_THE_MAP.get(number as usize).copied().unwrap_or_default();
-    let text = phrase.with("mons", names(run, &monitors)).with("when", when(incident.when));
-    let text = text.with("count", u64::from(number)).with("command", command);
-    lines.truncate(LINES_MAX);
+    let text = phrase.with("mons", names(run, &monitors)).with("when", when(incident.when, run.zone));
+    let mut text = text.with("count", u64::from(number)).with("command", command);
+    if let Some(skew) = skew {
+        let other = skew.reference.map_or(Phrase::LogsOtherMonitors.into(), |mon| names(run, &[mon]));
+        text = Phrase::LogsMeasured
+            .with("skew", text.with("span", span(skew.micros.abs())).with("other", other))
+            .with("when", when(incident.when, run.zone));
+    }
+    let lines = incident.lines.iter().copied().take(LINES_MAX).collect();
     Finding { kind, next: next(run, kind, &monitors), monitors, when: incident.when, is, count: number, text, lines }
 }
 

@@ -1,10 +1,15 @@
 //! What happened to the monitors, or was done to them: as lines say it, or as elections betray it.
 
+use std::collections::BTreeMap;
+
 use crate::input::logs::analysis::elections::is_call;
 use crate::input::logs::analysis::links;
 use crate::input::logs::analysis::losses;
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::outside;
+use crate::input::logs::analysis::skew::Skew;
+use crate::input::logs::analysis::stalls::{MIN_STALL, Stall};
+use crate::input::logs::parse::commands::REMOVE;
 use crate::input::logs::parse::event::{Seen, What};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
@@ -31,6 +36,12 @@ const ENDS: [Kind; 6] = [Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutO
 const DEAF: i64 = 30 * SECOND;
 /// So many writes at once are worth a word.
 const MANY_WRITES: u32 = 30;
+/// Signs of one problem that are further apart belong to separate incidents.
+const MAX_INCIDENT_GAP: i64 = 600 * SECOND;
+/// A round times out after 5 s. An election that has not been retried twice may just be under way.
+const MIN_FAILED_ELECTION: i64 = 9 * SECOND;
+/// The new monmap is logged after the election that its change causes.
+const MAP_CHANGE_DELAY: i64 = 30 * SECOND;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::input) struct Incident {
@@ -43,11 +54,39 @@ pub(in crate::input) struct Incident {
     pub(in crate::input) number: u32,
     /// What it led to is not over before this.
     pub(in crate::input) until: Option<Instant>,
+    pub(in crate::input) skew: Option<Skew>,
+}
+
+/// Some of the incidents, sorted by the end of their `when`.
+pub(in crate::input) struct Timeline<'a>(Vec<&'a Incident>);
+
+impl<'a> Timeline<'a> {
+    pub(in crate::input) fn of(incidents: &'a [Incident], filter: impl Fn(&Incident) -> bool) -> Self {
+        let mut selected: Vec<&Incident> = incidents.iter().filter(|incident| filter(incident)).collect();
+        selected.sort_by_key(|incident| incident.when.to);
+        Self(selected)
+    }
+
+    /// Those that end in a period, both ends included.
+    pub(in crate::input) fn ending(&self, from: Instant, to: Instant) -> &[&'a Incident] {
+        let until = &self.0[..self.0.partition_point(|incident| incident.when.to <= to)];
+        &until[until.partition_point(|incident| incident.when.to < from)..]
+    }
+
+    /// The latest ones that end by `at`, newest first. An incident that still lasts has few successors.
+    pub(in crate::input) fn recent(&self, at: Instant) -> impl Iterator<Item = &'a Incident> {
+        self.ending(Instant(i64::MIN), at).iter().rev().take(200).copied()
+    }
 }
 
 impl Incident {
     pub(in crate::input) fn new(kind: Kind, monitors: Vec<usize>, when: When, is: Sure) -> Self {
-        Self { kind, monitors, when, is, lines: Vec::new(), number: 0, until: None }
+        Self { kind, monitors, when, is, lines: Vec::new(), number: 0, until: None, skew: None }
+    }
+
+    pub(in crate::input) fn is_removal(&self) -> bool {
+        let is_command = REMOVE.contains(&self.number) && self.is != Sure::Unknown;
+        self.kind == Kind::Monmap && (is_command || matches!(self.number, REMOVED | NOT_IN_MAP))
     }
 
     fn of(kind: Kind, act: &Act) -> Self {
@@ -56,14 +95,25 @@ impl Incident {
     }
 }
 
-pub(in crate::input) fn find(merged: &Merged, elections: &[Election], end: Instant) -> Vec<Incident> {
+pub(in crate::input) fn find(
+    merged: &Merged,
+    elections: &[Election],
+    skews: Vec<Incident>,
+    last_stall: Option<&Stall>,
+    end: Instant,
+) -> Vec<Incident> {
     let mut found = told(merged);
+    // With skew, leases look late although the leader is not slow.
+    let near = |one: &Incident, other: &Incident| one.when.from <= other.when.to.plus(MAX_INCIDENT_GAP);
+    found.retain(|it| it.kind != Kind::LateLease || !skews.iter().any(|skew| near(it, skew) && near(skew, it)));
+    found.extend(skews);
     let broken = links::find(merged, elections);
     found.extend(losses::find(merged, elections, &broken, end));
     found.extend(broken);
     let why = [Kind::BrokenLink, Kind::CutOff, Kind::Lost, Kind::Restart, Kind::Freeze];
-    let why: Vec<Incident> = found.iter().filter(|incident| why.contains(&incident.kind)).cloned().collect();
-    found.extend(of_elections(elections).into_iter().filter(|incident| {
+    let why = Timeline::of(&found, |incident| why.contains(&incident.kind));
+    let mut more = of_elections(elections);
+    more.retain(|incident| {
         // Who can't be heard is left out, and who has just started may not be heard yet.
         let explains = |other: &Incident| {
             let is_over = match other.kind {
@@ -75,23 +125,37 @@ pub(in crate::input) fn find(merged: &Merged, elections: &[Election], end: Insta
                 other.kind == Kind::BrokenLink || incident.monitors.iter().all(|mon| other.monitors.contains(mon));
             is_about && !is_over && other.when.from <= incident.when.to
         };
-        incident.kind != Kind::LeftOut || !why.iter().any(explains)
-    }));
+        incident.kind != Kind::LeftOut || !why.recent(incident.when.to.plus(DEAF)).any(explains)
+    });
+    found.extend(more);
+    if let Some(stall) = last_stall.filter(|stall| end.since(stall.from) >= MIN_STALL) {
+        let incident = Incident::new(Kind::NoMajority, vec![stall.monitor], When::at(stall.from), Sure::Concluded);
+        found.push(Incident { lines: vec![stall.line], ..incident });
+    }
     found.extend(outside::find(merged, &found));
     found
 }
 
-/// What happens again and again becomes one incident.
-pub(in crate::input) fn sum_up(merged: &Merged, found: &mut Vec<Incident>) {
-    crash_loops(found);
-    come_and_go(merged, found);
+/// Replaces the parts of each crash loop, and of each monitor's flapping, by one incident.
+pub(in crate::input) fn sum_up(merged: &Merged, incidents: &[Incident]) -> Vec<Incident> {
+    let mut found = crash_loops(incidents);
+    come_and_go(merged, &mut found);
     found.sort_by_key(|incident| incident.when.from);
+    found
+}
+
+/// Ceph logs a command before it checks it, so only a newer monmap shows that it succeeded.
+fn changes_map(merged: &Merged, index: usize) -> bool {
+    let (before, after) = merged.acts.split_at(index);
+    let epoch = before.iter().rev().take(1_000).find(|act| act.what == What::Map).map(|act| act.number);
+    let mut soon = after.iter().take_while(|act| act.at.since(after[0].at) <= MAP_CHANGE_DELAY).take(1_000);
+    soon.any(|act| act.what == What::Removed || act.what == What::Map && Some(act.number) > epoch)
 }
 
 /// What a line says outright.
 fn told(merged: &Merged) -> Vec<Incident> {
     let mut found: Vec<Incident> = Vec::new();
-    for act in &merged.acts {
+    for (index, act) in merged.acts.iter().enumerate() {
         let kind = match act.what {
             What::Starts | What::Launched => Kind::Restart,
             What::Terminated => Kind::Shutdown,
@@ -101,7 +165,6 @@ fn told(merged: &Merged) -> Vec<Incident> {
             What::Enters => Kind::QuorumEnter,
             What::Commands | What::Joins | What::Removed | What::NotInMap => Kind::Monmap,
             What::Writes if act.number >= MANY_WRITES => Kind::Writes,
-            What::Skewed | What::Future => Kind::ClockSkew,
             What::OutOfMemory => Kind::OutOfMemory,
             What::Ended => Kind::Stop,
             What::Foreign => Kind::OtherCluster,
@@ -110,16 +173,11 @@ fn told(merged: &Merged) -> Vec<Incident> {
         };
         let mut incident = Incident::of(kind, act);
         match act.what {
-            What::Commands => incident.monitors = act.peer.into_iter().collect(),
+            What::Commands => {
+                incident.monitors = act.peer.into_iter().collect();
+                incident.is = if changes_map(merged, index) { Sure::InLog } else { Sure::Unknown };
+            }
             What::Writes => incident.monitors.clear(),
-            What::Skewed => {
-                incident.monitors = merged.list(act).to_vec();
-                incident.monitors.extend(act.peer);
-            }
-            What::Future => {
-                incident.monitors.extend(act.peer);
-                incident.monitors.retain(|mon| *mon < merged.mons.len());
-            }
             What::LateLease => incident.monitors = act.peer.into_iter().collect(),
             What::Launched => incident.number = LAUNCHED,
             What::Joins => incident.number = JOINS,
@@ -128,9 +186,9 @@ fn told(merged: &Merged) -> Vec<Incident> {
             _ => {}
         }
         // The leader writes of a command that a peon handed on, and a process of its end twice.
-        let goes_on = matches!(kind, Kind::ClockSkew | Kind::LateLease | Kind::OtherCluster);
+        let goes_on = matches!(kind, Kind::LateLease | Kind::OtherCluster);
         let reach = match act.what {
-            _ if goes_on => i64::MAX,
+            _ if goes_on => MAX_INCIDENT_GAP,
             // Containers end some time after what is in them.
             What::Ended => LAST_WORDS,
             What::Starts => LAUNCH,
@@ -141,9 +199,6 @@ fn told(merged: &Merged) -> Vec<Incident> {
             match kind {
                 Kind::Restart => is_about_it && other.kind == kind && other.number == LAUNCHED,
                 Kind::Writes => other.kind == kind,
-                Kind::ClockSkew => {
-                    other.kind == kind && incident.monitors.iter().all(|mon| other.monitors.contains(mon))
-                }
                 Kind::Shutdown | Kind::Crash => is_about_it && (other.kind == kind || other.kind == Kind::DiskFull),
                 Kind::Stop => is_about_it && ENDS.contains(&other.kind),
                 _ => is_about_it && other.kind == kind && (goes_on || other.number == incident.number),
@@ -152,7 +207,12 @@ fn told(merged: &Merged) -> Vec<Incident> {
         let mut near = found.iter_mut().rev().take(100).filter(|other| act.at.since(other.when.to) <= reach);
         match near.find(is_same) {
             Some(other) if kind == Kind::Restart => *other = incident,
-            Some(other) => other.lines.push(act.line),
+            Some(other) => {
+                other.lines.push(act.line);
+                if goes_on {
+                    other.when.to = act.at;
+                }
+            }
             None => found.push(incident),
         }
     }
@@ -177,8 +237,8 @@ fn of_elections(elections: &[Election]) -> Vec<Incident> {
         if monitors.is_empty() || kind == Kind::LeftOut && election.quorum.is_none() {
             continue;
         }
-        let known = found.iter_mut().find(|other| other.kind == kind && other.monitors == monitors);
-        if let Some(known) = known {
+        let known = found.iter_mut().rfind(|other| other.kind == kind && other.monitors == monitors);
+        if let Some(known) = known.filter(|known| when.from.since(known.when.to) <= MAX_INCIDENT_GAP) {
             known.number += 1;
             known.when.to = when.to;
             known.lines.extend(&election.lines);
@@ -189,7 +249,8 @@ fn of_elections(elections: &[Election]) -> Vec<Incident> {
     }
     if let Some(last) =
         elections.last().filter(|last| last.won_by.is_none() && last.quorum.is_none() && !last.is_settled())
-        && last.rounds > 1
+        && last.rounds > 2
+        && last.tried_at.since(last.at) >= MIN_FAILED_ELECTION
     {
         let when = When::at(last.at);
         let incident = Incident::new(Kind::NoMajority, last.called_by.clone(), when, Sure::InLog);
@@ -198,37 +259,31 @@ fn of_elections(elections: &[Election]) -> Vec<Incident> {
     found
 }
 
-/// Many starts of one monitor are one finding.
-fn crash_loops(found: &mut Vec<Incident>) {
-    let starts = |mon: usize, found: &[Incident]| -> Vec<Instant> {
-        let own = found.iter().filter(|incident| incident.kind == Kind::Restart && incident.monitors == [mon]);
-        own.map(|incident| incident.when.from).collect()
-    };
-    let mut mons: Vec<usize> = found.iter().filter_map(|incident| incident.monitors.first().copied()).collect();
-    mons.sort_unstable();
-    mons.dedup();
-    for mon in mons {
-        let mut times = starts(mon, found);
-        times.sort_unstable();
-        let runs = times.chunk_by(|one, next| next.since(*one) <= LOOP_PAUSE);
-        let runs: Vec<When> =
-            runs.filter(|run| run.len() >= LOOP).map(|run| When { from: run[0], to: run[run.len() - 1] }).collect();
-        for when in runs {
-            let is_part = |incident: &Incident| {
-                let kinds = [Kind::Restart, Kind::Stop, Kind::Crash, Kind::Shutdown, Kind::Lost, Kind::Back];
-                incident.monitors == [mon]
-                    && kinds.contains(&incident.kind)
-                    && incident.when.to >= when.from.plus(-LOOP_PAUSE)
-                    && incident.when.from <= when.to
-            };
-            let (parts, rest): (Vec<Incident>, Vec<Incident>) = found.drain(..).partition(is_part);
-            let starts = parts.iter().filter(|incident| incident.kind == Kind::Restart);
-            let number = starts.clone().count() as u32;
-            let lines = starts.flat_map(|incident| incident.lines.iter().copied()).collect();
-            *found = rest;
-            found.push(Incident { lines, number, ..Incident::new(Kind::CrashLoop, vec![mon], when, Sure::InLog) });
+/// Many starts of one monitor are one finding. `incidents` are in order of time.
+fn crash_loops(incidents: &[Incident]) -> Vec<Incident> {
+    const PARTS: [Kind; 6] = [Kind::Restart, Kind::Stop, Kind::Crash, Kind::Shutdown, Kind::Lost, Kind::Back];
+    let mut starts: BTreeMap<&[usize], Vec<&Incident>> = BTreeMap::new();
+    for start in incidents.iter().filter(|incident| incident.kind == Kind::Restart) {
+        starts.entry(&start.monitors).or_default().push(start);
+    }
+    let mut loops: BTreeMap<(&[usize], Instant), Incident> = BTreeMap::new();
+    for (monitors, starts) in &starts {
+        let runs = starts.chunk_by(|one, next| next.when.from.since(one.when.from) <= LOOP_PAUSE);
+        for run in runs.filter(|run| run.len() >= LOOP) {
+            let when = When { from: run[0].when.from, to: run[run.len() - 1].when.from };
+            let lines = run.iter().flat_map(|start| start.lines.iter().copied()).collect();
+            let incident = Incident::new(Kind::CrashLoop, monitors.to_vec(), when, Sure::InLog);
+            loops.insert((monitors, when.to), Incident { lines, number: run.len() as u32, ..incident });
         }
     }
+    let is_part = |incident: &Incident| {
+        let next = loops.range((&incident.monitors[..], incident.when.from)..).next();
+        PARTS.contains(&incident.kind)
+            && next.is_some_and(|(_, next)| {
+                next.monitors == incident.monitors && incident.when.to >= next.when.from.plus(-LOOP_PAUSE)
+            })
+    };
+    incidents.iter().filter(|incident| !is_part(incident)).chain(loops.values()).cloned().collect()
 }
 
 /// A monitor that leaves the quorum again and again, for a reason that no log of its own tells, is one finding.

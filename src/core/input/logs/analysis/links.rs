@@ -2,6 +2,7 @@
 
 use crate::input::logs::analysis::incidents::{Incident, SECOND, is_alive};
 use crate::input::logs::analysis::merge::Merged;
+use crate::input::logs::analysis::victories::round;
 use crate::input::logs::parse::event::What;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
@@ -10,6 +11,8 @@ use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 const TURN: i64 = 30 * SECOND;
 /// How long before the first lease ran out the link was cut: as for a lost leader, or a lost peon.
 const BROKEN: (i64, i64) = (13_700_000, 6_300_000);
+/// Monitors react to a proposal within this time, skew included.
+const REACTION: i64 = 100_000;
 
 pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Incident> {
     let mut found: Vec<Incident> = Vec::new();
@@ -17,17 +20,26 @@ pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Inc
     for (place, pair) in won.windows(2).enumerate() {
         let (before, election) = (pair[0], pair[1]);
         let apart = by_turns(merged, before, election).or_else(|| missed_by_one(merged, before, election));
-        let Some(mut apart) = apart.filter(|apart| !is_starting(merged, apart, before, election)) else { continue };
+        let outsider = || reaches_only_peons(merged, &won[place.saturating_sub(1)..place + 2]);
+        let is_storm = apart.is_none();
+        let Some(mut apart) = apart.or_else(outsider).filter(|apart| !is_starting(merged, apart, before, election))
+        else {
+            continue;
+        };
         apart.sort_unstable();
         let at = election.won_at.unwrap_or(election.at);
-        let known = found.iter_mut().find(|link| link.monitors == apart && link.until.is_none_or(|until| at <= until));
-        if let Some(known) = known {
+        let known = found.iter_mut().rfind(|link| link.kind == Kind::BrokenLink && link.monitors == apart);
+        if let Some(known) = known.filter(|link| link.until.is_none_or(|until| at <= until)) {
             known.number += 1;
             known.lines.extend(&election.lines);
             continue;
         }
         // The election in which it showed first: the one before, when two take turns.
-        let first = if before.won_by.is_some_and(|leader| apart.contains(&leader)) && place > 0 && is_short(before) {
+        let first = if is_storm {
+            let lacks_one = |it: &&&Election| apart.iter().any(|mon| !it.quorum.iter().flatten().any(|m| m == mon));
+            let storm = won[..=place].iter().rev().take(10).take_while(lacks_one).take_while(|it| !it.is_reign());
+            storm.take_while(|it| election.at.since(it.at) <= 2 * TURN).last().map_or(before, |first| first)
+        } else if before.won_by.is_some_and(|leader| apart.contains(&leader)) && place > 0 && is_short(before) {
             before
         } else {
             election
@@ -92,6 +104,28 @@ fn by_turns(merged: &Merged, before: &Election, election: &Election) -> Option<V
     let after = merged.acts[after..].iter().take_while(|act| act.at.since(at) <= TURN);
     let next = after.filter(|act| act.mon == one).find(|act| is_alive(act) || act.what == What::Starts);
     next.is_some_and(|act| act.what != What::Starts).then(|| vec![one, other])
+}
+
+/// An outsider repeatedly starts elections and learns their epochs, so it exchanges messages with the peons. The same
+/// leader wins each time without its vote, so those two do not. Returns both.
+fn reaches_only_peons(merged: &Merged, elections: &[&Election]) -> Option<Vec<usize>> {
+    let [first, second, third] = elections else { return None };
+    let leader = first.won_by.filter(|_| first.won_by == second.won_by && first.won_by == third.won_by)?;
+    let outsider = *third.called_by.first()?;
+    let is_left_out = |election: &&Election| election.quorum.as_ref().is_some_and(|it| !it.contains(&outsider));
+    if !elections.iter().all(is_left_out) || !second.called_by.contains(&outsider) || third.at.since(second.at) > TURN {
+        return None;
+    }
+    let opening = |election: &Election| {
+        let start = merged.acts.partition_point(|act| act.at < election.at);
+        let rounds = || {
+            let acts = merged.acts[start..].iter().take_while(|act| act.at.since(election.at) <= REACTION);
+            acts.filter(|act| round(act).is_some())
+        };
+        rounds().find(|act| act.mon != outsider)?;
+        rounds().find(|act| act.mon == outsider)
+    };
+    (Some(opening(third)?.number) > round(opening(second)?)).then(|| vec![leader, outsider])
 }
 
 /// Only one peon misses its leader, who is there; the others heard it all the time.

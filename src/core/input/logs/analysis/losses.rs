@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::input::logs::analysis::elections::is_call;
-use crate::input::logs::analysis::incidents::{Incident, SECOND, is_alive};
+use crate::input::logs::analysis::incidents::{Incident, SECOND, Timeline, is_alive};
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::victories;
 use crate::input::logs::parse::commands::REMOVE;
@@ -70,8 +70,9 @@ pub(in crate::input) fn find(
     look.unseen_stops(elections);
     let mut found = look.found;
     // While two take turns, others are left out now and then.
+    let broken = Timeline::of(broken, |link| link.kind == Kind::BrokenLink);
     found.retain(|incident| {
-        !broken.iter().any(|link| {
+        !broken.recent(incident.when.to.plus(MUTUAL)).any(|link| {
             let is_then =
                 incident.when.to >= link.when.from && link.until.is_none_or(|until| incident.when.from <= until);
             is_then && matches!(incident.kind, Kind::CutOff | Kind::Lost | Kind::Back | Kind::Freeze)
@@ -154,12 +155,14 @@ impl Look<'_> {
         };
         let sign = acts.iter().find(|act| whats.contains(&act.what) && act.mon != mon);
         let missed = sign.map_or(election.at, |sign| sign.at);
-        let room = if sign.is_some() { room } else { (PEON_LOST.0, LEADER_LOST.1) };
+        // Without a timeout in the logs, a peon may have been there until the election began.
+        let room = if sign.is_some() { room } else { (PEON_LOST.0, if is_leader { LEADER_LOST.1 } else { 0 }) };
         let when = if sign.is_none() && election.called_by == [mon] {
             // It was there until it called.
             When::at(election.at)
         } else {
-            When { from: missed.plus(-room.0).max(since), to: missed.plus(-room.1).max(since) }
+            let [from, to] = [room.0, room.1].map(|before| missed.plus(-before).max(since.plus(1)));
+            When { from, to }
         };
         let lines = sign.map(|sign| sign.line).into_iter().chain(election.lines.iter().copied()).collect();
         // Only the log of the cluster may be there, which has no timeouts.
@@ -226,6 +229,7 @@ impl Look<'_> {
             let has_log = self.has_details && self.merged.mons[gone.mon].log.is_some();
             let returned = When { from: gone.when.to.max(election.at.plus(-MENDED)), to: at };
             let (kind, back) = match first {
+                _ if self.merged.has_anonymous_event(gone.when.from.plus(-SECOND), at) => (Kind::Lost, returned),
                 _ if (was_cut || is_deaf) && self.has_details => (Kind::CutOff, returned),
                 Some(first) if has_log => (Kind::Freeze, When::at(first.at)),
                 _ => (Kind::Lost, returned),
@@ -263,9 +267,10 @@ impl Look<'_> {
             let last = last.max(log.map(|(_, to)| to).filter(|_| start.is_none()));
             let narrow =
                 When { from: gone.when.from.max(last.unwrap_or(gone.when.from)).min(gone.when.to), to: gone.when.to };
+            let may_have_left = self.merged.has_anonymous_event(gone.when.from.plus(-SECOND), self.end);
             match log {
                 _ if start.is_some() => self.push(Kind::Stop, &gone, narrow, Sure::Concluded, None),
-                _ if (is_alive || is_deaf) && self.has_details => {
+                _ if (is_alive || is_deaf) && self.has_details && !may_have_left => {
                     self.push(Kind::CutOff, &gone, gone.when, Sure::Concluded, None)
                 }
                 Some((_, to)) if to <= gone.missed => self.push(Kind::Stop, &gone, narrow, Sure::Concluded, None),

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::input::logs::parse::event::{Event, Seen, What, Who};
+use crate::input::logs::parse::event::{Event, Precision, Seen, What, Who};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::names::Names;
 use crate::scenario::addr_key;
 
 /// The clocks of a log's two lines about one event may differ by so much.
 const SAME: i64 = 60_000;
+/// The journal stamps a line this much later than the daemon, or with whole seconds this much earlier.
+const RELAY_TOLERANCE: i64 = 1_100_000;
 /// What arrives in the cluster's log is that late at most.
 const LATE: i64 = 60_000_000;
 
@@ -26,6 +28,7 @@ pub(in crate::input) struct Act {
     pub(in crate::input) mon: usize,
     pub(in crate::input) peer: Option<usize>,
     pub(in crate::input) seen: Seen,
+    precision: Precision,
     pub(in crate::input) is_writing: bool,
     pub(in crate::input) number: u32,
     /// The place of its list in [`Merged::lists`].
@@ -58,9 +61,16 @@ pub(in crate::input) struct Merged {
     pub(in crate::input) mons: Vec<Mon>,
     pub(in crate::input) acts: Vec<Act>,
     pub(in crate::input) lists: Vec<Vec<usize>>,
+    /// Starts, ends and `quorum exit` commands that could be any monitor's, in order of time.
+    anonymous_events: Vec<Instant>,
 }
 
 impl Merged {
+    pub(in crate::input) fn has_anonymous_event(&self, from: Instant, to: Instant) -> bool {
+        let next = self.anonymous_events.partition_point(|at| *at < from);
+        self.anonymous_events.get(next).is_some_and(|at| *at <= to)
+    }
+
     pub(in crate::input) fn list(&self, act: &Act) -> &[usize] {
         &self.lists[act.list]
     }
@@ -114,7 +124,7 @@ impl Roster<'_> {
     }
 }
 
-pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Who, Instant, Instant)]) -> Merged {
+pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Who, (Instant, Instant))]) -> Merged {
     events.sort_by_key(|event| event.at);
     let mut ranks: BTreeMap<u8, Who> = BTreeMap::new();
     for event in events.iter().filter(|event| event.what == What::Ranked) {
@@ -127,7 +137,7 @@ pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Wh
     for who in roster.ranks.clone().into_values() {
         roster.mon(who);
     }
-    let mut merged = Merged { lists: vec![Vec::new()], ..Merged::default() };
+    let mut merged = Merged { lists: vec![Vec::new()], acts: Vec::with_capacity(events.len()), ..Merged::default() };
     let mut places: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
     for event in &events {
         if let (What::Ranked, Who::Rank(rank)) = (event.what, event.peer) {
@@ -137,6 +147,9 @@ pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Wh
                 roster.mons[mon].first_rank.get_or_insert(rank);
             }
             continue;
+        }
+        if event.who == Who::Nobody && (event.what.ends() || matches!(event.what, What::Starts | What::Exits)) {
+            merged.anonymous_events.push(event.at);
         }
         let is_of_all =
             matches!(event.what, What::Map | What::Skewed | What::Future | What::Lacked | What::Lacks | What::Writes);
@@ -159,13 +172,14 @@ pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Wh
             mon,
             peer: roster.mon(event.peer),
             seen: event.seen,
+            precision: event.precision,
             is_writing: event.is_writing,
             number: event.number,
             list,
             line: event.line,
         });
     }
-    for (who, from, to) in logs {
+    for (who, (from, to)) in logs {
         if let Some(mon) = roster.mon(*who) {
             let log = roster.mons[mon].log.get_or_insert((*from, *to));
             *log = (log.0.min(*from), log.1.max(*to));
@@ -177,6 +191,7 @@ pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Wh
             roster.mons[mon].rank.get_or_insert(rank);
         }
     }
+    drop(events);
     merged.mons = roster.mons;
     without_copies(&mut merged.acts);
     retime_late(&mut merged);
@@ -196,11 +211,14 @@ fn pair_up(list: &[Who], names: &[Who], ranks: &mut BTreeMap<u8, Who>) {
 
 /// A quorum of ranks follows from those who found each other, and a map names all ranks.
 fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, Who>) {
-    let mut outside: &[Who] = &[];
+    let (mut outside, mut skewed): (&[Who], Who) = (&[], Who::Nobody);
     for event in events {
         let list = names.members(event.list);
         match event.what {
             What::Outside => outside = list,
+            // The measurement names a rank, and the health check that follows names the monitor.
+            What::Skewed if list.is_empty() => skewed = event.peer,
+            What::Skewed if list.len() == 1 => pair_up(&[skewed], list, ranks),
             What::Wins | What::WinsEpoch if list.len() == outside.len() => pair_up(list, outside, ranks),
             What::Map if names.are_ranks_old => {
                 let mut by_address = list.to_vec();
@@ -235,14 +253,24 @@ fn without_copies(acts: &mut Vec<Act>) {
         drop[place] = same_time.into_iter().any(|(_, other)| {
             is_same(act, other) && act.seen == other.seen && act.number == other.number && act.seen != Seen::Late
         });
+        if act.seen == Seen::Own && act.precision != Precision::Daemon {
+            // The same line in the journal and in the log file.
+            let is_near = |other: &&Act| other.at.since(act.at).abs() <= RELAY_TOLERANCE;
+            let before = acts[..place].iter().rev().take(NEAR).take_while(is_near);
+            drop[place] |= before.chain(acts[place + 1..].iter().take(NEAR).take_while(is_near)).any(|other| {
+                let is_better = other.seen == Seen::Own && other.precision < act.precision;
+                is_better && is_same(act, other) && act.number == other.number
+            });
+        }
         if act.seen == Seen::Own && act.what != What::Commands {
             continue;
         }
         let reach = if act.seen == Seen::Late { LATE } else { SAME };
+        let ahead = if act.precision == Precision::Seconds { RELAY_TOLERANCE } else { SAME };
         let near = |(_, other): &(usize, &Act)| act.at.since(other.at) <= reach;
         let is_own = |(_, other): (usize, &Act)| other.seen == Seen::Own && is_same(act, other);
         let mut later =
-            acts[place + 1..].iter().enumerate().take(NEAR).take_while(|(_, other)| other.at.since(act.at) <= SAME);
+            acts[place + 1..].iter().enumerate().take(NEAR).take_while(|(_, other)| other.at.since(act.at) <= ahead);
         drop[place] |= earlier.take_while(near).any(is_own) || act.seen != Seen::Own && later.any(is_own);
     }
     let mut place = 0;

@@ -2,6 +2,7 @@
 
 use crate::input::logs::analysis::incidents::Incident;
 use crate::input::logs::analysis::merge::{Merged, Mon};
+use crate::input::logs::analysis::stalls::Stall;
 use crate::input::logs::parse::event::What;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, State, Stretch, Sure};
@@ -10,6 +11,7 @@ pub(in crate::input) fn find(
     merged: &Merged,
     elections: &[Election],
     incidents: &[Incident],
+    last_stall: Option<&Stall>,
     from: Instant,
     to: Instant,
 ) -> Vec<Vec<Stretch>> {
@@ -17,7 +19,12 @@ pub(in crate::input) fn find(
     let of = |(mon, about): (usize, &Mon)| {
         let own = if about.log.is_some() { Sure::InLog } else { Sure::Concluded };
         let elections = elections.iter().zip(electing.iter().map(|electing| electing.contains(&mon)));
-        let states = by_elections(mon, own, elections, from, to);
+        let lost_at = last_stall.map_or(to, |stall| stall.from.min(to).max(from));
+        let mut states = by_elections(mon, own, elections, from, lost_at);
+        if let Some(stall) = last_stall {
+            let (state, is) = if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { Default::default() };
+            states.push(Stretch { from: states.last().map_or(from, |last| last.to), to, state, is });
+        }
         without_process(states, &down(mon, incidents, to))
     };
     merged.mons.iter().enumerate().map(of).collect()

@@ -28,10 +28,14 @@ pub(in crate::input) struct Victory {
 
 /// The epoch of the round that a monitor begins with this line.
 pub(in crate::input) const fn round(act: &Act) -> Option<u32> {
-    match act.what {
-        What::Round if act.number.is_multiple_of(2) => Some(act.number.saturating_add(1)),
-        What::Round | What::FirstBoot => Some(act.number),
-        What::RoundBumped => Some(act.number.saturating_add(2)),
+    round_of(act.what, act.number)
+}
+
+pub(in crate::input) const fn round_of(what: What, epoch: u32) -> Option<u32> {
+    match what {
+        What::Round if epoch.is_multiple_of(2) => Some(epoch.saturating_add(1)),
+        What::Round | What::FirstBoot => Some(epoch),
+        What::RoundBumped => Some(epoch.saturating_add(2)),
         _ => None,
     }
 }
@@ -52,6 +56,8 @@ pub(in crate::input) fn find(merged: &Merged) -> Vec<Victory> {
     found.extend(between(merged, &found));
     found.extend(settled(merged, &found));
     found.extend(unsaid(merged, &found));
+    found.sort_by_key(|victory| victory.at);
+    found.extend(committed(merged, &found));
     found.sort_by_key(|victory| victory.at);
     name_epochs(merged, &mut found);
     found
@@ -148,6 +154,8 @@ fn between(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
 /// Whoever is a peon after it called heard of a victory, even if no line tells whose.
 fn settled(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
     let mut called: BTreeMap<usize, (Instant, Option<u32>)> = BTreeMap::new();
+    let mut epochs: BTreeSet<u32> = found.iter().filter_map(|victory| victory.epoch).collect();
+    let mut times: BTreeSet<Instant> = found.iter().map(|victory| victory.at).collect();
     let mut more: Vec<Victory> = Vec::new();
     for act in &merged.acts {
         if is_call(act) {
@@ -158,12 +166,33 @@ fn settled(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
         }
         let Some((since, round)) = called.remove(&act.mon) else { continue };
         let epoch = round.map(|round| round.saturating_add(round % 2));
-        let is_known = |victory: &Victory| {
-            epoch.is_some() && victory.epoch == epoch || (since..=act.at.plus(TOGETHER)).contains(&victory.at)
-        };
-        if !found.iter().chain(&more).any(is_known) {
+        let is_known = epoch.is_some_and(|epoch| epochs.contains(&epoch))
+            || times.range(since..=act.at.plus(TOGETHER)).next().is_some();
+        if !is_known {
             let (at, quorum) = (since.plus(1), Vec::new());
+            epochs.extend(epoch);
+            times.insert(at);
             more.push(Victory { at, is_timed: false, winner: act.peer, quorum, epoch, is_told: false, line: None });
+        }
+    }
+    more
+}
+
+/// A leader that commits after a call has a quorum, even if the line with its victory is missing.
+fn committed(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
+    let (mut last_call, mut more) = (None, Vec::new());
+    for act in &merged.acts {
+        if is_call(act) {
+            last_call = Some(act);
+        }
+        let Some(call) = last_call.take_if(|_| act.what == What::Commits) else { continue };
+        let (earlier, later) = found.split_at(found.partition_point(|victory| victory.at < call.at));
+        let is_outsider = earlier.last().is_some_and(|last| last.is_told && !last.quorum.contains(&call.mon));
+        // The leader may commit once more before the proposal reaches it.
+        let is_decided = act.at.since(call.at) < SOON / 4 || later.first().is_some_and(|next| next.at <= act.at);
+        if !is_outsider && !is_decided {
+            let (at, winner, quorum) = (call.at.plus(1), Some(act.mon), Vec::new());
+            more.push(Victory { at, is_timed: false, winner, quorum, epoch: None, is_told: false, line: None });
         }
     }
     more
@@ -245,7 +274,10 @@ pub(in crate::input) fn before(merged: &Merged, found: &[Victory]) -> Option<Vic
         _ => return None,
     };
     let mut others = quorum.iter().copied().filter(|mon| !peons.contains(mon));
-    let gone = others.clone().find(|mon| !peons.is_empty() && !first.quorum.contains(mon));
+    // Leases also stop while a leader waits for a lost peon to accept a write.
+    let is_waiting = early.iter().all(|act| act.what != What::LeaseTimeout || act.is_writing)
+        && others.clone().next() == first.winner;
+    let gone = others.clone().find(|mon| !peons.is_empty() && !is_waiting && !first.quorum.contains(mon));
     let winner = leader.map(|act| act.mon).or(gone).or_else(|| others.next());
     let at = acts.first()?.at.plus(-1);
     Some(Victory { at, is_timed: false, winner, quorum, epoch: None, is_told: false, line: None })

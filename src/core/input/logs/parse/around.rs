@@ -69,6 +69,7 @@ pub(in crate::input) fn entry(line: &[u8]) -> Option<Entry<'_>> {
     let mut rest = &line[start + stamp.length..];
     while let Some((at, own)) = next_stamp(rest)
         && BETWEEN.iter().any(|words| rest[..at].ends_with(words))
+        && !is_journal_prefix(rest[at + own.length..].trim_ascii_start())
     {
         (stamp, outer) = (own, Some(first));
         rest = &rest[at + own.length..];
@@ -84,6 +85,32 @@ pub(in crate::input) fn entry(line: &[u8]) -> Option<Entry<'_>> {
         of_journal(rest)
     };
     Some(Entry { stamp, outer, said, label, is_own, level, message })
+}
+
+/// The offset of the next record, in a line into which several ran together because line breaks were lost.
+///
+/// `entry` is the first record, and `message_start` the offset of its message.
+pub(in crate::input) fn next_record(line: &[u8], entry: &Entry<'_>, message_start: usize) -> Option<usize> {
+    const MAX_DEBUG_LINE_BYTES: usize = 1_000;
+    // Debug lines are most of a log, and some quote records of the cluster log.
+    let is_debug = entry.level.is_some_and(|level| level > 1) || entry.message.starts_with(b"--");
+    if is_debug && line.len() <= MAX_DEBUG_LINE_BYTES {
+        return None;
+    }
+    let message = &line[message_start..];
+    let starts_record = |(start, stamp): &(usize, Stamp)| {
+        let Some(rest) = message[start + stamp.length..].strip_prefix(b" ") else { return false };
+        let is_cluster = [b"mon.", b"mgr.", b"osd."].iter().any(|name| rest.starts_with(*name));
+        is_thread(rest) || is_cluster && !is_debug || is_journal_prefix(rest)
+    };
+    let (start, _) = stamps(message, message.len()).find(starts_record)?;
+    Some(message_start + start)
+}
+
+/// `box7 ceph-mon[29621]: `
+fn is_journal_prefix(text: &[u8]) -> bool {
+    let program = text[..text.len().min(FRONT)].split(|byte| *byte == b' ').nth(1).unwrap_or_default();
+    program.ends_with(b"]:") || program == b"kernel:"
 }
 
 /// The year in which a journal ends, by its first line: `-- Logs begin at …, end at Thu 2022-12-08 10:31:00 CET. --`

@@ -1,6 +1,7 @@
 //! What a line says, once it is understood.
 
 use crate::input::logs::parse::instant::Instant;
+use crate::input::logs::parse::timebase::LineTime;
 
 /// Whom a line names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,14 +65,17 @@ pub(in crate::input) enum What {
     /// The quorum was this one until now; it is this one, and was whole before.
     Lacked,
     Lacks,
+    /// The leader found a clock skewed; `number` is the amount in milliseconds, if the line has it.
     Skewed,
+    /// The leader wrote a map or a health summary, so there is a quorum.
+    Commits,
     /// This monitor is a peon, or leads, for the first time since it called.
     Settled,
     /// It runs, and looks for a quorum.
     Seeks,
     /// The monitors that it hears belong to another cluster.
     Foreign,
-    /// What another one sent came from the future.
+    /// What another one sent came from the future, by `number` milliseconds.
     Future,
     /// A lease was over when it came.
     LateLease,
@@ -83,6 +87,10 @@ pub(in crate::input) enum What {
 }
 
 impl What {
+    pub(in crate::input) const fn is_timeout(self) -> bool {
+        matches!(self, Self::LeaseTimeout | Self::LeaseAckTimeout | Self::CollectTimeout | Self::AcceptTimeout)
+    }
+
     /// Does a process end with it?
     pub(in crate::input) const fn ends(self) -> bool {
         matches!(
@@ -110,9 +118,23 @@ pub(in crate::input) enum Seen {
     Late,
 }
 
+/// The source of a timestamp, the most exact first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::input) enum Precision {
+    Daemon,
+    /// The time at which the journal or the cluster log received the line.
+    Relayed,
+    /// The same, in whole seconds.
+    Seconds,
+}
+
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Event {
     pub(in crate::input) at: Instant,
+    pub(in crate::input) segment: u32,
+    pub(in crate::input) precision: Precision,
+    /// The writer according to this line alone; `who` may come from the lines around it.
+    pub(in crate::input) named: Who,
     pub(in crate::input) what: What,
     pub(in crate::input) who: Who,
     /// Whom else it names: who proposed, who leads.
@@ -126,4 +148,10 @@ pub(in crate::input) struct Event {
     pub(in crate::input) list: u32,
     /// The place of its line among those that were kept.
     pub(in crate::input) line: u32,
+}
+
+impl Event {
+    pub(in crate::input) const fn time(&self) -> LineTime {
+        LineTime { at: self.at, segment: self.segment }
+    }
 }

@@ -59,9 +59,8 @@ impl Form {
 
 /// Which of two releases is the newer one: `9` is older than `12.2.3`.
 pub(in crate::input) fn newer<'a>(one: &'a str, other: &'a str) -> &'a str {
-    let parts =
-        |release: &str| -> Vec<u32> { release.split('.').map(|part| part.parse().unwrap_or_default()).collect() };
-    if parts(one) >= parts(other) { one } else { other }
+    let parts = |release: &'a str| release.split('.').map(|part| part.parse::<u32>().unwrap_or_default());
+    if parts(one).ge(parts(other)) { one } else { other }
 }
 
 /// What a form has between its words.
@@ -151,12 +150,16 @@ forms! {
         0, "..12.1", "HEALTH_WARN; {text} mons down, quorum {ranks} {mons}" => Ranked;
         0, "12.2..", "Health check failed: clock skew detected on {mons} (MON_CLOCK_SKEW)" => Skewed;
         0, "..", "mon.{peer} {text} clock skew {n} > max " => Skewed;
-        0, "..", "message from mon.{from} was stamped {text}s in the future, clocks not synchronized" => Future;
+        0, "..", "message from mon.{from} was stamped {n}s in the future, clocks not synchronized" => Future;
         0, "14.2..", "mon.{peer} clock skew {n}s > max " => Skewed;
         0, "14.2..", "[WRN] MON_CLOCK_SKEW: clock skew detected on {mons}" => Skewed;
         0, "12.2..", "overall HEALTH_WARN clock skew detected on {mons}" => Skewed;
         0, "14.2..", "Health detail: HEALTH_WARN clock skew detected on {mons}" => Skewed;
         0, "..12.1", "HEALTH_WARN; clock skew detected on {mons}" => Skewed;
+        0, "..", "osdmap e{n}: " => Commits;
+        0, "..12.1", "pgmap v{n}: " => Commits;
+        0, "12.2..", "overall HEALTH_" => Commits;
+        0, "14..", "{from} clock skew {n}s > max " => Skewed;
     }
     AUDIT {
         0, "13..", "from='admin socket' entity='admin socket' cmd='quorum exit' args={text}: dispatch" => Exits;

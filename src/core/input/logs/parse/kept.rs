@@ -1,8 +1,5 @@
-//! The lines that prove what is said: their places, and their text as far as memory allows.
+//! The lines that are evidence for events: their positions and the start of their text.
 
-/// More events than any page shows; what comes after them is counted, not kept.
-const LINES_MAX: usize = 500_000;
-const TEXT_MAX: usize = 32 << 20;
 const LINE_MAX: usize = 400;
 
 /// A line of a log.
@@ -12,13 +9,13 @@ pub struct Line {
     pub file: usize,
     /// From 1.
     pub number: u64,
-    /// Its beginning; empty when memory ran out. Text of a log: never markup.
+    /// Its beginning. Text of a log: never markup.
     pub text: String,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Place {
-    file: u16,
+    file: u32,
     length: u16,
     number: u32,
     start: u32,
@@ -31,14 +28,36 @@ pub(in crate::input) struct Kept {
 }
 
 impl Kept {
-    pub(in crate::input) fn has_room(&self) -> bool {
-        self.lines.len() < LINES_MAX
+    pub(in crate::input) fn text_bytes(&self) -> usize {
+        self.text.len()
     }
 
-    pub(in crate::input) fn keep(&mut self, file: u16, number: u64, line: &[u8]) -> u32 {
-        let length = if self.text.len() < TEXT_MAX { line.len().min(LINE_MAX) } else { 0 };
+    pub(in crate::input) fn truncate(&mut self, length: usize) {
+        if let Some(first_dropped) = self.lines.get(length) {
+            self.text.truncate(first_dropped.start as usize);
+            self.lines.truncate(length);
+        }
+    }
+
+    /// Keeps only the lines with these ascending indices, and replaces each index by the new one.
+    pub(in crate::input) fn retain<'a>(&mut self, indices: impl Iterator<Item = &'a mut u32>) {
+        let (mut count, mut bytes) = (0, 0);
+        for index in indices {
+            let place = self.lines[*index as usize];
+            let start = place.start as usize;
+            self.text.copy_within(start..start + usize::from(place.length), bytes);
+            self.lines[count] = Place { start: bytes as u32, ..place };
+            *index = count as u32;
+            (count, bytes) = (count + 1, bytes + usize::from(place.length));
+        }
+        self.lines.truncate(count);
+        self.text.truncate(bytes);
+    }
+
+    pub(in crate::input) fn keep(&mut self, file: usize, number: u64, line: &[u8]) -> u32 {
+        let length = line.len().min(LINE_MAX);
         let place = Place {
-            file,
+            file: file as u32,
             length: length as u16,
             number: u32::try_from(number).unwrap_or(u32::MAX),
             start: self.text.len() as u32,
@@ -52,6 +71,6 @@ impl Kept {
         let Some(place) = self.lines.get(place as usize) else { return Line::default() };
         let start = place.start as usize;
         let text = String::from_utf8_lossy(&self.text[start..start + usize::from(place.length)]);
-        Line { file: place.file.into(), number: place.number.into(), text: text.trim().to_owned() }
+        Line { file: place.file as usize, number: place.number.into(), text: text.trim().to_owned() }
     }
 }

@@ -66,6 +66,10 @@ impl Names {
         self.ranks.insert(who, rank) != Some(rank)
     }
 
+    pub(in crate::input) fn has_rank(&self, rank: u8) -> bool {
+        self.ranks.values().any(|known| *known == rank)
+    }
+
     pub(in crate::input) fn text(&self, place: u16) -> &str {
         self.names.get(usize::from(place)).map_or("", String::as_str)
     }
@@ -153,4 +157,11 @@ pub(in crate::input) fn rank(text: &[u8]) -> Who {
 pub(in crate::input) fn number(text: &[u8]) -> u32 {
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit());
     digits.fold(0_u32, |number, digit| number.saturating_mul(10).saturating_add(u32::from(digit - b'0')))
+}
+
+/// The seconds with which a text begins, such as `0.341207`, in milliseconds.
+pub(in crate::input) fn millis(text: &[u8]) -> u32 {
+    let length = text.iter().take_while(|byte| matches!(byte, b'0'..=b'9' | b'.' | b'e' | b'+')).count();
+    let seconds = str::from_utf8(&text[..length]).ok().and_then(|text| text.parse::<f64>().ok());
+    (seconds.unwrap_or_default() * 1_000.0).round() as u32
 }

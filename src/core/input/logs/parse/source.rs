@@ -1,13 +1,14 @@
 //! One file while it is read: from lines to events.
 
-use crate::input::logs::parse::around::{self, Entry, Said};
-use crate::input::logs::parse::commands::{self, Command};
-use crate::input::logs::parse::event::{Event, Seen, What, Who};
-use crate::input::logs::parse::forms::{self, Place, Values};
-use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::parse::kept::Kept;
-use crate::input::logs::parse::names::{Names, number, rank};
-use crate::input::logs::parse::stamp::Stamp;
+use super::around::{self, Entry, Said};
+use super::commands::{self, Command};
+use super::event::{Event, Precision, Seen, What, Who};
+use super::forms::{self, Place, Values};
+use super::found::Found;
+use super::instant::Instant;
+use super::names::{millis, number, rank};
+use super::timebase::{FileClock, LineTime};
+use super::writers::Writers;
 use crate::input::logs::reader::{Assumed, LogLine};
 
 /// A monitor that writes nothing for so long may have stood still.
@@ -16,112 +17,118 @@ const SILENCE: i64 = 4_000_000;
 const BROKEN: std::ops::RangeInclusive<usize> = 40..=100;
 /// Commands that follow each other so soon belong together.
 const BURST: i64 = 2_000_000;
-/// The year runs over when the clock jumps back by so much.
-const NEW_YEAR: i64 = 300 * 86_400_000_000;
-
-/// What all files fill together.
-#[derive(Default)]
-pub(in crate::input) struct Found {
-    pub(in crate::input) events: Vec<Event>,
-    pub(in crate::input) names: Names,
-    pub(in crate::input) kept: Kept,
-    /// Each monitor's own log: from when to when.
-    pub(in crate::input) logs: Vec<(Who, Instant, Instant)>,
-    pub(in crate::input) releases: Vec<(Instant, String)>,
-}
-
-impl Found {
-    /// A monitor's own log has these instants.
-    fn covers(&mut self, who: Who, from: Instant, to: Instant) {
-        match self.logs.iter_mut().find(|(known, ..)| *known == who) {
-            Some((_, first, last)) => (*first, *last) = (from.min(*first), to.max(*last)),
-            None => self.logs.push((who, from, to)),
-        }
-    }
-}
+/// The timestamps and prefixes of a record fit into this.
+const RECORD_HEAD_BYTES: usize = 1_000;
 
 pub(in crate::input) struct Source {
-    pub(in crate::input) file: u16,
+    file: usize,
+    clock: FileClock,
     /// Who writes this log, by its name; and by what it says.
     hint: Who,
     owner: Who,
     former: Who,
-    /// Events of a writer that isn't known yet.
-    pending: Vec<usize>,
-    first: Option<Instant>,
-    last: Option<Instant>,
-    silence: Option<(Instant, Instant)>,
-    /// A line that a mail may have broken, and how many events there were before it.
-    broken: Vec<u8>,
-    before: usize,
-    /// The year that lines without one are in, and where this file's events begin.
-    assumed: Assumed,
+    writers: Writers,
+    /// Indices of events: the first of this file, the first that may lack its writer, and the first of the last line.
     start: usize,
-    latest: Option<Instant>,
-    /// Minutes east of Greenwich, where lines with two times tell.
-    zone: Option<i64>,
+    pending: usize,
+    before: usize,
+    /// The first line of the current owner, and the last line of any monitor's own log.
+    first: Option<LineTime>,
+    last: Option<LineTime>,
+    /// The time of the previous record of any kind.
+    previous: Option<Instant>,
+    silence: Option<(LineTime, Instant)>,
+    /// A line that a mail may have broken.
+    broken: Vec<u8>,
     /// Did the owner call, and wasn't settled since?
     is_electing: bool,
+    /// In a reversed log, the line that shows the owner in a quorum comes before its call.
+    later_settled: Option<Event>,
+    /// Commits are frequent, and only the first one after a call without a victory is informative.
+    awaits_commit: bool,
     burst: Option<(usize, Instant)>,
     pub(in crate::input) lines: u64,
     pub(in crate::input) entries: u64,
     pub(in crate::input) level: i8,
     pub(in crate::input) since: &'static str,
-    pub(in crate::input) lacks_zone: bool,
-    pub(in crate::input) lacks_year: bool,
-    pub(in crate::input) from: Option<Instant>,
-    pub(in crate::input) to: Option<Instant>,
 }
 
 impl Source {
-    pub(in crate::input) fn new(file: u16, name: &str, assumed: Assumed, found: &mut Found) -> Self {
+    pub(in crate::input) fn new(file: usize, name: &str, assumed: Assumed, found: &mut Found) -> Self {
         Self {
             file,
+            clock: FileClock::new(file, assumed, &found.timebase),
             hint: found.names.owner_of(name.as_bytes()),
             owner: Who::Nobody,
             former: Who::Nobody,
-            pending: Vec::new(),
+            writers: Writers::default(),
+            start: found.events.len(),
+            pending: found.events.len(),
+            before: found.events.len(),
             first: None,
             last: None,
+            previous: None,
             silence: None,
             broken: Vec::new(),
-            before: found.events.len(),
-            assumed,
-            start: found.events.len(),
-            latest: None,
-            zone: None,
             is_electing: false,
+            later_settled: None,
+            awaits_commit: false,
             burst: None,
             lines: 0,
             entries: 0,
             level: i8::MIN,
             since: "",
-            lacks_zone: false,
-            lacks_year: false,
-            from: None,
-            to: None,
         }
     }
 
+    /// If several records ran together, the result has the time of the first and the rest of the line as its message.
     pub(in crate::input) fn line<'a>(&mut self, line: &'a [u8], found: &mut Found) -> Option<LogLine<'a>> {
         self.lines += 1;
-        if let Some(entry) = around::entry(line) {
-            self.before = found.events.len();
-            self.entries += 1;
-            let at = self.instant_of(&entry, found);
-            self.entry(at, &entry, line, found);
-            self.broken.clear();
-            if BROKEN.contains(&line.len()) {
-                self.broken.extend(line);
+        let Some(entry) = around::entry(line) else {
+            if let Some(year) = around::year_of_journal(line) {
+                self.clock.end_year = Some(year);
+            } else if !self.broken.is_empty() {
+                self.joined(line, found);
             }
-            let is_ceph = entry.is_own || entry.said.is_some();
-            return Some(LogLine { at, level: entry.level, is_ceph, message: entry.message });
-        } else if let Some(year) = around::year_of_journal(line) {
-            self.assumed.year = year;
-        } else if !self.broken.is_empty() {
-            self.joined(line, found);
+            return None;
+        };
+        self.entries += 1;
+        let time = self.time_of(&entry, found);
+        if around::next_record(line, &entry, line.len() - entry.message.len()).is_some() {
+            self.run_together(line, found);
+        } else {
+            self.record(time, &entry, line, found);
         }
-        None
+        let is_ceph = entry.is_own || entry.said.is_some();
+        Some(LogLine { at: time.at, level: entry.level, is_ceph, message: entry.message })
+    }
+
+    fn run_together(&mut self, mut rest: &[u8], found: &mut Found) {
+        while !rest.is_empty() {
+            let head = &rest[..rest.len().min(RECORD_HEAD_BYTES)];
+            let next = around::entry(head).and_then(|it| around::next_record(rest, &it, head.len() - it.message.len()));
+            let (record, after) = rest.split_at(next.filter(|next| *next > 0).unwrap_or(rest.len()));
+            let record = record.strip_suffix(b"debug ").unwrap_or(record).trim_ascii_end();
+            if let Some(entry) = around::entry(record) {
+                let time = self.time_of(&entry, found);
+                self.record(time, &entry, record, found);
+            }
+            rest = after;
+        }
+    }
+
+    fn record(&mut self, time: LineTime, entry: &Entry<'_>, line: &[u8], found: &mut Found) {
+        if found.is_full() {
+            found.drop_oldest([&mut self.start, &mut self.pending]);
+            self.burst = None;
+        }
+        self.before = found.events.len();
+        self.entry(time, entry, line, found);
+        self.previous = Some(time.at);
+        self.broken.clear();
+        if BROKEN.contains(&line.len()) {
+            self.broken.extend(line);
+        }
     }
 
     /// A line that begins no entry may go on with the one before it.
@@ -137,53 +144,67 @@ impl Source {
             whole.truncate(whole.len() - 3);
         }
         if whole.pop_if(|last| *last == b'=').is_none() {
+            whole.truncate(whole.trim_ascii_end().len());
             whole.push(b' ');
         }
         whole.extend(more);
         if let Some(entry) = around::entry(&whole)
             && entry.said.is_some_and(|said| forms::read(said.place, said.text).is_some())
         {
-            found.events.truncate(self.before);
-            self.pending.retain(|event| *event < self.before);
+            found.truncate(self.before);
+            self.pending = self.pending.min(self.before);
             self.burst = None;
-            let at = self.instant_of(&entry, found);
-            self.entry(at, &entry, &whole, found);
+            let time = self.time_of(&entry, found);
+            self.entry(time, &entry, &whole, found);
         }
         if BROKEN.contains(&line.len()) {
             self.broken = whole;
         }
     }
 
-    fn instant_of(&mut self, entry: &Entry<'_>, found: &mut Found) -> Instant {
-        if self.zone.is_none()
-            && let Some(zone) = entry.outer.and_then(|outer| zone(&outer, &entry.stamp))
-        {
-            self.learn_zone(zone, entry.stamp.at.year(), found);
-        }
-        self.instant(&entry.stamp, found)
+    fn time_of(&mut self, entry: &Entry<'_>, found: &mut Found) -> LineTime {
+        self.clock.read(&entry.stamp, entry.outer.as_ref(), self.lines, &mut found.timebase)
     }
 
-    fn entry(&mut self, at: Instant, entry: &Entry<'_>, line: &[u8], found: &mut Found) {
-        self.from = Some(self.from.map_or(at, |from| from.min(at)));
-        self.to = Some(self.to.map_or(at, |to| to.max(at)));
+    fn entry(&mut self, time: LineTime, entry: &Entry<'_>, line: &[u8], found: &mut Found) {
         let before = self.last;
         if entry.is_own && entry.label.is_empty() {
-            self.first.get_or_insert(at);
-            if let Some(last) = self.last.filter(|last| at.since(*last) >= SILENCE) {
-                self.silence = Some((last, at));
+            self.first.get_or_insert(time);
+            if let Some(last) = self.last.filter(|last| time.at.since(last.at) >= SILENCE) {
+                self.silence = Some((last, time.at));
             }
-            self.last = Some(at);
+            self.last = Some(time);
         }
         let Some(said) = &entry.said else { return };
-        self.settle(at, said, line, found);
-        let Some((form, values)) = forms::read(said.place, said.text) else {
+        let precision = match (entry.is_own, entry.stamp.has_fraction) {
+            (true, _) => Precision::Daemon,
+            (false, true) => Precision::Relayed,
+            (false, false) => Precision::Seconds,
+        };
+        let blank = Event {
+            at: time.at,
+            segment: time.segment,
+            precision,
+            named: Who::Nobody,
+            what: What::Runs,
+            who: Who::Nobody,
+            peer: Who::Nobody,
+            seen: said.seen,
+            is_writing: false,
+            number: 0,
+            list: 0,
+            line: 0,
+        };
+        self.settle(&blank, said, line, found);
+        let form = forms::read(said.place, said.text);
+        let Some((form, values)) = form.filter(|(form, _)| form.means != What::Commits || self.awaits_commit) else {
             let is_other = || !matches!(self.owner, Who::Name(name) if found.names.text(name).as_bytes() == said.name);
             if said.seen == Seen::Own && !said.name.is_empty() && is_other() {
-                self.identify(entry, said, What::Silent, &Values::default(), before, found);
-                found.covers(self.owner, at, at);
-                self.rank(at, said, found);
+                self.identify(time, entry, What::Silent, &Values::default(), before, found);
+                found.cover(self.owner, time);
+                self.rank(&blank, said, found);
             } else if found.events.is_empty() && said.seen == Seen::Copy {
-                self.rank(at, said, found);
+                self.rank(&blank, said, found);
             }
             return;
         };
@@ -191,88 +212,64 @@ impl Source {
         self.since = forms::newer(form.since(), self.since);
         found.names.are_ranks_old |= form.is_of_old_ranks();
         if form.means == What::Starts {
-            self.silence = before.map(|before| (before, at));
+            self.silence = before.filter(|before| before.at <= time.at).map(|before| (before, time.at));
         }
+        let mut named = Who::Nobody;
         if said.seen == Seen::Own {
-            self.identify(entry, said, form.means, &values, before, found);
-            if self.owner != Who::Nobody && said.place != Place::Host {
-                found.covers(self.owner, at, at);
+            named = self.identify(time, entry, form.means, &values, before, found);
+            if said.place != Place::Host {
+                found.cover(self.owner, time);
             }
         }
-        self.event(at, said, form.means, &values, line, found);
+        self.event(Event { what: form.means, named, ..blank }, said, &values, line, found);
     }
 
     /// Who writes, if that is all that a line tells.
-    fn rank(&mut self, at: Instant, said: &Said<'_>, found: &mut Found) {
+    fn rank(&mut self, blank: &Event, said: &Said<'_>, found: &mut Found) {
         let (who, peer) = (found.names.name(said.name), rank(said.rank));
-        let who = if who == Who::Nobody { peer } else { who };
-        if peer != Who::Nobody {
-            let (what, seen) = (What::Ranked, said.seen);
-            self.push(Event { at, what, who, peer, seen, is_writing: false, number: 0, list: 0, line: 0 }, b"", found);
+        let Who::Rank(number) = peer else { return };
+        // In merged logs, the writer changes with nearly every line.
+        if !self.writers.are_interleaved() || found.names.is_new_rank(who, number) {
+            let who = if who == Who::Nobody { peer } else { who };
+            self.push(Event { what: What::Ranked, who, peer, ..*blank }, b"", found);
         }
     }
 
     /// Whoever is a peon or leads after it called: its election is over, even if no line tells who won.
-    fn settle(&mut self, at: Instant, said: &Said<'_>, line: &[u8], found: &mut Found) {
-        self.is_electing |= said.state == b"electing";
-        if self.is_electing && matches!(said.state, b"peon" | b"leader") {
-            self.is_electing = false;
+    fn settle(&mut self, blank: &Event, said: &Said<'_>, line: &[u8], found: &mut Found) {
+        if said.state == b"electing" {
+            self.begin_electing(found);
+        } else if (self.is_electing || self.clock.is_reversed()) && matches!(said.state, b"peon" | b"leader") {
             let who = found.names.name(said.name);
             let peer = if said.state == b"leader" { who } else { Who::Nobody };
-            let (what, seen) = (What::Settled, Seen::Own);
-            self.push(Event { at, what, who, peer, seen, is_writing: false, number: 0, list: 0, line: 0 }, line, found);
-        }
-    }
-
-    /// What came before was written in the same zone and year.
-    fn learn_zone(&mut self, zone: i64, year: i64, found: &mut Found) {
-        let (lacked_year, east) = (self.lacks_year, self.assumed.zone - zone);
-        let moved = |at: Instant| if lacked_year { at.in_year(year) } else { at }.plus(east * 60_000_000);
-        if self.lacks_zone {
-            found.events[self.start..].iter_mut().for_each(|event| event.at = moved(event.at));
-            for at in [&mut self.from, &mut self.to, &mut self.first, &mut self.last, &mut self.latest] {
-                *at = at.map(moved);
+            let event = Event { what: What::Settled, who, named: who, peer, ..*blank };
+            if self.clock.is_reversed() {
+                self.later_settled = Some(event);
+            } else if !self.writers.are_interleaved() || who == self.owner {
+                self.push(event, line, found);
             }
+            self.is_electing = false;
         }
-        self.zone = Some(zone);
-        (self.lacks_zone, self.lacks_year) = (false, false);
     }
 
-    /// In UTC as far as the stamp tells.
-    fn instant(&mut self, stamp: &Stamp, found: &mut Found) -> Instant {
-        self.lacks_zone |= !stamp.has_zone && self.zone.is_none();
-        let zone = if stamp.has_zone { 0 } else { self.zone.unwrap_or(self.assumed.zone) * 60_000_000 };
-        if stamp.has_year {
-            self.assumed.year = stamp.at.year();
-            return stamp.at.plus(-zone);
+    fn begin_electing(&mut self, found: &mut Found) {
+        self.is_electing = true;
+        if let Some(settled) = self.later_settled.take() {
+            self.push(settled, b"", found);
         }
-        self.lacks_year |= self.zone.is_none();
-        let mut at = stamp.at.in_year(self.assumed.year).plus(-zone);
-        if let Some(latest) = self.latest.filter(|latest| latest.since(at) > NEW_YEAR) {
-            // The year given is that of the end: what came before was written in the one before.
-            for event in &mut found.events[self.start..] {
-                event.at = event.at.in_year(event.at.year() - 1);
-            }
-            let earlier = |at: Option<Instant>| at.map(|at| at.in_year(at.year() - 1));
-            (self.from, self.to, self.first, self.last) =
-                (earlier(self.from), earlier(self.to), earlier(self.first), earlier(self.last));
-            self.silence = None;
-            at = stamp.at.in_year(latest.year()).plus(-zone);
-        }
-        self.latest = Some(at);
-        at
     }
 
-    /// Who writes here: the monitor itself says so in most lines.
+    /// Updates the owner of the log, and returns the writer that this line names.
     fn identify(
         &mut self,
+        time: LineTime,
         entry: &Entry<'_>,
-        said: &Said<'_>,
         means: What,
         values: &Values<'_>,
-        before: Option<Instant>,
+        before: Option<LineTime>,
         found: &mut Found,
-    ) {
+    ) -> Who {
+        let Some(said) = &entry.said else { return Who::Nobody };
         if means == What::Starts {
             self.leave(before, found);
         }
@@ -287,51 +284,42 @@ impl Source {
         if who == Who::Nobody && !entry.label.is_empty() {
             who = found.names.owner_of(entry.label);
         }
-        if who == Who::Nobody || who == self.owner {
-            return;
-        }
+        self.writers.note(who, self.previous, time.at);
         // A rank is the same monitor as the name before it.
-        if matches!((self.owner, who), (Who::Name(_), Who::Rank(_))) && entry.label.is_empty() {
-            return;
-        }
-        if self.owner != Who::Nobody {
-            self.leave(before, found);
-        }
-        self.owner = who;
-        for event in self.pending.drain(..) {
-            if let Some(event) = found.events.get_mut(event) {
-                event.who = who;
+        let is_owners_rank = matches!((self.owner, who), (Who::Name(_), Who::Rank(_))) && entry.label.is_empty();
+        if who != Who::Nobody && who != self.owner && !is_owners_rank {
+            if self.owner != Who::Nobody {
+                self.leave(before, found);
             }
+            self.owner = who;
+            self.attribute_pending(who, found);
         }
+        who
+    }
+
+    fn attribute_pending(&mut self, owner: Who, found: &mut Found) {
+        let pending = std::mem::replace(&mut self.pending, found.events.len());
+        found.events[pending..].iter_mut().filter(|event| event.who == Who::Owner).for_each(|event| event.who = owner);
     }
 
     /// What follows may be written by another: files are joined, too.
-    fn leave(&mut self, last: Option<Instant>, found: &mut Found) {
+    fn leave(&mut self, last: Option<LineTime>, found: &mut Found) {
         // Who ends before it names itself is the one before, if the file's name tells nothing else.
         let named = [self.owner, self.hint, self.former].into_iter().find(|who| *who != Who::Nobody);
         let owner = named.unwrap_or_default();
-        for event in self.pending.drain(..) {
-            if let Some(event) = found.events.get_mut(event) {
-                event.who = owner;
-            }
-        }
+        self.attribute_pending(owner, found);
         if let (Some(first), Some(last)) = (self.first.take(), last) {
-            found.covers(owner, first.min(last), last);
+            found.cover(owner, first);
+            found.cover(owner, last);
         }
         self.first = self.last;
         self.former = owner;
         (self.owner, self.is_electing) = (Who::Nobody, false);
     }
 
-    fn event(
-        &mut self,
-        at: Instant,
-        said: &Said<'_>,
-        means: What,
-        values: &Values<'_>,
-        line: &[u8],
-        found: &mut Found,
-    ) {
+    /// Completes an event with the values of its line.
+    fn event(&mut self, base: Event, said: &Said<'_>, values: &Values<'_>, line: &[u8], found: &mut Found) {
+        let means = base.what;
         let names = &mut found.names;
         let own = if self.owner == Who::Nobody { Who::Owner } else { self.owner };
         let who = match said.seen {
@@ -341,20 +329,17 @@ impl Source {
             Seen::Copy | Seen::Late => rank(said.rank),
         };
         let mut event = Event {
-            at,
-            what: means,
             who,
+            named: if values.mon.is_empty() { base.named } else { who },
             peer: match rank(values.peer) {
                 // `mon.1 10.0.0.2:6789/0 clock skew …` names a rank.
                 rank @ Who::Rank(_) if means == What::Skewed => rank,
                 _ if values.peer.is_empty() => rank(values.from),
                 _ => names.name(values.peer),
             },
-            seen: said.seen,
             is_writing: said.is_writing,
             number: number(if values.number.is_empty() { said.epoch } else { values.number }),
-            list: 0,
-            line: 0,
+            ..base
         };
         if !values.mons.is_empty() {
             event.list = names.list(values.mons, false);
@@ -362,7 +347,14 @@ impl Source {
             event.list = names.list(values.ranks, true);
         }
         match means {
-            What::Calls => self.is_electing |= said.seen == Seen::Own,
+            What::Calls => {
+                self.awaits_commit = true;
+                if said.seen == Seen::Own {
+                    self.begin_electing(found);
+                }
+            }
+            What::Wins | What::Commits => self.awaits_commit = false,
+            What::Skewed | What::Future => event.number = millis(values.number),
             What::Runs if matches!(said.state, b"probing" | b"synchronizing" | b"electing") => event.what = What::Seeks,
             What::Map => event.list = names.map(values.map),
             What::Commands => match commands::read(values.text) {
@@ -380,9 +372,9 @@ impl Source {
                 }
                 None => return,
             },
-            What::Starts => {
+            What::Starts if found.release.as_ref().is_none_or(|(at, _)| *at <= event.at) => {
                 let version = values.text.split(|byte| *byte == b' ').next().unwrap_or_default();
-                found.releases.push((at, String::from_utf8_lossy(&version[..version.len().min(20)]).into_owned()));
+                found.release = Some((event.at, String::from_utf8_lossy(&version[..version.len().min(20)]).into()));
             }
             _ => {}
         }
@@ -405,8 +397,7 @@ impl Source {
             *last = event.at;
             return;
         }
-        self.burst = Some((found.events.len(), event.at));
-        self.push(event, words, found);
+        self.burst = self.push(event, words, found).then(|| (found.events.len() - 1, event.at));
     }
 
     /// Which rank belongs to which name.
@@ -437,37 +428,38 @@ impl Source {
         }
     }
 
-    fn push(&mut self, event: Event, line: &[u8], found: &mut Found) {
+    /// Returns whether the event was kept.
+    fn push(&mut self, event: Event, line: &[u8], found: &mut Found) -> bool {
         if event.seen == Seen::Own
             && event.what != What::Ranked
-            && let Some((since, until)) = self.silence.take()
+            && let Some((LineTime { at, segment }, until)) = self.silence.take()
         {
-            let seconds = u32::try_from(until.since(since) / 1_000_000).unwrap_or(u32::MAX);
-            let silent = Event { at: since, what: What::Silent, peer: Who::Nobody, number: seconds, list: 0, ..event };
-            self.push(silent, b"", found);
+            let number = u32::try_from(until.since(at) / 1_000_000).unwrap_or(u32::MAX);
+            let (what, named, peer) = (What::Silent, Who::Nobody, Who::Nobody);
+            found.push(Event { at, segment, what, named, peer, number, list: 0, ..event }, self.file, self.lines, b"");
         }
-        if !found.kept.has_room() {
-            return;
-        }
-        if event.who == Who::Owner {
-            self.pending.push(found.events.len());
-        }
-        let line = found.kept.keep(self.file, self.lines, line);
-        found.events.push(Event { line, ..event });
+        found.push(event, self.file, self.lines, line)
     }
 
-    pub(in crate::input) fn end(&mut self, found: &mut Found) {
+    /// Returns whether the file has its newest line first.
+    pub(in crate::input) fn end(&mut self, found: &mut Found) -> bool {
         self.leave(self.last, found);
+        self.clock.finish(&mut found.timebase);
+        if self.writers.are_interleaved() {
+            self.forget_inferred_writers(found);
+        }
+        self.clock.is_reversed()
     }
-}
 
-/// How far the outer time's zone is east of Greenwich, in minutes: zones differ by quarters of an hour.
-fn zone(outer: &Stamp, own: &Stamp) -> Option<i64> {
-    const QUARTER: i64 = 900_000_000;
-    if outer.has_zone || !own.has_zone {
-        return None;
+    /// In merged logs, a line that names no monitor could be from any, and so could a silence.
+    fn forget_inferred_writers(&self, found: &mut Found) {
+        let own = |event: &&mut Event| event.seen == Seen::Own && event.what != What::Ranked;
+        for event in found.events[self.start..].iter_mut().filter(own) {
+            if !matches!(event.named, Who::Rank(rank) if !found.names.has_rank(rank)) {
+                event.who = event.named;
+            }
+        }
+        let segments = &found.timebase.segments;
+        found.coverage.retain(|(segment, _), _| segments[*segment as usize].file != self.file);
     }
-    let outer = if outer.has_year { outer.at } else { outer.at.in_year(own.at.year()) };
-    let quarters = (outer.since(own.at) + QUARTER / 2).div_euclid(QUARTER);
-    (-48..=56).contains(&quarters).then_some(quarters * 15)
 }

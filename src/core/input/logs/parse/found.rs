@@ -1,0 +1,89 @@
+//! The events of all files, within a fixed amount of memory.
+
+use std::collections::BTreeMap;
+
+use super::event::{Event, What, Who};
+use super::instant::{HOUR, Instant};
+use super::kept::Kept;
+use super::names::Names;
+use super::timebase::{LineTime, Timebase};
+use crate::input::logs::reader::Window;
+
+const MAX_EVENTS: usize = 500_000;
+const MAX_TEXT_BYTES: usize = 48 << 20;
+/// The furthest that a corrected zone moves a time.
+const MAX_ZONE_CORRECTION: i64 = 27 * HOUR;
+
+#[derive(Default)]
+pub(in crate::input) struct Found {
+    /// In the order of reading, with provisional times. Each has its line in `kept`.
+    pub events: Vec<Event>,
+    pub names: Names,
+    pub kept: Kept,
+    pub timebase: Timebase,
+    /// The period that each monitor's own log covers in each segment.
+    pub coverage: BTreeMap<(u32, Who), (Instant, Instant)>,
+    /// The release in the latest start of a monitor.
+    pub release: Option<(Instant, String)>,
+    pub window: Window,
+    /// Events up to this time were dropped to make room.
+    pub dropped_until: Option<Instant>,
+}
+
+impl Found {
+    /// Notes that a monitor's own log has a line at this time.
+    pub fn cover(&mut self, who: Who, LineTime { at, segment }: LineTime) {
+        if who != Who::Nobody {
+            let (from, to) = self.coverage.entry((segment, who)).or_insert((at, at));
+            (*from, *to) = (at.min(*from), at.max(*to));
+        }
+    }
+
+    /// Returns whether the event was kept. Ranks are needed however old they are.
+    pub fn push(&mut self, event: Event, file: usize, number: u64, text: &[u8]) -> bool {
+        let is_dropped = self.dropped_until.is_some_and(|until| event.at <= until);
+        if event.what != What::Ranked && (is_dropped || self.is_outside_window(&event)) {
+            return false;
+        }
+        let line = self.kept.keep(file, number, text);
+        self.events.push(Event { line, ..event });
+        true
+    }
+
+    /// True only if no later correction can move the event into the window.
+    fn is_outside_window(&self, event: &Event) -> bool {
+        let Some(segment) = self.timebase.segments.get(event.segment as usize) else { return false };
+        let margin = if segment.lacks_zone { MAX_ZONE_CORRECTION } else { 0 };
+        !segment.lacks_year
+            && (self.window.since.is_some_and(|since| event.at.plus(margin) < since)
+                || self.window.until.is_some_and(|until| event.at.plus(-margin) > until))
+    }
+
+    pub fn truncate(&mut self, length: usize) {
+        self.events.truncate(length);
+        self.kept.truncate(length);
+    }
+
+    pub fn is_full(&self) -> bool {
+        self.events.len() >= MAX_EVENTS || self.kept.text_bytes() >= MAX_TEXT_BYTES
+    }
+
+    /// Drops the oldest fifth of the events of all files, and adjusts the given indices into `events`.
+    pub fn drop_oldest(&mut self, indices: [&mut usize; 2]) {
+        let mut times: Vec<Instant> = self.events.iter().filter(|it| it.what != What::Ranked).map(|it| it.at).collect();
+        // Only damaged input changes ranks this often.
+        let keeps_ranks = 2 * times.len() > self.events.len();
+        if !keeps_ranks {
+            times = self.events.iter().map(|event| event.at).collect();
+        }
+        let fifth = times.len() / 5;
+        let until = *times.select_nth_unstable(fifth).1;
+        self.dropped_until = self.dropped_until.max(Some(until));
+        let is_kept = |event: &Event| event.at > until || keeps_ranks && event.what == What::Ranked;
+        for index in indices {
+            *index = self.events.iter().take(*index).filter(|event| is_kept(event)).count();
+        }
+        self.events.retain(is_kept);
+        self.kept.retain(self.events.iter_mut().map(|event| &mut event.line));
+    }
+}

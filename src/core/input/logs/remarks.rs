@@ -1,0 +1,55 @@
+//! Remarks on what was assumed, and on what could not be read.
+
+use super::parse::instant::{HOUR, zone_name};
+use super::run::{Run, Trouble};
+use crate::text::{Phrase, Said};
+
+/// What the remarks need besides the run.
+pub(super) struct Notes {
+    /// For files that are not text: the index, and the message that names the format.
+    pub unsupported: Vec<(usize, Said)>,
+    /// Monitors in another zone, and how far their times are ahead.
+    pub zone_offsets: Vec<(String, i64)>,
+    pub is_over_limit: bool,
+}
+
+pub(super) fn remarks(run: &Run, notes: Notes) -> Vec<Said> {
+    let mut remarks: Vec<Said> = Vec::new();
+    let logs = || run.files.iter().filter(|file| file.entries > 0);
+    for (index, file) in run.files.iter().enumerate() {
+        let unsupported = notes.unsupported.binary_search_by_key(&index, |(file, _)| *file);
+        let remark = match (unsupported, file.trouble) {
+            (Ok(found), _) => Phrase::LogsUnsupported.with("why", notes.unsupported[found].1.clone()),
+            (_, Some(Trouble::NoLog)) if file.lines > 0 => Phrase::LogsNoLog.into(),
+            // Log rotation leaves empty files.
+            (_, Some(Trouble::NoLog)) if run.from.is_none() => Phrase::LogsEmpty.into(),
+            (_, Some(Trouble::Cut)) => Phrase::LogsCut.into(),
+            (_, Some(Trouble::Damaged)) => Phrase::LogsDamaged.into(),
+            _ => continue,
+        };
+        remarks.push(remark.with("file", file.name.as_str()).with("lines", file.lines));
+    }
+    if logs().any(|file| file.lacks_zone) {
+        remarks.push(Phrase::LogsNoZone.with("zone", zone_name(run.zone)));
+    }
+    if let Some(end) = logs().filter(|file| file.lacks_year).filter_map(|file| file.to).max() {
+        remarks.push(Phrase::LogsNoYear.with("year", end.year().to_string()));
+    }
+    if let Some(at) = run.times.timebase.end_of_summer() {
+        remarks.push(Phrase::LogsSummerTime.with("at", at.in_zone(run.zone)));
+    }
+    for (name, offset) in notes.zone_offsets {
+        let phrase = if offset > 0 { Phrase::LogsZoneAhead } else { Phrase::LogsZoneBehind };
+        let size = format!("{}{} h", offset.abs() / HOUR, if offset % HOUR == 0 { "" } else { ".5" });
+        remarks.push(phrase.with("mons", format!("mon.{name}")).with("span", size));
+    }
+    let unknown: Vec<usize> = run.clocks.iter().filter(|it| it.ahead.is_none()).map(|it| it.monitor).collect();
+    // With zones in all timestamps, skew that matters is reported by Ceph itself.
+    if !unknown.is_empty() && logs().any(|file| file.lacks_zone) {
+        remarks.push(Phrase::LogsNoClock.with("mons", run.names(&unknown)));
+    }
+    if let (true, Some(from), Some(to)) = (notes.is_over_limit, run.from, run.to) {
+        remarks.push(Phrase::LogsFull.with("from", from.in_zone(run.zone)).with("to", to.in_zone(run.zone)));
+    }
+    remarks
+}

@@ -1,0 +1,121 @@
+//! Faults injected into real monitors: nothing that is found may contradict `truth.json`.
+
+use std::fs;
+use std::path::PathBuf;
+
+use monscope_core::logs::{Instant, Kind, Run, State};
+use serde_json::Value;
+
+use super::{findings, folder, read_paths, sentences};
+
+fn logs_of(fault: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder().join("../diagnosis/faults").join(fault)).expect("a recording");
+    let paths = entries.map(|entry| entry.expect("an entry").path());
+    let mut logs: Vec<PathBuf> = paths.filter(|path| path.to_string_lossy().ends_with(".log.gz")).collect();
+    logs.sort();
+    logs
+}
+
+fn run_of(fault: &str) -> Run {
+    read_paths(&logs_of(fault))
+}
+
+/// What is true of the victims of a fault, and what is true of any monitor.
+fn true_kinds(fault: &str) -> (&'static [Kind], &'static [Kind]) {
+    use Kind::*;
+    match fault {
+        "healthy" => (&[], &[]),
+        "changed-address" | "wrong-key" => (&[Shutdown, Restart, Lost], &[]),
+        "clock-leader-behind" | "clock-peon-ahead" | "clock-slight" => (&[Shutdown, Restart, ClockSkew], &[LateLease]),
+        "disk-critical" => (&[Shutdown, Restart], &[]),
+        "disk-full" => (&[Shutdown, Restart, DiskFull, Lost], &[]),
+        "frozen" => (&[Freeze, Lost], &[]),
+        "leader-killed" => (&[Stop, Lost], &[]),
+        "link-cut" => (&[BrokenLink, Lost], &[]),
+        // Alone, the log of mon.e shows one endless election.
+        "link-cut-of-five" => (&[BrokenLink, Lost, NoMajority], &[]),
+        "majority-killed" | "majority-killed-of-five" => (&[Stop, Lost], &[NoMajority]),
+        "other-fsid" => (&[Shutdown, Restart, Lost], &[OtherCluster]),
+        "partition" | "port-blocked" => (&[CutOff, Lost, NoMajority], &[]),
+        "quorum-exit" => (&[QuorumExit, Lost], &[]),
+        "removed" => (&[Monmap], &[]),
+        "wrong-mtu" => (&[Shutdown, Restart, Lost, NoMajority], &[]),
+        "wrong-mtu-no-quorum" => (&[Shutdown, Restart, Lost], &[NoMajority]),
+        _ => panic!("no expectation for {fault}"),
+    }
+}
+
+#[test]
+fn no_log_contradicts_the_truth() {
+    let folders = fs::read_dir(folder().join("../diagnosis/faults")).expect("the recordings");
+    for path in folders.map(|entry| entry.expect("an entry").path()).filter(|path| path.is_dir()) {
+        let fault = path.file_name().expect("a name").to_string_lossy();
+        let truth: Value = serde_json::from_slice(&fs::read(path.join("truth.json")).expect("a file")).expect("JSON");
+        let victims = truth["victims"].as_array().expect("a list");
+        let began = Instant::parse(truth["at"].as_str().expect("a time"), 0).expect("a time");
+        let (of_victims, of_any) = true_kinds(&fault);
+        let logs = logs_of(&fault);
+        for files in logs.chunks(1).chain([&logs[..]]) {
+            let run = read_paths(files);
+            // A monitor whose name is not in the log is called by its rank.
+            let name = |mon: &usize| match run.name(*mon).parse::<usize>() {
+                Ok(rank) => truth["monitors"][rank].clone(),
+                Err(_) => run.name(*mon).into(),
+            };
+            let summed_up = run.findings[1..].iter().map(|it| (it.kind, &it.monitors[..], it.when));
+            for (kind, monitors, when) in run.incidents().chain(summed_up) {
+                let is_of_victims = monitors.iter().all(|mon| victims.contains(&name(mon)));
+                let context = format!("{kind:?} in {files:?}\n{}", sentences(&run));
+                assert!(of_any.contains(&kind) || of_victims.contains(&kind) && is_of_victims, "{context}");
+                // `at` was noted up to a second after the fault was injected.
+                assert!(began.since(when.to) < 1_000_000, "ends before the fault: {context}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_broken_link_names_its_ends() {
+    assert_eq!(findings(&run_of("link-cut")), ["broken_link a,b"]);
+    assert_eq!(findings(&run_of("link-cut-of-five")), ["broken_link a,e"]);
+    let logs = logs_of("link-cut-of-five");
+    assert_eq!(findings(&read_paths(&[logs[0].clone(), logs[4].clone()])), ["broken_link a,e"]);
+}
+
+#[test]
+fn an_outage_is_no_longer_than_the_period_beside_it() {
+    let summary = sentences(&run_of("link-cut"));
+    assert!(summary.starts_with("13 elections in 90 s. Map updates were blocked for 89 s"), "{summary}");
+}
+
+#[test]
+fn a_lone_survivor_has_no_quorum_from_its_timeout_on() {
+    let run = run_of("majority-killed");
+    let outages: Vec<_> = run.outages.iter().map(|outage| (outage.from.time_of_day(), outage.to)).collect();
+    assert_eq!(outages, [("00:27:46".to_owned(), None)]);
+    assert!(sentences(&run).contains("no quorum since 2026-12-25 00:27:46 UTC"), "{}", sentences(&run));
+    assert_eq!(run.last_quorum(), None);
+    assert_eq!(run.states[0].last().map(|stretch| stretch.state), Some(State::Outside));
+}
+
+#[test]
+fn measured_skew_names_the_clock_and_orders_events() {
+    for (fault, sentence) in [
+        ("clock-leader-behind", "The clock of mon.a is 60 s behind that of the other monitors."),
+        ("clock-peon-ahead", "The clock of mon.c is 8.0 s ahead of that of mon.a."),
+        ("clock-slight", "The clock of mon.c is 0.2 s ahead of that of mon.a."),
+    ] {
+        let run = run_of(fault);
+        assert!(sentences(&run).contains(sentence), "{}", sentences(&run));
+        assert_eq!((run.elections.len(), run.last_quorum().map(|(_, quorum)| quorum.len())), (1, Some(3)), "{fault}");
+        let kinds: Vec<Kind> = run.incidents().map(|(kind, ..)| kind).collect();
+        assert_eq!(kinds, [Kind::Shutdown, Kind::Restart, Kind::ClockSkew], "{fault}");
+    }
+}
+
+#[test]
+fn a_monitor_that_stays_out_is_not_normal() {
+    for fault in ["changed-address", "wrong-key", "wrong-mtu", "quorum-exit"] {
+        assert!(sentences(&run_of(fault)).contains("the last quorum does not include mon.c"), "{fault}");
+    }
+}
