@@ -1,8 +1,9 @@
 //! Damaged logs: what can be had of them is told, and nothing breaks.
 
-use std::io::Write;
+use std::io::{Read, Write};
 
 use flate2::Compression;
+use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use monscope_core::logs::{Reader, Trouble, is_log, json_lines, like_this};
 use monscope_core::text::Lang;
@@ -18,6 +19,13 @@ fn lines() -> Vec<Vec<u8>> {
     for file in std::fs::read_dir(super::folder().join("fragments")).expect("fragments") {
         let bytes = std::fs::read(file.expect("a file").path()).expect("it can be read");
         lines.extend(bytes.split(|byte| *byte == b'\n').map(<[u8]>::to_vec));
+    }
+    for file in ["journal.json", "journal-seconds.txt", "skew-by-rank.log", "new-year/b.syslog.1", "new-year/a.syslog"]
+    {
+        lines.extend(load(&format!("inputs/{file}")).split(|byte| *byte == b'\n').map(<[u8]>::to_vec));
+    }
+    for file in ["summer-time-ends/ceph-mon.b.log", "merged-by-sort.log", "orderly-stop.log", "wrapped-victory.log"] {
+        lines.extend(load(&format!("inputs/{file}")).split(|byte| *byte == b'\n').map(<[u8]>::to_vec));
     }
     lines.sort();
     lines
@@ -84,6 +92,31 @@ fn what_is_whole_of_a_packed_log_is_read() {
     let run = read([("log", &damaged[..])]);
     assert_eq!(run.files[0].trouble, Some(Trouble::Damaged));
     assert!(run.remarks[0].text(Lang::En).contains("is damaged"));
+}
+
+#[test]
+fn no_damage_to_an_archive_breaks_the_reader() {
+    let compressed = load("inputs/rotated.tar.gz");
+    let mut archive = Vec::new();
+    GzDecoder::new(&compressed[..]).read_to_end(&mut archive).expect("gzip");
+    let mut dice = Dice::new(25);
+    for round in 0..1_000 {
+        let mut bytes = if round % 2 == 0 { compressed.clone() } else { archive.clone() };
+        let index = dice.below(bytes.len() as u64) as usize;
+        bytes[index] ^= 1 << dice.below(8);
+        if dice.once_in(3) {
+            bytes.truncate(dice.below(bytes.len() as u64) as usize);
+        }
+        read([("logs", &bytes[..])]);
+    }
+}
+
+#[test]
+fn a_wrong_checksum_is_reported() {
+    let mut bytes = packed(&load("inputs/orderly-stop.log"));
+    let checksum = bytes.len() - 8;
+    bytes[checksum] ^= 1;
+    assert!(super::remarks(&read([("log.gz", &bytes[..])])).contains("its content may be wrong"));
 }
 
 #[test]

@@ -161,4 +161,20 @@ fn unreadable_files_name_the_way_out() {
     let run = read([("a.zst", &b"\x28\xb5\x2f\xfd\x04\0\0"[..]), ("b", b"[ 12.5] host ceph-mon[7]: text")]);
     let remarks = remarks(&run);
     assert!(remarks.contains("`zstd -d FILE`") && remarks.contains("`journalctl -o short-iso-precise`"), "{remarks}");
+    let pretty = "[\n    {\n        \"stamp\": \"2026-05-30T10:00:00.000000+0000\",\n        \"seq\": 4,\n";
+    assert!(super::remarks(&read([("c", pretty.as_bytes())])).contains("`ceph log last` in plain text"));
+}
+
+#[test]
+fn the_cluster_log_is_read_as_json() {
+    let record = |second: u32, message: &str| {
+        let stamp = format!("2026-05-30T10:00:0{second}.000000+0000");
+        let (name, rank, channel, priority) = ("mon.a", "mon.0", "cluster", "[INF]");
+        serde_json::json!({
+            "name": name, "rank": rank, "addrs": {"addrvec": []}, "stamp": stamp, "seq": second, "channel": channel,
+            "priority": priority, "message": message.trim_start_matches("LOG "),
+        })
+    };
+    let log = format!("\n[{},{}]\n", record(0, CALL), record(5, VICTORY));
+    assert_eq!(all(&read([("-", log.as_bytes())])), ["a: unknown; a wins with a,b,c in 5000 ms"]);
 }

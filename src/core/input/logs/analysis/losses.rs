@@ -155,8 +155,10 @@ impl Look<'_> {
         };
         let sign = acts.iter().find(|act| whats.contains(&act.what) && act.mon != mon);
         let missed = sign.map_or(election.at, |sign| sign.at);
+        let rank = |mon: usize| self.merged.mons[mon].rank.unwrap_or(u8::MAX);
+        let may_have_led = is_leader || before.is_none() && election.won_by.is_some_and(|new| rank(mon) < rank(new));
         // Without a timeout in the logs, a peon may have been there until the election began.
-        let room = if sign.is_some() { room } else { (PEON_LOST.0, if is_leader { LEADER_LOST.1 } else { 0 }) };
+        let room = if sign.is_some() { room } else { (PEON_LOST.0, if may_have_led { LEADER_LOST.1 } else { 0 }) };
         let when = if sign.is_none() && election.called_by == [mon] {
             // It was there until it called.
             When::at(election.at)

@@ -53,14 +53,14 @@ pub(in crate::input) fn entry(line: &[u8]) -> Option<Entry<'_>> {
     if let [b'1' | b'2', ..] = bare
         && let Some(stamp) = stamp::read(bare)
         && let Some(rest) = bare[stamp.length..].strip_prefix(b" ")
-        && is_thread(rest)
+        && let Some((level, message)) = after_thread(rest)
     {
-        let (level, message) = after_thread(rest);
         return Some(Entry { stamp, outer: None, said: of_daemon(message), label: b"", is_own: true, level, message });
     }
     let line = unquoted(line);
     // `-- Logs begin at Mon 2022-10-03 06:11:01 CEST, end at …`
-    if line.starts_with(b"-- ") {
+    // The second is a field in `ceph log last -f json-pretty`, whose records span several lines.
+    if line.starts_with(b"-- ") || line.starts_with(b"\"stamp\":") {
         return None;
     }
     let (start, mut stamp) = next_stamp(line)?;
@@ -75,8 +75,8 @@ pub(in crate::input) fn entry(line: &[u8]) -> Option<Entry<'_>> {
         rest = &rest[at + own.length..];
     }
     let rest = rest.trim_ascii_start();
-    let is_own = is_thread(rest);
-    let (level, message) = if is_own { after_thread(rest) } else { (None, rest) };
+    let own = after_thread(rest);
+    let (is_own, (level, message)) = (own.is_some(), own.unwrap_or((None, rest)));
     let said = if is_own {
         of_daemon(message)
     } else if rest.starts_with(b"mon") {
@@ -101,7 +101,7 @@ pub(in crate::input) fn next_record(line: &[u8], entry: &Entry<'_>, message_star
     let starts_record = |(start, stamp): &(usize, Stamp)| {
         let Some(rest) = message[start + stamp.length..].strip_prefix(b" ") else { return false };
         let is_cluster = [b"mon.", b"mgr.", b"osd."].iter().any(|name| rest.starts_with(*name));
-        is_thread(rest) || is_cluster && !is_debug || is_journal_prefix(rest)
+        after_thread(rest).is_some() || is_cluster && !is_debug || is_journal_prefix(rest)
     };
     let (start, _) = stamps(message, message.len()).find(starts_record)?;
     Some(message_start + start)
@@ -149,22 +149,24 @@ fn stamps(line: &[u8], limit: usize) -> impl Iterator<Item = (usize, Stamp)> {
     })
 }
 
-/// `7f99aaffd6c0 `: eight digits in 2011, twelve since.
-fn is_thread(rest: &[u8]) -> bool {
-    let digits = rest.iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
-    (8..=16).contains(&digits) && rest.get(digits) == Some(&b' ')
-}
-
-/// The level and the text that follow the thread. Up to 0.45 there is no level.
-fn after_thread(rest: &[u8]) -> (Option<i8>, &[u8]) {
-    match rest[memchr(b' ', rest).unwrap_or(rest.len())..].trim_ascii_start() {
+/// The level and the text that follow a thread ID; `None` if the text does not start with one.
+///
+/// The ID, such as `7f99aaffd6c0`, had eight digits in 2011. Up to 0.45 there is no level.
+fn after_thread(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
+    // Checking the usual twelve digits without a branch for each is much faster.
+    let is_usual =
+        rest.first_chunk::<12>().is_some_and(|id| id.iter().fold(true, |all, it| all & it.is_ascii_hexdigit()));
+    let known = if is_usual { 12 } else { 0 };
+    let digits = known + rest[known..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
+    let text = rest[digits..].strip_prefix(b" ").filter(|_| (8..=16).contains(&digits))?;
+    Some(match text.trim_ascii_start() {
         [b'-', b'0'..=b'9', b' ', text @ ..] => (Some(-1), text),
         [ones @ b'0'..=b'9', b' ', text @ ..] => (Some((ones - b'0') as i8), text),
         [tens @ b'0'..=b'9', ones @ b'0'..=b'9', b' ', text @ ..] => {
             (Some(((tens - b'0') * 10 + ones - b'0') as i8), text)
         }
         text => (None, text),
-    }
+    })
 }
 
 fn said(place: Place, text: &[u8]) -> Said<'_> {

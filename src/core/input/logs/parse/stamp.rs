@@ -36,6 +36,7 @@ pub(in crate::input) struct Stamp {
 
 /// The stamp with which these bytes begin: `2026-11-23T03:24:04.374524+0000`, `2017-09-02 15:17:13.687831`,
 /// `Oct 03 23:16:21`, `1795404296.454687`.
+#[inline]
 pub(in crate::input) fn read(bytes: &[u8]) -> Option<Stamp> {
     full(bytes).or_else(|| unix(bytes)).or_else(|| syslog(bytes))
 }
@@ -53,12 +54,12 @@ fn clock(bytes: &[u8], at: usize) -> Option<i64> {
     is_clock.then_some((hours * 3_600 + minutes * 60 + seconds) * SECOND)
 }
 
+#[inline]
 fn full(bytes: &[u8]) -> Option<Stamp> {
-    if bytes.len() < 19 || bytes[4] != b'-' || bytes[7] != b'-' || !matches!(bytes[10], b' ' | b'T') {
-        return None;
-    }
-    let (more, digits) = fraction(&bytes[19..]);
-    let mut at = midnight(bytes.first_chunk()?)?.0 + clock(bytes, 11)? + more;
+    let (start, rest) = bytes.split_first_chunk()?;
+    let second = date_and_time(start)?;
+    let (micros, digits) = fraction(rest);
+    let mut at = second.0 + micros;
     let mut length = 19 + digits;
     let zone = zone(&bytes[length..]);
     if let Some((minutes, more)) = zone {
@@ -68,15 +69,20 @@ fn full(bytes: &[u8]) -> Option<Stamp> {
     Some(Stamp { at: Instant(at), has_zone: zone.is_some(), has_year: true, has_fraction: digits > 0, length })
 }
 
-/// `2026-11-23`. The last date is cached, because nearly every line has the date of the one before.
-fn midnight(date: &[u8; 10]) -> Option<Instant> {
-    thread_local!(static LAST: Cell<([u8; 10], Instant)> = const { Cell::new((*b"1970-01-01", Instant(0))) });
+/// `2026-11-23T03:24:04`. The last one is cached, because a busy log has many lines in each second.
+#[inline]
+fn date_and_time(text: &[u8; 19]) -> Option<Instant> {
+    thread_local!(static LAST: Cell<([u8; 19], Instant)> = const { Cell::new((*b"1970-01-01T00:00:00", Instant(0))) });
     let (last, at) = LAST.get();
-    if last == *date {
+    if last == *text {
         return Some(at);
     }
-    let at = Instant::from_date(pair(date, 0)? * 100 + pair(date, 2)?, pair(date, 5)?, pair(date, 8)?)?;
-    LAST.set((*date, at));
+    if text[4] != b'-' || text[7] != b'-' || !matches!(text[10], b' ' | b'T') {
+        return None;
+    }
+    let date = Instant::from_date(pair(text, 0)? * 100 + pair(text, 2)?, pair(text, 5)?, pair(text, 8)?)?;
+    let at = date.plus(clock(text, 11)?);
+    LAST.set((*text, at));
     Some(at)
 }
 
@@ -94,13 +100,11 @@ pub(in crate::input) fn unix(bytes: &[u8]) -> Option<Stamp> {
 /// `.374524`: in microseconds, and how long that is.
 fn fraction(bytes: &[u8]) -> (i64, usize) {
     let [b'.' | b',', rest @ ..] = bytes else { return (0, 0) };
-    let (mut micros, mut worth, mut length) = (0, SECOND / 10, 1);
-    for digit in rest.iter().take_while(|byte| byte.is_ascii_digit()) {
-        micros += i64::from(digit - b'0') * worth;
-        worth /= 10;
-        length += 1;
-    }
-    (micros, length)
+    const SCALES: [i64; 7] = [1_000_000, 100_000, 10_000, 1_000, 100, 10, 1];
+    let digits = &rest[..rest.iter().take_while(|byte| byte.is_ascii_digit()).count()];
+    let significant = &digits[..digits.len().min(6)];
+    let value = significant.iter().fold(0, |value, digit| value * 10 + i64::from(digit - b'0'));
+    (value * SCALES[significant.len()], 1 + digits.len())
 }
 
 /// `+0200`, `-05:00` or `Z`: minutes east of Greenwich, and how long that is.
