@@ -19,7 +19,7 @@ See how a cluster of Ceph monitors elects its leader.
 
 Without a command, monscope opens the page in your browser. To diagnose a cluster, run this on the host of mon.X:
 
-  ceph daemon mon.X mon_status | monscope why";
+  timeout 10 ceph daemon mon.X mon_status | monscope why";
 
 const EXAMPLES: &str = "\
 Examples:
@@ -145,7 +145,9 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
         arg.get_long().is_some_and(|long| option == format!("--{long}"))
             || arg.get_short().is_some_and(|short| option == format!("-{short}"))
     };
-    match command.get_subcommands().find(|it| it.get_arguments().any(is_option)) {
+    // `why` has an `--until` too, but takes no scenario.
+    let owners = command.get_subcommands().filter(|it| it.get_arguments().any(is_option));
+    match owners.min_by_key(|it| it.get_name() == "why") {
         Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the page"))
             .help(format!("it is an option of `monscope {}`", owner.get_name()))),
         None => Ok(()),

@@ -5,6 +5,7 @@ use std::fs::{self, File};
 use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
+use monscope_core::input::Evidence;
 use monscope_core::logs;
 use monscope_core::paste::{self, FILE_MAX, Opened};
 use monscope_core::scenario::Scenario;
@@ -50,17 +51,25 @@ pub(crate) fn prompt(path: &Path, expected: &str) -> bool {
 
 /// Loads a scenario, and warns about anything in it that its author may not intend.
 pub(crate) fn load_scenario(path: &Path, lang: Lang) -> Result<Scenario> {
+    load_with_evidence(path, lang).map(|(scenario, _)| scenario)
+}
+
+/// Also returns what the file says about a real cluster, which is more than a scenario can record.
+pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, Evidence)> {
     if is_missing(path) {
         return Err(Error::new(format!("no file or built-in scenario named `{}`", path.display()))
             .suggest(path, built_in_names())
             .help("`monscope list` shows the built-in scenarios"));
     }
     prompt(path, "a scenario");
-    let scenario = parse(&read(path, lang)?, &label(path), lang)?.scenario;
+    let bytes = read(path, lang)?;
+    let opened = parse(&bytes, &label(path), lang)?;
+    let evidence = opened.evidence(&label(path), &bytes);
+    let scenario = opened.scenario;
     for remark in scenario.remarks() {
         output::warn(format!("{}: {}", label(path), remark.text(lang)));
     }
-    Ok(scenario)
+    Ok((scenario, evidence))
 }
 
 pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Opened> {
@@ -80,7 +89,7 @@ pub(crate) fn read(path: &Path, lang: Lang) -> Result<Vec<u8>> {
         }
     }
     Err(Error::new(format!("{}: {}", label(path), lang.say(Phrase::GivenLong)))
-        .help("if it is a log, use `monscope run --log`, which has no size limit"))
+        .help("if it is a log, use `monscope why`, which has no size limit"))
 }
 
 /// The size of a regular file.
@@ -102,21 +111,40 @@ pub(crate) fn is_log(path: &Path) -> Result<bool> {
     read_prefix(path, SNIFF_BYTES).map(|bytes| !bytes.is_empty() && logs::is_log(&bytes))
 }
 
-/// The files directly inside a folder, sorted by name. Any other path expands to itself.
+/// The files in a folder and its subfolders, sorted by path. Any other path expands to itself.
 pub(crate) fn expand_folder(path: &Path) -> Result<Vec<PathBuf>> {
     if is_stdin(path) || !path.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
-    let entries = fs::read_dir(path).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let mut entries: Vec<PathBuf> = entries.map_err(|error| Error::read(path, error))?;
-    entries.sort();
-    // Subfolders may belong to different clusters, as in cephadm's /var/log/ceph/FSID.
-    let (files, others): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| entry.is_file());
-    for other in others {
-        output::warn(format!("skipping `{}`: not a regular file", other.display()));
-    }
+    let mut files = Vec::new();
+    collect_files(path, &mut files)?;
     if files.is_empty() {
         return Err(Error::new(format!("the folder `{}` contains no files", path.display())));
     }
     Ok(files)
+}
+
+fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
+    let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut entries: Vec<PathBuf> = entries.map_err(|error| Error::read(folder, error))?;
+    entries.sort();
+    // cephadm keeps each cluster's logs in /var/log/ceph/FSID.
+    let has_several_clusters = entries.iter().filter(|entry| is_cluster_folder(entry)).count() > 1;
+    for entry in entries {
+        if entry.is_file() {
+            files.push(entry);
+        } else if has_several_clusters && is_cluster_folder(&entry) {
+            output::warn(format!("skipping `{}`: name the folder of one cluster", entry.display()));
+        } else if entry.is_dir() && !entry.is_symlink() {
+            collect_files(&entry, files)?;
+        } else {
+            output::warn(format!("skipping `{}`: not a regular file", entry.display()));
+        }
+    }
+    Ok(())
+}
+
+fn is_cluster_folder(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    name.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && path.is_dir()
 }

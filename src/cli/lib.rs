@@ -3,6 +3,7 @@
 mod args;
 mod completions;
 mod error;
+mod evidence;
 mod input;
 mod list;
 mod output;

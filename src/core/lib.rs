@@ -62,6 +62,8 @@
 // Dependencies point one way: mon <- sim <- scenario <- player <- view. See docs/architecture.md.
 mod compat;
 #[doc(hidden)]
+pub mod diagnosis;
+#[doc(hidden)]
 pub mod input;
 #[doc(hidden)]
 pub mod mon;

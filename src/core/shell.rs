@@ -1,112 +1,256 @@
 //! Builds every shell command that monscope suggests.
 //!
 //! Operators run these as root, often after diagnosing a stranger's paste. Input therefore enters a command only as a
-//! valid name, UUID or IP address; anything else becomes an upper-case placeholder.
+//! valid name, UUID, namespace or IP address; anything else becomes an upper-case placeholder.
 
 use std::net::SocketAddr;
+
+use serde::Serialize;
 
 const MSGR1_PORT: u16 = 6789;
 const MSGR2_PORT: u16 = 3300;
 
-#[derive(Clone, Copy, Debug)]
+/// How Ceph was deployed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Method {
+    #[default]
+    Packages,
+    Cephadm,
+    Rook,
+    MicroCeph,
+    Proxmox,
+}
+
+/// What the suggested commands must fit.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Install {
+    pub method: Method,
+    /// Rook's Kubernetes namespace, if it is not `rook-ceph`.
+    pub namespace: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Command {
+    // Read-only, on a monitor's host.
     ServiceStatus,
-    /// Lifts what would block a start: systemd's start limit, or a deployment scaled to zero.
-    AllowStart,
-    Start,
+    ProcessState,
     ReadLog,
+    KernelLog,
     MonStatus,
-    QuorumEnter,
-    QuorumStatus,
-    OkToStop,
-    TimeSyncStatus,
-    TestPort,
-    DiskLatency,
+    ConnectionScores,
+    Version,
+    KeyChecksum,
+    ListStore,
     DiskSpace,
+    DiskLatency,
     Memory,
+    TimeSource,
+    Addresses,
+    ListeningPorts,
+    TestPorts,
+    TestMtu,
+    // Read-only, and answered only by a quorum.
+    ClusterStatus,
+    HealthDetail,
+    MonDump,
+    Versions,
+    TimeSyncStatus,
+    OkToStop,
+    // These change the cluster.
+    Start,
+    Stop,
+    QuorumEnter,
+    RestoreKey,
+    RestoreOwner,
+    Rebuild,
+    Compact,
 }
 
 /// The validated values that a command may contain.
 pub(crate) struct Target<'a> {
+    method: Method,
+    namespace: &'a str,
     name: &'a str,
     fsid: &'a str,
     address: Option<SocketAddr>,
 }
 
 impl<'a> Target<'a> {
-    pub(crate) fn new(name: &'a str, fsid: Option<&'a str>, address: Option<&str>) -> Self {
+    pub(crate) fn new(install: &'a Install, name: &'a str, fsid: Option<&'a str>, address: Option<&str>) -> Self {
+        let namespace = install.namespace.as_deref().unwrap_or("rook-ceph");
         Self {
+            method: install.method,
+            namespace: if is_name(namespace) { namespace } else { "NAMESPACE" },
             name: if is_name(name) { name } else { "NAME" },
             fsid: fsid.filter(|fsid| is_uuid(fsid)).unwrap_or("FSID"),
             address: address.and_then(|address| address.parse().ok()),
         }
     }
 
-    pub(crate) const fn name(&self) -> &str {
-        self.name
+    fn host(&self) -> String {
+        self.address.map_or_else(|| "ADDRESS".to_owned(), |address| address.ip().to_string())
     }
 
-    fn host_and_port(&self) -> String {
-        match self.address {
-            None => format!("ADDRESS {MSGR2_PORT}"),
-            // The readers keep the v1 address of a pair, but monitors prefer v2.
-            Some(address) if address.port() == MSGR1_PORT => format!("{} {MSGR2_PORT}", address.ip()),
-            Some(address) => format!("{} {}", address.ip(), address.port()),
+    /// The readers keep only the v1 address of a pair, but monitors prefer v2.
+    fn ports(&self) -> Vec<u16> {
+        match self.address.map(|address| address.port()) {
+            None | Some(MSGR1_PORT) => vec![MSGR2_PORT, MSGR1_PORT],
+            Some(port) => vec![port],
+        }
+    }
+
+    fn unit(&self) -> String {
+        match self.method {
+            Method::Cephadm => format!("ceph-{}@mon.{}", self.fsid, self.name),
+            _ => format!("ceph-mon@{}", self.name),
+        }
+    }
+
+    /// The data directory of the monitor `name`, on its host.
+    fn store(&self, name: &str) -> String {
+        match self.method {
+            Method::Packages | Method::Proxmox => format!("/var/lib/ceph/mon/ceph-{name}"),
+            Method::Cephadm => format!("/var/lib/ceph/{}/mon.{name}", self.fsid),
+            Method::Rook => format!("/var/lib/rook/mon-{name}/data"),
+            Method::MicroCeph => format!("/var/snap/microceph/common/data/mon/ceph-{name}"),
+        }
+    }
+
+    fn kubectl(&self, arguments: &str) -> String {
+        format!("kubectl -n {} {arguments}", self.namespace)
+    }
+
+    fn deployment(&self) -> String {
+        format!("deploy/rook-ceph-mon-{}", self.name)
+    }
+
+    /// A command on the admin socket. It needs no quorum, but hangs if the monitor does.
+    fn daemon(&self, command: &str) -> String {
+        let command = format!("ceph daemon mon.{} {command}", self.name);
+        match self.method {
+            Method::Packages | Method::Proxmox => format!("timeout 10 {command}"),
+            Method::MicroCeph => format!("timeout 10 microceph.{command}"),
+            Method::Cephadm => format!("timeout 30 cephadm enter --name mon.{} -- {command}", self.name),
+            Method::Rook => self.kubectl(&format!("exec {} -c mon -- timeout 10 {command}", self.deployment())),
+        }
+    }
+
+    /// A query to the cluster. Without a quorum it would wait for five minutes.
+    fn ceph(&self, command: &str) -> String {
+        self.client("timeout 20 ", command)
+    }
+
+    fn client(&self, prefix: &str, command: &str) -> String {
+        match self.method {
+            Method::Packages | Method::Proxmox => format!("{prefix}ceph {command}"),
+            Method::MicroCeph => format!("{prefix}microceph.ceph {command}"),
+            Method::Cephadm => format!("cephadm shell -- {prefix}ceph {command}"),
+            Method::Rook => self.kubectl(&format!("exec deploy/rook-ceph-tools -- {prefix}ceph {command}")),
         }
     }
 }
 
 impl Command {
-    pub(crate) fn for_packages(self, target: &Target<'_>) -> String {
-        let name = target.name;
-        match self {
-            Self::ServiceStatus => format!("systemctl status ceph-mon@{name}"),
-            Self::AllowStart => format!("systemctl reset-failed ceph-mon@{name}"),
-            Self::Start => format!("systemctl start ceph-mon@{name}"),
-            Self::ReadLog => format!("tail -n 200 /var/log/ceph/ceph-mon.{name}.log"),
-            Self::MonStatus => format!("ceph daemon mon.{name} mon_status"),
-            Self::QuorumEnter => format!("ceph daemon mon.{name} quorum enter"),
-            Self::QuorumStatus => "ceph quorum_status -f json-pretty --connect-timeout 15".into(),
-            Self::OkToStop => format!("ceph mon ok-to-stop {name}"),
-            Self::TimeSyncStatus => "ceph time-sync-status".into(),
-            Self::TestPort => format!("nc -zv -w 5 {}", target.host_and_port()),
-            Self::DiskLatency => "iostat -x 1 10".into(),
-            Self::DiskSpace => "df -h /var/lib/ceph/mon".into(),
-            Self::Memory => "free -h".into(),
-        }
+    pub(crate) const fn changes_cluster(self) -> bool {
+        use Command::*;
+        matches!(self, Start | Stop | QuorumEnter | RestoreKey | RestoreOwner | Rebuild | Compact)
     }
 
-    pub(crate) fn for_cephadm(self, target: &Target<'_>) -> String {
-        let Target { name, fsid, .. } = target;
-        let plain = self.for_packages(target);
-        match self {
-            Self::ServiceStatus => format!("systemctl status ceph-{fsid}@mon.{name}"),
-            Self::AllowStart => format!("systemctl reset-failed ceph-{fsid}@mon.{name}"),
-            Self::Start => format!("systemctl start ceph-{fsid}@mon.{name}"),
-            Self::ReadLog => format!("cephadm logs --name mon.{name} -- --since -1h"),
-            Self::MonStatus | Self::QuorumEnter => format!("cephadm enter --name mon.{name} -- {plain}"),
-            Self::QuorumStatus | Self::OkToStop | Self::TimeSyncStatus => format!("cephadm shell -- {plain}"),
-            Self::DiskSpace => format!("df -h /var/lib/ceph/{fsid}/mon.{name}"),
-            Self::TestPort | Self::DiskLatency | Self::Memory => plain,
-        }
-    }
-
-    pub(crate) fn for_rook(self, target: &Target<'_>) -> String {
-        let name = target.name;
-        let plain = self.for_packages(target);
-        let arguments = match self {
-            Self::ServiceStatus => format!("get pods -l mon={name}"),
-            Self::AllowStart => format!("scale deploy/rook-ceph-mon-{name} --replicas=1"),
-            Self::Start => format!("rollout restart deploy/rook-ceph-mon-{name}"),
-            Self::ReadLog => format!("logs deploy/rook-ceph-mon-{name} -c mon --since 1h"),
-            Self::MonStatus | Self::QuorumEnter => format!("exec deploy/rook-ceph-mon-{name} -c mon -- {plain}"),
-            Self::QuorumStatus | Self::OkToStop | Self::TimeSyncStatus => {
-                format!("exec deploy/rook-ceph-tools -- {plain}")
+    /// The lines to run, in order. There are none if the installation has no equivalent.
+    pub(crate) fn lines(self, target: &Target<'_>) -> Vec<String> {
+        use Method::*;
+        let Target { method, name, .. } = *target;
+        let (unit, store, deployment) = (target.unit(), target.store(name), target.deployment());
+        let line = match (self, method) {
+            (Self::ServiceStatus, Rook) => target.kubectl(&format!("get pods -l mon={name}")),
+            (Self::ServiceStatus, MicroCeph) => "snap services microceph.mon".into(),
+            (Self::ServiceStatus, _) => format!("systemctl status {unit}"),
+            (Self::ProcessState, _) => "ps -o pid,stat,pcpu,rss,cmd -C ceph-mon".into(),
+            (Self::ReadLog, Cephadm) => format!("cephadm logs --name mon.{name} -- -n 200"),
+            (Self::ReadLog, Rook) => target.kubectl(&format!("logs {deployment} -c mon --tail=200")),
+            (Self::ReadLog, MicroCeph) => format!("tail -n 200 /var/snap/microceph/common/logs/ceph-mon.{name}.log"),
+            (Self::ReadLog, _) => format!("tail -n 200 /var/log/ceph/ceph-mon.{name}.log"),
+            (Self::KernelLog, _) => "journalctl -k -n 100".into(),
+            (Self::MonStatus, _) => target.daemon("mon_status"),
+            (Self::ConnectionScores, _) => target.daemon("connection scores dump"),
+            (Self::QuorumEnter, _) => target.daemon("quorum enter"),
+            (Self::Version, Packages | Proxmox) => "ceph-mon --version".into(),
+            (Self::Version, _) => target.daemon("version"),
+            (Self::KeyChecksum, Packages | Proxmox) => "sha256sum /var/lib/ceph/mon/*/keyring".into(),
+            (Self::KeyChecksum, _) => format!("sha256sum {}/keyring", target.store("*")),
+            (Self::ListStore, _) => format!("ls -l {store} {store}/store.db"),
+            (Self::DiskSpace, _) => format!("df -h {store}"),
+            (Self::DiskLatency, _) => "iostat -x 1 5".into(),
+            (Self::Memory, _) => "free -h".into(),
+            (Self::TimeSource, _) => "timedatectl".into(),
+            (Self::Addresses, _) => "ip addr".into(),
+            (Self::ListeningPorts, _) => "ss -ltnp".into(),
+            (Self::TestPorts, _) => {
+                return target.ports().iter().map(|port| format!("nc -zv -w 5 {} {port}", target.host())).collect();
             }
-            Self::DiskSpace => return "df -h /var/lib/rook".into(),
-            Self::TestPort | Self::DiskLatency | Self::Memory => return plain,
+            (Self::TestMtu, _) => {
+                // The largest payloads for MTUs of 1500 and 9000.
+                let sizes = if target.address.is_some_and(|it| it.is_ipv6()) { [1452, 8952] } else { [1472, 8972] };
+                return sizes.map(|size| format!("ping -c 3 -M do -s {size} {}", target.host())).into();
+            }
+            (Self::ClusterStatus, _) => target.ceph("-s"),
+            (Self::HealthDetail, _) => target.ceph("health detail"),
+            (Self::MonDump, _) => target.ceph("mon dump"),
+            (Self::Versions, _) => target.ceph("versions"),
+            (Self::TimeSyncStatus, _) => target.ceph("time-sync-status"),
+            // It succeeds for any unknown name, including `mon.a`.
+            (Self::OkToStop, _) => target.ceph(&format!("mon ok-to-stop {name}")),
+            (Self::Compact, _) => target.client("", &format!("tell mon.{name} compact")),
+            // A restart ends a pod's back-off, but does not start a deployment that is scaled to zero.
+            (Self::Start, Rook) => {
+                let commands = [format!("scale {deployment} --replicas=1"), format!("rollout restart {deployment}")];
+                return commands.map(|arguments| target.kubectl(&arguments)).into();
+            }
+            (Self::Start, MicroCeph) => "snap start microceph.mon".into(),
+            // systemd refuses a sixth start within 30 minutes.
+            (Self::Start, _) => format!("systemctl reset-failed {unit}; systemctl start {unit}"),
+            (Self::Stop, Rook) => target.kubectl(&format!("scale {deployment} --replicas=0")),
+            (Self::Stop, MicroCeph) => "snap stop microceph.mon".into(),
+            (Self::Stop, _) => format!("systemctl stop {unit}"),
+            (Self::RestoreOwner, Packages | Proxmox) => format!("chown -R ceph:ceph {store}"),
+            (Self::RestoreOwner, _) => return Vec::new(),
+            (Self::RestoreKey, Packages | Proxmox) => {
+                let stop = Self::Stop.lines(target);
+                let restore = [
+                    format!("cp -a --backup=numbered {store}/keyring {store}/keyring.old"),
+                    target.ceph(&format!("auth get mon. -o {store}/keyring")),
+                ];
+                return [stop, restore.into(), Self::Start.lines(target)].concat();
+            }
+            (Self::RestoreKey | Self::Rebuild, _) => return rebuild(target),
         };
-        format!("kubectl -n rook-ceph {arguments}")
+        vec![line]
+    }
+}
+
+/// Replaces a monitor's store with an empty one, which it then fills from the quorum.
+fn rebuild(target: &Target<'_>) -> Vec<String> {
+    let (name, store) = (target.name, target.store(target.name));
+    match target.method {
+        Method::Packages => {
+            let steps = [
+                r#"D=$(mktemp -d) && ceph auth get mon. -o "$D/key" && ceph mon getmap -o "$D/map""#.to_owned(),
+                format!(r#"[ ! -e {store} ] || mv {store} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#),
+                format!(r#"ceph-mon --mkfs -i {name} --monmap "$D/map" --keyring "$D/key""#),
+                r#"rm -r "$D""#.to_owned(),
+                format!("chown -R ceph:ceph {store} /var/log/ceph/ceph-mon.{name}.log"),
+            ];
+            [Command::Stop.lines(target), steps.into(), Command::Start.lines(target)].concat()
+        }
+        Method::Proxmox => vec![format!("pveceph mon destroy {name}"), "pveceph mon create".into()],
+        // cephadm redeploys it according to the placement.
+        Method::Cephadm => vec![target.client("", &format!("orch daemon rm mon.{name} --force"))],
+        // The operator replaces a monitor that has been out of quorum for ten minutes.
+        Method::Rook => Command::Stop.lines(target),
+        Method::MicroCeph => Vec::new(),
     }
 }
 

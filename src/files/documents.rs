@@ -1,12 +1,16 @@
 //! Documents in whatever form people have them.
 
+use std::cell::RefCell;
+
+use monscope_core::diagnosis::{self, Options};
+use monscope_core::input::{Evidence, Reader};
 use monscope_core::mon::MonId;
 use monscope_core::paste;
 use monscope_core::player::api::json_lines::line;
 use monscope_core::player::what_if::as_printed;
 use monscope_core::scenario::{self, Led, Origin, Scenario};
 use monscope_core::text::Said;
-use monscope_core::view::diagnosis::{Diagnosis, Words, diagnose as diagnosis_of};
+use monscope_core::view::diagnosis::{Diagnosis, Words, diagnose_input};
 use monscope_core::view::wording::{Lang, Phrase};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -20,16 +24,46 @@ pub struct Read {
     pub remarks: Vec<String>,
 }
 
-/// `nameless`: with neutral names instead of those of somebody's cluster.
-#[wasm_bindgen]
-pub fn read(file: &[u8], nameless: bool, tag: &str) -> Result<Read, JsError> {
-    let lang = language(tag);
-    let mut scenario = paste::read_bytes(file).map_err(|error| JsError::new(&error.text(lang)))?;
-    let remarks = from_ceph(&scenario).iter().chain(&scenario.import_remarks).map(|said| said.text(lang)).collect();
-    if nameless {
-        scenario = scenario.without_names();
+thread_local! {
+    /// The evidence behind the clusters that were opened last. The page only hands back their scenarios.
+    static OPENED: RefCell<Vec<(Scenario, Evidence)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// One for each element on a page that shows a diagnosis.
+const MAX_OPENED: usize = 8;
+
+impl Read {
+    /// `nameless` replaces the cluster's names with neutral ones.
+    pub(crate) fn new(scenario: Scenario, evidence: Evidence, nameless: bool, lang: Lang) -> Self {
+        let remarks = from_ceph(&scenario).iter().chain(&scenario.import_remarks).map(|said| said.text(lang)).collect();
+        if nameless {
+            return Self { document: scenario.without_names().to_text(), remarks };
+        }
+        let document = scenario.to_text();
+        OPENED.with_borrow_mut(|opened| {
+            opened.insert(0, (scenario, evidence));
+            opened.truncate(MAX_OPENED);
+        });
+        Self { document, remarks }
     }
-    Ok(Read { document: scenario.to_text(), remarks })
+}
+
+/// Opens one file. If it describes no cluster, the error still has any findings in it.
+#[wasm_bindgen]
+pub fn read(name: &str, file: &[u8], nameless: bool, tag: &str) -> Result<Read, JsError> {
+    let lang = language(tag);
+    let opened = paste::open(file).map_err(|error| {
+        let mut reader = Reader::default();
+        reader.begin(name);
+        reader.feed(file);
+        let evidence = reader.finish().evidence;
+        let findings = diagnosis::diagnose(&evidence, &Options::new(&evidence, lang)).findings;
+        let lines: Vec<String> =
+            findings.iter().map(|finding| finding.sentences(lang)).chain([error.text(lang)]).collect();
+        JsError::new(&lines.join("\n"))
+    })?;
+    let evidence = opened.evidence(name, file);
+    Ok(Read::new(opened.scenario, evidence, nameless, lang))
 }
 
 /// What is said where a folder was dropped.
@@ -96,7 +130,14 @@ fn guide(title: &str, lang: Lang) -> Option<&'static str> {
 pub fn diagnose(document: &str, tag: &str) -> Option<String> {
     let lang = language(tag);
     let scenario = scenario::read(document).ok()?;
-    let found = diagnosis_of(&scenario, lang)?;
+    // The page adjusts the epochs before it plays a cluster.
+    let is_same = |known: &Scenario| {
+        known.monitors.iter().map(|it| (&it.name, &it.addr)).eq(scenario.monitors.iter().map(|it| (&it.name, &it.addr)))
+            && (&known.origin, &known.fsid) == (&scenario.origin, &scenario.fsid)
+    };
+    let evidence =
+        OPENED.with_borrow(|opened| opened.iter().find(|(known, _)| is_same(known)).map(|(_, it)| it.clone()));
+    let found = diagnose_input(&scenario, &evidence.unwrap_or_else(|| Evidence::of_scenario(&scenario)), lang)?;
     let pages = found.clinic.iter().filter_map(|title| Some((*title, guide(title, lang)?))).collect();
     Some(line(&Panel { found, words: Words::new(lang), pages }))
 }

@@ -1,7 +1,8 @@
 //! Logs of monitors: what they tell, and a simulated run with the same rhythm.
 
 use js_sys::Date;
-use monscope_core::logs::{Assumed, Reader, is_log, like_this};
+use monscope_core::input::{self, Assumed, Reader};
+use monscope_core::logs::{is_log, like_this};
 use monscope_core::mon::Time;
 use monscope_core::player::api::json_lines::line;
 use monscope_core::scenario::Scenario;
@@ -9,6 +10,7 @@ use monscope_core::view::recorded::{Recorded, Window};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen::prelude::*;
 
+use crate::documents::Read;
 use crate::language;
 
 /// Does a file begin like a log?
@@ -35,16 +37,16 @@ pub fn reading_words(tag: &str) -> Vec<String> {
     [Phrase::RecordedReading, Phrase::RecordedStop].map(|phrase| language(tag).template(phrase).to_owned()).into()
 }
 
-/// Reads logs, one after the other.
+/// Reads logs and status output, one file after the other.
 #[wasm_bindgen]
-pub struct Logs(Reader);
+pub struct Inputs(Reader);
 
 #[wasm_bindgen]
-impl Logs {
+impl Inputs {
     #[wasm_bindgen(constructor)]
     pub fn new() -> Self {
         let year = Date::new_0().get_utc_full_year().into();
-        Self(Reader::new(Assumed { year, zone: 0 }))
+        Self(Reader::new(Assumed { year, zone: 0 }, input::Window::default()))
     }
 
     pub fn begin(&mut self, name: &str) {
@@ -55,10 +57,19 @@ impl Logs {
         self.0.feed(piece);
     }
 
-    /// `undefined`: nothing in them tells of monitors.
-    pub fn finish(self) -> Option<Recording> {
-        let run = self.0.finish();
-        (!run.is_empty()).then(|| Recording(Recorded::new(run)))
+    /// `undefined` if the logs say nothing about monitors.
+    pub fn recording(self) -> Option<Recording> {
+        let input = self.0.finish();
+        (!input.run.is_empty()).then(|| Recording(Recorded::of_input(input)))
+    }
+
+    /// `undefined` if no file is status output.
+    pub fn cluster(self, nameless: bool, tag: &str) -> Option<Read> {
+        let input = self.0.finish();
+        let lang = language(tag);
+        let mut read = Read::new(input.status()?.scenario.clone(), input.evidence, nameless, lang);
+        read.remarks.extend(input.problems.iter().map(|(file, problem)| format!("{file}: {}", problem.text(lang))));
+        Some(read)
     }
 }
 

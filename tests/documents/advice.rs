@@ -27,7 +27,7 @@ fn diagnosis(input: &str) -> Diagnosis {
 }
 
 fn commands(found: &Diagnosis) -> Vec<&str> {
-    found.checks.iter().flat_map(|check| [&*check.packages, &check.cephadm, &check.rook]).collect()
+    found.checks.iter().flat_map(|check| [&*check.packages, &check.cephadm, &check.rook]).flat_map(str::lines).collect()
 }
 
 /// The status of mon.a, which cannot reach its only peer.
@@ -40,19 +40,24 @@ fn mon_status(peer: &str, address: &str, fsid: &str) -> String {
 #[test]
 fn a_firewalled_monitor_does_not_prove_that_the_others_are_down() {
     let found = diagnosis(&fixture("advice/firewalled.json"));
-    assert!(found.says[1].starts_with("mon.a and mon.b may be down, hung or unreachable from mon.c."), "{found:?}");
+    assert!(
+        found.says[1].starts_with("mon.c could not reach mon.a and mon.b, which may be down, hung or cut off"),
+        "{found:?}"
+    );
     assert_eq!(found.outside.iter().map(|mon| mon.reason).collect::<Vec<_>>(), [Reason::NotRunning; 2]);
     let steps = [
-        "systemctl status ceph-mon@a",
-        "ceph daemon mon.a mon_status",
-        "ceph daemon mon.b mon_status",
+        "timeout 10 ceph daemon mon.a mon_status",
+        "timeout 10 ceph daemon mon.b mon_status",
         "nc -zv -w 5 10.0.0.11 3300",
-        "tail -n 200 /var/log/ceph/ceph-mon.a.log",
-        "systemctl reset-failed ceph-mon@a",
-        "systemctl start ceph-mon@a",
+        "nc -zv -w 5 10.0.0.11 6789",
+        "systemctl reset-failed ceph-mon@a; systemctl start ceph-mon@a",
     ];
-    let suggested: Vec<&str> =
-        found.checks.iter().map(|check| &*check.packages).filter(|command| steps.contains(command)).collect();
+    let suggested: Vec<&str> = found
+        .checks
+        .iter()
+        .flat_map(|check| check.packages.lines())
+        .filter(|command| steps.contains(command))
+        .collect();
     assert_eq!(suggested, steps);
 }
 
@@ -154,7 +159,11 @@ fn commands_use_valid_values_and_placeholders_for_the_rest() {
         (fixture("advice/fsid-with-command.txt"), "systemctl start ceph-FSID@mon.a"),
     ] {
         let found = diagnosis(&input);
-        assert!(commands(&found).contains(&expected), "{expected}: {:?}", commands(&found));
+        assert!(
+            commands(&found).iter().any(|command| command.ends_with(expected)),
+            "{expected}: {:?}",
+            commands(&found)
+        );
     }
 }
 
@@ -182,7 +191,8 @@ proptest! {
             commands(found).iter().map(|line| line.split(' ').map(|word| word.starts_with('-')).collect()).collect()
         };
         prop_assert_eq!(shapes(&found), shapes(&clean));
-        for command in commands(&found) {
+        // monscope's own separator in `systemctl reset-failed UNIT; systemctl start UNIT`.
+        for command in commands(&found).iter().flat_map(|line| line.splitn(2, "; systemctl start ")) {
             prop_assert!(command.chars().all(|c| c.is_ascii_alphanumeric() || " -_.+@/=:".contains(c)), "{}", command);
         }
     }

@@ -194,6 +194,7 @@ fn command(place: &str, line: &str) {
             assert!(manifest.contains(&format!("name = \"{package}\"")), "{place}: {line}");
         }
         ["monscope", ref own @ ..] => program(place, own),
+        ["timeout", seconds, ref rest @ ..] if seconds.parse::<u32>().is_ok() => command(place, &rest.join(" ")),
         ["trunk", "serve"] => assert!(is_there("Trunk.toml"), "{place}"),
         ["ceph", ..] => {
             // `ceph daemon` and `ceph tell` print the same output.

@@ -3,7 +3,7 @@
 use monscope_core::mon::MonId;
 use monscope_core::paste::{self, Installed};
 use monscope_core::scenario::{Edition, Led, MonSpec, Origin, RankOrder, Scenario, Starts};
-use monscope_core::text::Lang;
+use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::diagnosis::diagnose;
 
 use super::text::{check, error, load, read};
@@ -55,6 +55,21 @@ fn pasted(file: &str) -> String {
 #[test]
 fn what_ceph_prints_becomes_the_cluster_or_is_explained() {
     check("pasted/expected.txt", pasted);
+}
+
+#[test]
+fn every_entry_point_reads_the_same_cluster() {
+    let folder = [env!("CARGO_MANIFEST_DIR"), "/tests/pasted/around"].concat();
+    for entry in std::fs::read_dir(folder).expect("a folder") {
+        let bytes = std::fs::read(entry.expect("an entry").path()).expect("a file");
+        let text = String::from_utf8_lossy(&bytes);
+        // `new Cluster()` and the element use the first, `run` the second, and `why` and the page the third.
+        let expected = monscope_core::parse_scenario(&text).ok();
+        assert_eq!(paste::read_bytes(&bytes).ok(), expected, "{text}");
+        let mut reader = monscope_core::input::Reader::default();
+        reader.feed(&bytes);
+        assert_eq!(reader.finish().cluster.ok().map(|opened| opened.scenario), expected, "{text}");
+    }
 }
 
 /// The map that a monitor starts with, if not everybody's: `{e3 at 10.0.0.9:6789 a c}`
@@ -258,24 +273,29 @@ fn a_damaged_map_is_explained() {
     assert_eq!(not_now.monitors[1].starts, Starts::Up);
     let swapped = read(&MAP.replace("k\":0", "k\":2").replace("k\":1", "k\":0").replace("k\":2", "k\":1"));
     assert_eq!((swapped.monitors[0].name.as_str(), swapped.rank_order), ("a", RankOrder::ByAddress));
+    let instead = Lang::En.say(Phrase::GivenInstead);
     for (from, to, says) in [
         ("\"c\"", "\"a\"", "line 1, column 1: two monitors are named `a`"),
-        ("10.0.0.9", "10.0.0.1", "line 1, column 1: mon.c and mon.a have the same address"),
-        ("10.0.0.9:6789/0", "-", "line 1, column 1: mon.c has no readable address: `-`"),
         ("\"rank\":1", "\"rank\":0", "mons[1] (line 2, column 9): two monitors have rank 0"),
-        (
-            "\"rank\":1",
-            "\"rank\":2",
-            "mons[1].rank (line 2, column 17): expected a rank: a whole number from 0 to 1, found `2`",
-        ),
         ("[0]", "[9]", "quorum[0] (line 2, column 67): expected a rank: a whole number from 0 to 1, found `9`"),
         ("\"addr\":\"10.0.0.9", "\"port\":\"10.0.0.9", "mons[0] (line 1, column 20): `addr` is missing"),
-        ("\"quorum\":[0]", "\"x\":nan", "line 2, column 61: `nan` is not a value; expected one of: true, false, null"),
+        (
+            "\"quorum\":[0]",
+            "\"x\":nan",
+            "line 2, column 61: this output is damaged here (`nan` is not a value; expected one of: true, false, null)",
+        ),
     ] {
-        assert_eq!(error(&MAP.replace(from, to)).to_string(), says, "{to}");
+        assert_eq!(error(&MAP.replace(from, to)).to_string(), format!("{says}; {instead}"), "{to}");
+    }
+    // A gap in the ranks means that a member was cut out.
+    let gap = error(&MAP.replace("\"rank\":1", "\"rank\":2")).to_string();
+    assert_eq!(gap, format!("mons (line 1, column 19): {}", Lang::En.say(Phrase::PrintedCutOff)));
+    // Redacted addresses are replaced.
+    for (from, to) in [("10.0.0.9", "10.0.0.1"), ("10.0.0.9:6789/0", "-")] {
+        assert_eq!(read(&MAP.replace(from, to)).import_remarks, [Phrase::GivenHidden.into()], "{to}");
     }
     let none = error(r#"{"mons":[]}"#).to_string();
-    assert_eq!(none, "line 1, column 1: this map has 0 monitors; from 1 to 31 can run here");
+    assert_eq!(none, format!("line 1, column 1: this map has 0 monitors; from 1 to 31 can run here; {instead}"));
     // Who is alive is all that a monitor without a quorum can say about now.
     let alone = r#"{"as_now":true,"name":"c","rank":0,"state":"probing","quorum":[],
         "outside_quorum":["c"],"monmap":MAP}"#;

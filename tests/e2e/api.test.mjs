@@ -191,3 +191,11 @@ test("a long run gives all of its events, and null stands for the end", async ()
   assert.equal(later, 500_000, "as many as are given at once");
   assert.deepEqual(ends, ["user", null]);
 });
+
+test("a cluster reads status output with the same reader as the page", async () => {
+  const names = await withApi(() => {
+    const quoted = "> $ ceph -s\n>   services:\n>     mon: 3 daemons, quorum elm,oak (age 5m), out of quorum: yew\n";
+    return new window.api.Cluster(quoted).snapshot().monitors.map(({ name }) => name);
+  });
+  assert.deepEqual(names, ["elm", "oak", "yew"]);
+});

@@ -1,18 +1,19 @@
 // What the page says of a cluster that Ceph printed.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { readFile, readdir } from "node:fs/promises";
 import { test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
-import { monStat } from "./states.mjs";
+import { monStat, openLogs } from "./states.mjs";
 
 const withPage = harness();
 
 test("a healthy cluster is told what it can lose, and what a restart costs", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     const diagnosis = await page.diagnose(monStat("0,1,2,3,4 a,b,c,d,e"));
-    await diagnosis.getByRole("heading", { name: /^mon.a leads 5 of 5 monitors/ }).waitFor();
-    await diagnosis.getByText("It can lose 2 more monitors, but not 3.").waitFor();
-    const costs = diagnosis.getByRole("listitem").filter({ hasText: /a restart blocks map updates for [\d.]+ s/ });
+    await diagnosis.getByRole("heading", { name: /^Quorum: 5 of 5 \(mon\.a/ }).waitFor();
+    await diagnosis.getByText("It tolerates the loss of 2 monitors.").waitFor();
+    const costs = diagnosis.getByRole("listitem").filter({ hasText: /a restart blocks map updates for \d+ to \d+ s/ });
     assert.equal(await costs.count(), 5);
     assert.match(await costs.last().textContent(), /^mon\.a/, "the leader last");
     assert.equal(await page.overhang(), 0);
@@ -28,7 +29,8 @@ test("what keeps a monitor out is shown, and still known after a reload", () =>
     };
     const answers = [answer("a", 0, "leader", [0, 1], "10.9.0.3"), answer("c", 2, "electing", [], "10.20.0.3")];
     const diagnosis = await page.diagnose(answers.join("\n"));
-    const reason = diagnosis.getByText("Runs at 10.20.0.3:6789, and the others look for it at 10.9.0.3:6789.");
+    const sentence = "mon.c is listening on 10.20.0.3, but the other monitors expect it at 10.9.0.3.";
+    const reason = diagnosis.getByText(sentence);
     await reason.waitFor();
     await diagnosis.getByRole("button", { name: "Show me: Watch mon.c" }).click();
     await page.button("Pause the run").press("Enter");
@@ -66,7 +68,7 @@ test("a link can go into a public ticket: one press takes all names out", () =>
     const again = await page.page.context().newPage();
     await again.goto(await link.inputValue());
     const there = again.getByRole("region", { name: "Monitor cluster" });
-    await there.getByRole("heading", { name: "Only 2 of 5 monitors were heard from; a quorum needs 3." }).waitFor();
+    await there.getByRole("heading", { name: /^No quorum: only 2 of 5 monitors were heard from/ }).waitFor();
     assert.equal(await there.getByText("acme").count(), 0);
     page.assertNoComplaints();
   }));
@@ -89,7 +91,7 @@ test("the view of a firewalled monitor does not lead to monmap surgery", () =>
   withPage({}, async (page) => {
     const diagnosis = await page.diagnose(await fixture("advice/firewalled.json"));
     assert.doesNotMatch(await diagnosis.textContent(), /lost for good|inject-monmap|isn't running/);
-    await diagnosis.getByText("down, hung or unreachable from mon.c").waitFor();
+    await diagnosis.getByText("mon.c could not reach mon.a and mon.b, which may be down, hung or cut off").waitFor();
     await diagnosis.getByText("The picture and the tabs are a simulation.").waitFor();
     page.assertNoComplaints();
   }));
@@ -111,6 +113,41 @@ test("a crafted fsid in a link does not reach a command", () =>
     const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
     await diagnosis.getByRole("radio", { name: "cephadm" }).check();
     assert.doesNotMatch(await diagnosis.textContent(), /HELLO/);
-    await diagnosis.getByText("systemctl start ceph-FSID@mon.a", { exact: true }).waitFor();
+    await diagnosis.getByText(/; systemctl start ceph-FSID@mon\.a$/).waitFor();
+    page.assertNoComplaints();
+  }));
+
+/** The files of a recorded fault whose names match. */
+async function recorded(fault, pattern) {
+  const folder = new URL(`../diagnosis/faults/${fault}/`, import.meta.url);
+  const names = (await readdir(folder)).filter((name) => pattern.test(name));
+  return names.map((name) => fileURLToPath(new URL(name, folder)));
+}
+
+test("several status files are diagnosed together, and an empty one counts", () =>
+  withPage({}, async (page) => {
+    await page.open("?autoplay=0");
+    await openLogs(page, await recorded("frozen", /\.txt\.gz$/));
+    const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
+    await diagnosis.getByRole("heading", { name: "Quorum: 2 of 3 (mon.b leads, with mon.c)." }).waitFor();
+    await diagnosis.getByText("mon.a did not answer, and is possibly hung.").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("status output and logs are diagnosed together", () =>
+  withPage({}, async (page) => {
+    await page.open("?autoplay=0");
+    const logs = await openLogs(page, await recorded("wrong-key", /\.gz$/));
+    await logs.getByText("mon.c is running but cannot authenticate with the other monitors.").waitFor();
+    await logs.getByText("Quorum: 2 of 3 (mon.a leads, with mon.b).").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("a health check is shown, and a cluster with a full disk gets no restart plan", () =>
+  withPage({}, async (page) => {
+    const status = "health: HEALTH_ERR\nmon c is very low on available space\nmon: 3 daemons, quorum a,b,c (age 5m)";
+    const diagnosis = await page.diagnose(status);
+    await diagnosis.getByText("The disk of mon.c is almost full.").waitFor();
+    assert.doesNotMatch(await diagnosis.textContent(), /To restart all/);
     page.assertNoComplaints();
   }));

@@ -64,7 +64,7 @@ test("a cluster without a quorum is told whom to start, and shows that it helps"
   withPage({ clock: "manual" }, async (page) => {
     // A mail is around it.
     const diagnosis = await page.diagnose(`> Hi all,\n> ceph mon stat says:\n> ${monStat("0,1 a,b")}\n> Any idea?`);
-    await diagnosis.getByRole("heading", { name: "Only 2 of 5 monitors were heard from; a quorum needs 3." }).waitFor();
+    await diagnosis.getByRole("heading", { name: /^No quorum: only 2 of 5 monitors were heard from/ }).waitFor();
     await diagnosis.getByText("If they are down, start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
     await diagnosis.getByText("systemctl status ceph-mon@c").waitFor();
     await diagnosis.getByRole("radio", { name: "cephadm" }).check();

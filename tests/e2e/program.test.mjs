@@ -91,7 +91,7 @@ test("it opens a lesson", () =>
 test("it diagnoses status output from standard input, even when quoted in an email", async () => {
   const quoted = (await read("tests/pasted/mon_status.leader_down.json")).replace(/^/gm, "> ");
   const check = async (page) => {
-    await page.region.getByText("mon.b leads 4 of 5").first().waitFor();
+    await page.region.getByText("Quorum: 4 of 5 (mon.b leads").first().waitFor();
     page.assertNoComplaints();
   };
   await withServer(["-"], check, quoted);
@@ -165,9 +165,14 @@ test("control characters in the input do not reach the terminal", async () => {
   const status = JSON.parse(await read("tests/pasted/advice/firewalled.json"));
   const answers = JSON.stringify(status) + JSON.stringify({ ...status, name: "b", state: `${payload}\nforged` });
   const crafted = JSON.stringify({ ...status, monmap: { ...status.monmap, fsid: payload } });
+  const logged = `2026-03-01T10:00:00.000+0000 7f1c2a7fc640 -1 mon.a@0(leader) e3 HELLO ${payload}\n`;
+  // A state that Ceph does not have is not evidence, so `why` does not quote it.
+  const unquoted = run(["why"], answers);
+  assert.doesNotMatch(unquoted.stdout + unquoted.stderr, /HELLO|(?!\n)\p{Cc}|^forged/mu);
   for (const { stdout, stderr } of [
     run(["why"], await read("tests/pasted/advice/name-with-escape.json")),
-    run(["why"], answers),
+    run(["why"], logged),
+    run(["why", "--format", "markdown"], logged),
     run(["why", payload]),
     run(["run", "-", "--until", "1s"], answers),
     run(["run", "-", "--until", "1s"], crafted),

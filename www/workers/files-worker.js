@@ -1,6 +1,6 @@
 // What takes long or is rarely asked for (see files.js), on a thread of its own or on that of the page.
 import init, {
-  Logs, archive, diagnose, folder, isLog, moving, nothingOfMonitors, onlyOne, read, readingWords, simulated, steps,
+  Inputs, archive, diagnose, folder, isLog, moving, nothingOfMonitors, onlyOne, read, readingWords, simulated, steps,
 } from "./monscope-files.js";
 import { Painter } from "./painter.js";
 
@@ -51,26 +51,26 @@ let recording;
 const bytes = async (file, most) => new Uint8Array(await file.slice(0, most).arrayBuffer());
 
 /**
- * Reads logs piece by piece, however long they are. `undefined`: nothing in them tells of monitors.
+ * Streams files of any size into a reader.
  * @param {string} lang
  * @param {Blob[]} files
  * @param {(progress: Progress) => void} tell
  */
-async function readLogs(lang, files, tell) {
-  const logs = new Logs();
+async function readAll(lang, files, tell) {
+  const inputs = new Inputs();
   const all = files.reduce((sum, { size }) => sum + size, 0);
   let [done, told] = [0, performance.now()];
   reading.isStopped = false;
   for (const file of files) {
     const { name = "" } = /** @type {File} */ (file);
-    logs.begin(name);
+    inputs.begin(name);
     const piece = (/** @type {number} */ from) => file.slice(from, from + PIECE).arrayBuffer();
     let next = piece(0);
     for (let from = 0; from < file.size && !reading.isStopped; from += PIECE) {
       const bytes = new Uint8Array(await next);
       // It comes while this one is read.
       next = piece(from + PIECE);
-      logs.feed(bytes);
+      inputs.feed(bytes);
       done += bytes.length;
       if (performance.now() - told < TELLS) continue;
       told = performance.now();
@@ -79,14 +79,12 @@ async function readLogs(lang, files, tell) {
       await new Promise((heard) => setTimeout(heard));
     }
   }
-  recording?.free();
-  recording = logs.finish();
-  return recording;
+  return inputs;
 }
 
 /**
- * Reads documents in whatever form they are; says what is wrong where they can't be read. Logs are read together; of
- * other files, the first.
+ * Reads documents in whatever form they are; says what is wrong where they can't be read. Logs and status output
+ * are read together; of several scenarios, only the first.
  * @param {string} lang
  * @param {Blob[]} all
  * @param {boolean} nameless with neutral names instead of those of somebody's cluster
@@ -99,22 +97,28 @@ async function open(lang, all, nameless, tell = () => {}) {
   const files = all.filter((_, nth) => heads[nth]);
   try {
     const areLogs = heads.some((head) => head && isLog(head));
-    const logs = areLogs && (await readLogs(lang, files, tell));
-    if (logs) {
-      const recorded = logs.overview(reading.isStopped, lang);
-      return { document: logs.simulated(lang), says: [simulated(lang)], recorded };
+    if (areLogs) {
+      const inputs = await readAll(lang, files, tell);
+      recording?.free();
+      recording = inputs.recording();
+      if (recording) {
+        const recorded = recording.overview(reading.isStopped, lang);
+        return { document: recording.simulated(lang), says: [simulated(lang)], recorded };
+      }
     }
+    const cluster = files.length > 1 && (await readAll(lang, files, tell)).cluster(nameless, lang);
+    if (cluster) return { document: cluster.document, says: cluster.remarks };
     const [first] = files;
     if (!first) return { says: [folder(lang)] };
     // What has times on all its lines may be a state all the same, but no long one.
     if (areLogs && first.size > HEAD) return { says: [nothingOfMonitors(lang)] };
-    const { document, remarks } = read(await bytes(first, MOST), nameless, lang);
-    const { name } = /** @type {File} */ (first);
+    const { name = "" } = /** @type {File} */ (first);
+    const { document, remarks } = read(name, await bytes(first, MOST), nameless, lang);
     return { document, says: all.length > 1 ? [...remarks, onlyOne(name, all.length, lang)] : remarks };
   } catch (error) {
     // A fault of the program is none of the document's.
     if (error instanceof WebAssembly.RuntimeError) throw error;
-    return { says: [error.message] };
+    return { says: error.message.split("\n") };
   }
 }
 

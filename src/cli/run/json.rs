@@ -2,11 +2,12 @@
 
 use std::io::{self, Write};
 
+use monscope_core::input::Evidence;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::json_lines::line;
 use monscope_core::text::Lang;
-use monscope_core::view::diagnosis::diagnose;
+use monscope_core::view::diagnosis::diagnose_input;
 use serde_json::json;
 
 use super::simulation::{self, Outcome, Status};
@@ -15,6 +16,7 @@ use crate::progress::Progress;
 
 pub(super) fn write(
     player: &mut Player,
+    evidence: &Evidence,
     until: Time,
     lang: Lang,
     progress: &Progress,
@@ -33,7 +35,7 @@ pub(super) fn write(
         };
         emit(line(&json!({ "expect": expect, "met": met })))?;
     }
-    if let Some(diagnosis) = diagnose(player.scenario(), lang) {
+    if let Some(diagnosis) = diagnose_input(player.scenario(), evidence, lang) {
         emit(line(&json!({ "diagnosis": diagnosis })))?;
     }
     emit(line(&player.snapshot()))?;

@@ -67,14 +67,16 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         return Err(Error::new(format!("expected one scenario, found {} inputs", args.inputs.len()))
             .help("add `--log` to read monitor logs"));
     };
-    let mut player = Player::new(input::load_scenario(path, lang)?);
+    let (scenario, evidence) = input::load_with_evidence(path, lang)?;
+    let mut player = Player::new(scenario);
     let until = args.until.or(args.until_ms).unwrap_or_else(|| simulation::default_end(&player));
     // A progress line would garble events that are streamed to the same terminal.
     let streams = args.format == Format::Json && io::stdout().is_terminal();
     let progress = if streams { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };
     let outcome = match args.format {
         Format::Json => {
-            let written = json::write(&mut player, until, lang, &progress, &mut BufWriter::new(io::stdout().lock()));
+            let written =
+                json::write(&mut player, &evidence, until, lang, &progress, &mut BufWriter::new(io::stdout().lock()));
             drop(progress);
             match written {
                 Ok(outcome) => outcome,

@@ -37,7 +37,14 @@ impl Write for Reader {
 fn a_run_is_printed_while_it_happens() {
     let mut player = player();
     let until = Time::from_ms(30_000_000);
-    let printed = json::write(&mut player, until, Lang::En, &Progress::hidden(), &mut Reader { left: 100_000 });
+    let printed = json::write(
+        &mut player,
+        &Default::default(),
+        until,
+        Lang::En,
+        &Progress::hidden(),
+        &mut Reader { left: 100_000 },
+    );
     assert!(printed.is_err(), "it ends with its reader");
     assert!(player.now() < Time::from_ms(100_000), "{}", player.now());
 }
@@ -47,7 +54,8 @@ fn a_run_is_printed_while_it_happens() {
 fn every_event_has_its_line() {
     let (mut player, mut out) = (player(), Vec::new());
     let until = Time::from_ms(30_000_000);
-    let outcome = json::write(&mut player, until, Lang::En, &Progress::hidden(), &mut out).expect("memory takes all");
+    let outcome = json::write(&mut player, &Default::default(), until, Lang::En, &Progress::hidden(), &mut out)
+        .expect("memory takes all");
     assert!(!outcome.passed(), "mon.b never leads");
     let text = String::from_utf8(out).expect("JSON is UTF-8");
     let events = player.world().last_event() as usize;

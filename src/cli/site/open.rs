@@ -4,6 +4,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use monscope_core::input::Reader;
 use monscope_core::logs;
 use monscope_core::text::Lang;
 
@@ -76,15 +77,21 @@ fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
         };
         files.push(UserFile { path, buffered: buffered.map(Into::into) });
     }
-    if let Some(first) = files.first().filter(|_| !has_logs) {
+    if has_logs {
+        return Ok(files);
+    }
+    let contents =
+        |file: &UserFile| file.buffered.as_ref().map_or_else(|| input::read(&file.path, lang), |it| Ok(it.to_vec()));
+    let mut reader = Reader::default();
+    for file in files.iter().filter(|_| files.len() > 1) {
+        reader.begin(&input::label(&file.path));
+        reader.feed(&contents(file)?);
+    }
+    if let Some(first) = files.first().filter(|_| reader.finish().status().is_none()) {
         let label = input::label(&first.path);
-        match &first.buffered {
-            Some(bytes) => input::parse(bytes, &label, lang)?,
-            None => input::parse(&input::read(&first.path, lang)?, &label, lang)?,
-        };
+        input::parse(&contents(first)?, &label, lang)?;
         if files.len() > 1 {
-            output::warn(format!("opening only `{label}`: the page combines several files only if they are logs"));
-            output::help("to combine status output, use `cat FILE... | monscope -`");
+            output::warn(format!("opening only `{label}`: the page combines only status output and logs"));
         }
     }
     Ok(files)

@@ -27,6 +27,7 @@ pub mod paste;
 
 // The modules that these items belonged to still exist, and re-export them.
 pub(crate) mod mon;
+mod retired;
 pub(crate) mod scenario;
 pub(crate) mod sim;
 pub(crate) mod text;

@@ -1,3 +1,13 @@
 //! The status reader of release `f725a9c`.
 
-pub use crate::input::status::{FILE_MAX, Installed, Opened, View, open, open_text, read, read_bytes};
+pub use crate::input::status::{FILE_MAX, Installed, Opened, View};
+pub use crate::input::{open, open_text};
+use crate::scenario::{DocError, Scenario};
+
+pub fn read_bytes(bytes: &[u8]) -> Result<Scenario, DocError> {
+    open(bytes).map(|opened| opened.scenario)
+}
+
+pub fn read(document: &str) -> Result<Scenario, DocError> {
+    open_text(document).map(|opened| opened.scenario)
+}

@@ -1,50 +1,122 @@
-//! Decides whether a text is a scenario or Ceph's output.
+//! Opens one text: a scenario, or status output with anything around it.
 
-use super::status::import;
-use super::status::import::inside::json_inside;
-use crate::scenario::syntax::{Cursor, Value};
-use crate::scenario::{self, DocError, Place, Scenario, format, syntax};
+use super::decode::{encoding, signs, strip_colours};
+use super::install;
+use super::status::import::{self, hint};
+use super::status::{self, FILE_MAX, Opened, Outputs, refusal, surroundings, typed};
+use crate::scenario::syntax::{Cursor, Value, json};
+use crate::scenario::{self, DocError, Place, Scenario, format, limits};
+use crate::shell::Install;
+use crate::text::Phrase;
 
-/// Parses a scenario in the text or JSON format, or the output of a Ceph command such as `ceph mon dump`.
+/// Parses a scenario in the text or JSON format, or the output of Ceph commands such as `ceph mon dump`.
 ///
 /// # Errors
 /// Fails if the document is empty, too large or invalid.
 pub fn read(document: &str) -> Result<Scenario, DocError> {
-    let own = scenario::parse(document);
-    let document = document.strip_prefix('\u{feff}').unwrap_or(document);
-    let Some(first) = scenario::first_statement(document)
-        .filter(|_| own.is_err() && document.len() <= scenario::limits::DOCUMENT_MAX)
-    else {
-        return own;
-    };
-    if document.trim_start().starts_with('{') {
-        let value = syntax::json::parse_value(&mut Cursor::new(document))?;
-        return if import::recognise(&value) == import::Kind::Scenario { own } else { import::read(&value) };
-    }
-    let word = first.split_whitespace().next().unwrap_or_default();
-    let is_text = format::text::statements().contains(&word) && !matches!(word, "fsid" | "cluster");
-    if !is_text {
-        let no_json = match json_inside(document) {
-            Ok(found) => return found,
-            Err(error) => error,
-        };
-        if let Some(found) = import::read_text(document) {
-            return found;
-        }
-        if let Some(error) = no_json {
+    scenario::parse(document).or_else(|error| {
+        if is_scenario(document) {
             return Err(error);
         }
-        if let Some(said) = import::of_text(document) {
-            return Err(DocError::new(Place { line: 1, column: 1 }, said));
-        }
+        open_text(document).map(|opened| opened.scenario).map_err(|refusal| {
+            let is_unrecognized = refusal.said == refusal::then_run(Phrase::GivenNothing);
+            if is_unrecognized { error } else { refusal }
+        })
+    })
+}
+
+/// Whether a document is meant as a scenario, so that its mistakes are reported as such.
+fn is_scenario(document: &str) -> bool {
+    let document = document.trim_start_matches('\u{feff}');
+    let Some(first) = scenario::first_statement(document) else { return true };
+    if document.len() > limits::DOCUMENT_MAX {
+        return !document.contains("\"mons\"");
     }
-    own
+    if first.starts_with('{') {
+        return match json::parse_value(&mut Cursor::new(document)) {
+            Ok(value) => import::recognise(&value) == import::Kind::Scenario,
+            Err(_) => has_scenario_fields(document) || !document.contains("mon"),
+        };
+    }
+    let word = first.split_whitespace().next().unwrap_or_default();
+    // Ceph's output has lines that begin with these two words too.
+    format::text::statements().contains(&word) && !matches!(word, "fsid" | "cluster")
+}
+
+fn has_scenario_fields(json: &str) -> bool {
+    ["\"monscope\"", "\"monitors\"", "\"script\""].iter().any(|field| json.contains(field))
 }
 
 /// Reads a document that a program made: a scenario in its JSON form, or Ceph's JSON.
 pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
-    match import::recognise(value) {
-        import::Kind::Scenario => scenario::parse_value(value),
-        import::Kind::Monitors | import::Kind::Other => import::read(value),
+    if import::recognise(value) == import::Kind::Scenario {
+        return scenario::parse_value(value);
     }
+    let opened = Outputs::in_value(value).merge();
+    opened.map(|opened| opened.scenario).map_err(|error| error.unwrap_or_else(|| import::refusal(value)))
+}
+
+/// Reads a file: its cluster, and whatever else it says about the monitors.
+pub fn open(bytes: &[u8]) -> Result<Opened, DocError> {
+    open_text(&encoding::decode(bytes)?)
+}
+
+/// Like [`read`], but also accepts a scenario with typing variations such as `AT 12 S`.
+pub fn open_text(document: &str) -> Result<Opened, DocError> {
+    let mut install = Install::default();
+    install::detect(document, &mut install);
+    find(document).0.map(|opened| Opened { installed: install.method.into(), ..opened })
+}
+
+/// Also returns the outputs of commands in the document. Some are informative although they describe no cluster.
+pub(super) fn find(document: &str) -> (Result<Opened, DocError>, Outputs) {
+    if document.len() > FILE_MAX {
+        return (refusal::refuse(Phrase::GivenLong), Outputs::default());
+    }
+    let own_error = match scenario::parse(document) {
+        Ok(scenario) => return (Ok(written(scenario)), Outputs::default()),
+        Err(error) => error,
+    };
+    // A file of this size is the output of one command, with nothing around it to remove.
+    if document.len() > limits::DOCUMENT_MAX && document.starts_with('{') {
+        let outputs = Outputs::in_text(document);
+        if let Ok(opened) = outputs.merge() {
+            return (Ok(opened), outputs);
+        }
+    }
+    let text = signs::plain(document);
+    let bare = surroundings::without(&text);
+    let outputs = Outputs::in_text(&bare);
+    let opened = outputs.merge().or_else(|error| find_scenario(&text, &bare, error, own_error).map(written));
+    (opened, outputs)
+}
+
+fn written(scenario: Scenario) -> Opened {
+    Opened { scenario, ..Opened::default() }
+}
+
+/// Looks for a scenario in a text without usable status output, or explains what the text is.
+fn find_scenario(text: &str, bare: &str, known: Option<DocError>, own_error: DocError) -> Result<Scenario, DocError> {
+    if text.trim().is_empty() {
+        return Err(DocError::new(Place::NOWHERE, refusal::then_run(Phrase::GivenEmpty)));
+    }
+    if known.is_none() && text.len() > limits::DOCUMENT_MAX {
+        return Err(own_error);
+    }
+    if known.is_none()
+        && let Some(text) = typed::as_written(&strip_colours(text))
+    {
+        return scenario::parse(&text);
+    }
+    let values = status::json_values(bare);
+    if let Some(value) = values.iter().find(|value| import::recognise(value) == import::Kind::Scenario) {
+        return scenario::parse_value(value);
+    }
+    let is_json = bare.trim_start().starts_with(['{', '`']);
+    if is_json && has_scenario_fields(bare) {
+        return Err(own_error);
+    }
+    // In truncated JSON, the start of each line can be mistaken for a log prefix and stripped.
+    let evidence = if known.is_none() && hint::is_cut_off(text) { text } else { bare };
+    Err(refusal::explain(evidence, known, values.first()))
 }

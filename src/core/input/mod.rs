@@ -1,10 +1,26 @@
 //! Reads what users bring: scenarios, status output and logs, in any number of files.
+//!
+//! ```text
+//!                          +-- status ---- cluster to simulate
+//! bytes -- decode -- lines +-- messages -- observations
+//!                          +-- logs ------ timeline
+//! ```
+//!
+//! [`Reader`] runs all three, and the status output and the timeline also yield observations. A single text that
+//! should become a scenario needs only the status reader: see [`read`].
 
+mod anonymize;
 mod decode;
 mod document;
+mod install;
 pub(crate) mod logs;
+mod messages;
+pub(crate) mod observation;
 mod reader;
 pub(crate) mod status;
+mod timeline;
 
-pub use document::{read, read_value};
-pub use reader::{Progress, Reader};
+pub use document::{open, open_text, read, read_value};
+pub use logs::{Assumed, Instant, Window};
+pub use observation::Evidence;
+pub use reader::{Input, Progress, Reader};

@@ -1,7 +1,25 @@
-//! Passes the lines of each file to the readers for logs and status output.
+//! Passes each line of each file to the readers for logs, messages and status output, and combines their results.
 
-use super::decode::{Decoder, Problem, Sink};
-use super::logs::{Assumed, LogReader, Run, Window};
+use std::collections::BTreeMap;
+
+use super::decode::{Decoder, Problem, Sink, encoding};
+use super::logs::{Assumed, LogReader, Run, Trouble, Window};
+use super::messages::{Scanner, is_other_daemons_log, parse_file_name, restore_at_sign};
+use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
+use super::status::refusal::then_run;
+use super::status::{FILE_MAX, Opened, Outputs, facts};
+use super::{document, install, timeline};
+use crate::scenario::{DocError, Place};
+use crate::shell::Method;
+use crate::text::{Arg, Phrase, Said};
+
+/// The start of a file is enough to tell how Ceph was installed, and holds all of a quoted mail.
+const HEAD_LINES: u64 = 1_000;
+/// Other tools' logs may quote status output. Only so much of their text is searched for it.
+const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
+
+/// Longer lines are compact JSON.
+const MAX_LOG_LINE_BYTES: usize = 8_192;
 
 /// How much has been read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -13,24 +31,58 @@ pub struct Progress {
     pub events: u64,
 }
 
+/// Everything that was read.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Input {
+    pub evidence: Evidence,
+    /// The timeline of the logs.
+    pub run: Run,
+    /// The scenario, or the cluster that the status output describes; otherwise why there is none.
+    pub cluster: Result<Opened, DocError>,
+    /// Files that were skipped or read in part, with the reason.
+    pub problems: Vec<(String, DocError)>,
+}
+
+impl Input {
+    /// The cluster that status output describes, as opposed to a scenario.
+    pub fn status(&self) -> Option<&Opened> {
+        self.cluster.as_ref().ok().filter(|opened| !opened.found.is_empty())
+    }
+
+    /// What was assumed about the times in the logs, and which period was kept.
+    pub fn assumptions(&self) -> impl Iterator<Item = &Said> {
+        self.run.remarks.iter().filter(|remark| !self.run.is_empty() && remark.value("file").is_none())
+    }
+}
+
+impl Opened {
+    /// All evidence in the file that this was opened from.
+    pub fn evidence(&self, name: &str, bytes: &[u8]) -> Evidence {
+        if self.found.is_empty() {
+            return Evidence::of_scenario(&self.scenario);
+        }
+        let mut reader = Reader::default();
+        reader.begin(name);
+        reader.feed(bytes);
+        reader.finish().evidence
+    }
+}
+
+/// Reads any mix of status output and logs, file by file, in chunks of any size. Logs are not kept in memory.
 #[derive(Default)]
 pub struct Reader {
     decoder: Option<Decoder>,
     collector: Collector,
 }
 
-#[derive(Default)]
-struct Collector {
-    logs: LogReader,
-    progress: Progress,
-}
-
 impl Reader {
-    pub fn new(assumed: Assumed) -> Self {
-        let logs = LogReader::new(assumed, Window::default());
-        Self { decoder: None, collector: Collector { logs, ..Collector::default() } }
+    pub fn new(assumed: Assumed, window: Window) -> Self {
+        let logs = LogReader::new(assumed, window);
+        Self { decoder: None, collector: Collector { logs, window, ..Collector::default() } }
     }
 
+    /// Starts the next file. Its name may identify a monitor.
     pub fn begin(&mut self, name: &str) {
         self.end();
         self.decoder = Some(Decoder::new(name, &mut self.collector));
@@ -42,6 +94,7 @@ impl Reader {
         self.collector.progress.bytes += chunk.len() as u64;
     }
 
+    /// Ends the current file. `begin` and `finish` do so too.
     pub fn end(&mut self) {
         if let Some(decoder) = self.decoder.take() {
             decoder.finish(&mut self.collector);
@@ -52,23 +105,274 @@ impl Reader {
         Progress { events: self.collector.logs.event_count(), ..self.collector.progress }
     }
 
-    pub fn finish(mut self) -> Run {
+    pub fn finish(mut self) -> Input {
         self.end();
-        self.collector.logs.finish()
+        self.collector.finish()
+    }
+}
+
+#[derive(Default)]
+struct Collector {
+    logs: LogReader,
+    outputs: Outputs,
+    /// The first file that is a scenario.
+    scenario: Option<Opened>,
+    /// Why the first file with text describes no cluster.
+    refusal: Option<DocError>,
+    window: Window,
+    file: OpenFile,
+    evidence: Evidence,
+    ranks: BTreeMap<String, u8>,
+    /// Observations about the monitor that the name of a file or host may or may not stand for.
+    tentative: Vec<Observation>,
+    problems: Vec<(usize, DocError)>,
+    /// Why a file is of no use, unless it turns out to have observations.
+    unusable: Vec<(usize, DocError)>,
+    has_container_log: bool,
+    progress: Progress,
+}
+
+#[derive(Default)]
+struct OpenFile {
+    scanner: Scanner,
+    lines: u64,
+    timed_lines: u64,
+    has_text: bool,
+    has_ceph_log: bool,
+    is_other_daemons: bool,
+    /// The last log entry continues on the following lines.
+    is_in_entry: bool,
+    /// The lines that are not entries of a Ceph log.
+    status_text: Vec<u8>,
+    status_lines: u64,
+    /// Pairs of a line in `status_text` and the same line in the file, after each gap.
+    line_map: Vec<(u64, u64)>,
+    is_too_long: bool,
+}
+
+impl OpenFile {
+    fn keep(&mut self, line: &[u8], limit: usize) {
+        if self.status_text.len() + line.len() > limit {
+            self.is_too_long |= limit == FILE_MAX;
+            return;
+        }
+        self.status_lines += 1;
+        if self.file_line(self.status_lines) != self.lines {
+            self.line_map.push((self.status_lines, self.lines));
+        }
+        self.status_text.extend(line);
+        self.status_text.push(b'\n');
+    }
+
+    fn file_line(&self, status_line: u64) -> u64 {
+        let gaps = self.line_map.partition_point(|(line, _)| *line <= status_line);
+        self.line_map[..gaps].last().map_or(status_line, |(line, in_file)| in_file + (status_line - line))
     }
 }
 
 impl Sink for Collector {
     fn begin(&mut self, name: &str) {
         self.logs.begin(name);
+        self.file = OpenFile {
+            scanner: Scanner::new(self.evidence.files.len()),
+            is_other_daemons: is_other_daemons_log(name),
+            ..OpenFile::default()
+        };
+        self.evidence.files.push(name.to_owned());
     }
 
     fn line(&mut self, line: &[u8]) {
+        let file = &mut self.file;
         self.progress.lines += 1;
-        self.logs.line(line);
+        file.lines += 1;
+        file.has_text = file.has_text || !line.trim_ascii().is_empty();
+        let mut restored = None;
+        if file.lines <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
+            let text = String::from_utf8_lossy(line);
+            install::detect(&text, &mut self.evidence.install);
+            self.has_container_log |= install::is_container_line(&text);
+            self.evidence.has_journal |= text.contains(" ceph-mon[") || text.contains(" systemd[1]: ");
+            restored = restore_at_sign(&text);
+        }
+        let line = restored.as_ref().map_or(line, String::as_bytes);
+        let entry = self.logs.line(line);
+        if file.is_other_daemons {
+            return;
+        }
+        if entry.is_none_or(|entry| self.window.contains(entry.at)) {
+            file.scanner.line(file.lines, line, entry.as_ref());
+        }
+        match entry {
+            Some(entry) if entry.is_ceph => {
+                (file.has_ceph_log, file.is_in_entry) = (true, entry.message.ends_with(b":"))
+            }
+            None if file.is_in_entry => file.is_in_entry = !line.is_empty(),
+            _ => {
+                file.timed_lines += u64::from(entry.is_some() && line.len() < MAX_LOG_LINE_BYTES);
+                let is_log = file.has_ceph_log || 2 * file.timed_lines > file.lines;
+                file.keep(line, if is_log { MAX_FOREIGN_LOG_BYTES } else { FILE_MAX });
+            }
+        }
     }
 
     fn end(&mut self, problem: Option<Problem>) {
         self.logs.end(problem.as_ref());
+        let mut file = std::mem::take(&mut self.file);
+        let index = self.evidence.files.len().saturating_sub(1);
+        let name = self.evidence.files.last().cloned().unwrap_or_default();
+        let file_name = parse_file_name(&name);
+        let certain = file_name.as_ref().filter(|it| it.is_certain).map(|it| it.monitor);
+        let scanned = std::mem::take(&mut file.scanner).finish(certain);
+        self.ranks.extend(scanned.ranks);
+        let mut found = scanned.observations;
+
+        let mut error = None;
+        if file.is_too_long {
+            error = Some(refusal(Phrase::GivenLong));
+        } else if file.has_text && !file.is_other_daemons {
+            let text = encoding::to_utf8(&std::mem::take(&mut file.status_text));
+            install::detect(&text, &mut self.evidence.install);
+            let (opened, outputs) = document::find(&text);
+            let mut observations = outputs.observations(index);
+            match opened {
+                Ok(opened) if opened.found.is_empty() => {
+                    observations = facts::of_scenario(&opened.scenario);
+                    observations.iter_mut().for_each(|observation| observation.source.file = index);
+                    error = Some(refusal(Phrase::InputScenario));
+                    self.scenario.get_or_insert(opened);
+                    // Its notes may quote Ceph's messages.
+                    found.clear();
+                }
+                Ok(_) => {}
+                Err(refusal) => {
+                    self.refusal.get_or_insert_with(|| refusal.clone());
+                    error = Some(refusal);
+                }
+            }
+            let skipped = outputs.damage().map(|damage| file.file_line(damage.line.into()));
+            let skipped = skipped.filter(|_| !found.is_empty() || !observations.is_empty());
+            self.problems.extend(
+                skipped.map(|line| (index, DocError::new(Place::NOWHERE, Phrase::GivenLeftOut.with("line", line)))),
+            );
+            self.outputs.append(outputs);
+            found.extend(observations.into_iter().map(|mut observation| {
+                observation.source.line = file.file_line(observation.source.line);
+                observation
+            }));
+        }
+        if let Some(host) = scanned.host {
+            let unattributed = found.iter().filter(|it| it.monitors == [""]);
+            self.tentative.extend(unattributed.map(|it| Observation { monitors: vec![host.clone()], ..it.clone() }));
+        }
+        let is_log = file_name.as_ref().is_some_and(|it| it.is_log) || file.has_ceph_log;
+        if let Some(file_name) = file_name.filter(|_| !is_log && problem.is_none()) {
+            let monitors = vec![file_name.monitor.to_owned()];
+            if !file.has_text {
+                let source = Source { file: index, ..Source::default() };
+                let list = if file_name.is_certain { &mut found } else { &mut self.tentative };
+                list.push(Observation::new(Fact::NoAnswer, monitors.clone(), source));
+            }
+            let unattributed = found.iter().filter(|it| it.monitors == [""] && !file_name.is_certain);
+            self.tentative.extend(unattributed.map(|it| Observation { monitors: monitors.clone(), ..it.clone() }));
+        }
+        let problem = problem.map(|problem| match problem {
+            Problem::Unsupported(message) => message,
+            Problem::Truncated => Phrase::InputTruncated.into(),
+            Problem::Damaged => Phrase::InputDamaged.into(),
+        });
+        // Log rotation leaves empty logs.
+        let error = if file.has_text || is_log { error } else { Some(refusal(Phrase::GivenEmpty)) };
+        match problem {
+            Some(message) => self.problems.push((index, DocError::new(Place::NOWHERE, message))),
+            None => self.unusable.extend(error.filter(|_| !file.has_ceph_log).map(|error| (index, error))),
+        }
+        self.evidence.observations.append(&mut found);
+    }
+}
+
+impl Collector {
+    fn finish(mut self) -> Input {
+        if self.has_container_log && self.evidence.install.method == Method::Packages {
+            // Rook names monitors with letters, and cephadm after their hosts.
+            let is_host_name = |name: &String| name.len() > 2 && unnamed_rank(name).is_none();
+            let has_host_names = self.evidence.observations.iter().flat_map(|it| &it.monitors).any(is_host_name);
+            self.evidence.install.method = if has_host_names { Method::Cephadm } else { Method::Rook };
+        }
+        let Self {
+            logs,
+            outputs,
+            scenario,
+            refusal: first_refusal,
+            mut evidence,
+            mut ranks,
+            tentative,
+            mut problems,
+            unusable,
+            ..
+        } = self;
+        let mut run = logs.finish();
+        let observations = &mut evidence.observations;
+        for observation in observations.iter_mut() {
+            let Source { file, line, .. } = observation.source;
+            observation.period = observation.period.map(|period| {
+                let shift = run.corrected_time(file, line, period.last).since(period.last);
+                Period { first: period.first.plus(shift), last: period.last.plus(shift) }
+            });
+        }
+        observations.extend(timeline::observe(&run));
+        for observation in tentative {
+            let name = &observation.monitors[0];
+            if observations
+                .iter()
+                .any(|it| it.is_about(name) || it.monmap().is_some_and(|map| map.member(name).is_some()))
+            {
+                observations.retain(|it| it.source != observation.source);
+                observations.push(observation);
+            }
+        }
+        let logged =
+            run.monitors.iter().enumerate().filter_map(|(index, it)| Some((timeline::name(&run, index), it.rank?)));
+        ranks.extend(logged.filter(|(name, _)| unnamed_rank(name).is_none()));
+        resolve_ranks(observations, &ranks);
+
+        problems.extend(unusable.into_iter().filter(|(file, _)| observations.iter().all(|it| it.source.file != *file)));
+        problems.sort_by_key(|(file, _)| *file);
+        // Status output is not a log, and need not be.
+        let is_used = |file: &usize| {
+            run.files[*file].trouble == Some(Trouble::NoLog) && observations.iter().any(|it| it.source.file == *file)
+        };
+        let used: Vec<Arg> =
+            (0..run.files.len()).filter(is_used).map(|file| Arg::from(&run.files[file].name)).collect();
+        run.remarks.retain(|remark| remark.value("file").is_none_or(|file| !used.contains(file)));
+
+        let problems: Vec<_> =
+            problems.into_iter().map(|(file, error)| (evidence.files[file].clone(), error)).collect();
+        let cluster = outputs.merge().ok().or(scenario).ok_or_else(|| {
+            first_refusal.or_else(|| Some(problems.first()?.1.clone())).unwrap_or_else(|| refusal(Phrase::GivenNothing))
+        });
+        let cluster = cluster.map(|opened| Opened { installed: evidence.install.method.into(), ..opened });
+        Input { evidence, run, cluster, problems }
+    }
+}
+
+fn refusal(what: Phrase) -> DocError {
+    DocError::new(Place::NOWHERE, then_run(what))
+}
+
+/// Replaces ranks by names wherever a log or a monmap gives them.
+fn resolve_ranks(observations: &mut [Observation], logged: &BTreeMap<String, u8>) {
+    let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_ranked);
+    let monmap = monmaps.max_by_key(|monmap| (monmap.epoch, monmap.members.len())).cloned().unwrap_or_default();
+    let name_of = |rank: usize| {
+        let mut holders = logged.iter().filter(|(_, known)| usize::from(**known) == rank).map(|(name, _)| name);
+        let only = holders.next().filter(|_| holders.next().is_none());
+        only.or_else(|| monmap.members.get(rank).map(|member| &member.name)).cloned()
+    };
+    for observation in observations {
+        observation.rename(&mut |name| {
+            if let Some(resolved) = unnamed_rank(name).and_then(name_of) {
+                *name = resolved;
+            }
+        });
     }
 }

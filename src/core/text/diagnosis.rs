@@ -1,79 +1,101 @@
-//! Why a cluster has no quorum, and what brings it back; or what it can bear to lose.
+//! The verdict, headings and notes of a diagnosis. `findings.rs` and `steps.rs` have the rest.
 
 use super::Phrase;
 
 phrases! {
     ListOr = " or ",
 
-    // What matters most, when nobody leads.
-    DiagnosisFew = "Only {alive} of {all} monitors were heard from; a quorum needs {need}.",
-    DiagnosisAlone = "Only one of {all} monitors was heard from; a quorum needs {need}.",
-    DiagnosisUnheard = "{mons} may be down, hung or unreachable from {observers}. Run the checks below to find out \
-        which.",
-    DiagnosisUnheardMajority = "{mons} may be down, hung or unreachable from {observers}. They may have a quorum of \
-        their own: check on their hosts before you change anything.",
-    DiagnosisObserver = "the monitor that answered",
-    DiagnosisStartAll = "If you find {mons} down, a start should restore the quorum.",
-    DiagnosisStartEither = "If they are down, start {mons}: either is enough.",
-    DiagnosisStartAny = "If they are down, start {mons}: any one of them is enough.",
-    DiagnosisStartSome = "If they are down, start any {count} of {mons}.",
-    DiagnosisStuck = "Enough monitors run, yet they find no leader.",
-    DiagnosisNobody = "The input does not show the quorum: {mons} reported being out of quorum, but the other monitors \
-        may have one.",
+    // The verdict.
+    SummaryQuorum = "Quorum: {quorum}.",
+    SummaryLogged = "Quorum at the end of the logs: {quorum}, as of {time}.",
+    SummaryClusterLog = "Last quorum in the logs: {quorum}, as of {time}.",
+    SummaryMayHaveEnded = "The input does not show whether it has lasted.",
+    SummaryUnlisted = "There is a quorum, but the input does not list its members.",
+    SummaryLoggedUnlisted = "There was a quorum at the end of the logs, but they do not list its members.",
+    SummaryUnstable = "No stable quorum: {count} elections in the last {span} of the logs.",
+    SummaryLast = "Last quorum: {quorum}.",
+    SummaryLost = "No quorum: it needs {needed} of {size} monitors.",
+    SummaryTally = "Not running: {down}. Running but out of quorum: {outside}.",
+    SummaryMinority = "No quorum: only {count} of {size} monitors were heard from, and a quorum needs {needed}.",
+    SummaryStartAny = "If they are down, start {mons}: any one of them is enough.",
+    SummaryStartSome = "If they are down, start any {count} of {mons}.",
+    SummaryEnded = "Earlier quorum, which may no longer exist: {quorum}.",
+    SummaryCount = "{count} of {size} ({members})",
+    SummaryLeads = "{leader} leads, with {peons}",
+    SummaryLeadsAlone = "{leader} leads alone",
     DiagnosisUnsaid = "The input does not show the quorum.",
-    DiagnosisCopies = "{mon} copies the others' data first, and joins when it is done.",
-    DiagnosisWouldLead = "A quorum needs {need} monitors that can reach each other. In the simulation, {mon} would \
-        lead.",
-    DiagnosisWouldLeadAlone = "In the simulation, {mon} would lead alone.",
-    DiagnosisPorts = "They don't hear each other. Test the ports 3300 and 6789 between them, in both directions.",
-    DiagnosisElecting = "They are electing. If that doesn't end within seconds, some messages get lost: test each pair \
-        of them, with large packets, too.",
-    DiagnosisAskEach = "Run `mon_status` on each monitor's host, and diagnose the outputs together. It works without a \
-        quorum.",
+    DiagnosisNoSpare = "One more failure loses quorum.",
+    DiagnosisSpareOne = "It tolerates the loss of one monitor.",
+    DiagnosisSpare = "It tolerates the loss of {spare} monitors.",
 
-    // The same, when somebody leads.
-    DiagnosisLowest = "{mon} leads {alive} of {all} monitors: of those, it has the lowest rank.",
-    DiagnosisLowestAllowed = "{mon} leads {alive} of {all} monitors: it has the lowest rank of those that may lead.",
-    DiagnosisBestHeard = "{mon} leads {alive} of {all} monitors: the others hear it best.",
-    DiagnosisNoSpare = "The loss of any one of them would end the quorum.",
-    DiagnosisSpareOne = "It can lose one more monitor, but not two.",
-    DiagnosisSpare = "It can lose {spare} more monitors, but not {fatal}.",
+    // Parts of a report.
+    ReportError = "error",
+    ReportWarning = "warning",
+    ReportNote = "note",
+    ReportEvidence = "evidence",
+    ReportWhen = "when",
+    ReportLikely = "likely",
+    ReportConfidence = "basis",
+    ReportNext = "next",
+    ReportObserved = "observed",
+    ReportInferred = "inferred",
+    ReportPossible = "possible: the evidence also fits other causes",
+    ReportNoFault = "No fault found in the input.",
+    ReportMonitors = "Monitors",
+    ReportRestartPlan = "Restart plan",
+    ReportPredictions = "Predictions",
+    ReportTimes = "({count} times)",
+    ReportPeriod = "from {from} to {to}",
+    ReportRepeated = "{count} times from {from} to {to}, on average every {span}",
+    ReportEmptyFile = "(the file is empty)",
+    ReportWithheld = "(text withheld)",
+    ReportRank = "rank {rank}",
+    ReportUnnamed = "the monitor",
+    ReportOthers = "the other monitors",
+    ReportHost = "the host of {mon}",
+    ReportEachHost = "each monitor's host",
+    ReportMinutes = "{n} min",
+    ReportHours = "{n} h",
+    ReportDays = "{n} days",
+    ReportRange = "{from} to {to} s",
+    ReportSentence = "{text}.",
+    ReportSentences = "{first} {second}",
 
-    // What can be tried.
-    DiagnosisStart = "Start {mons}",
-    DiagnosisCure = "In the simulation, starting {mons} restores the quorum in about {span}, with {mon} as leader.",
-    DiagnosisNoCure = "In the simulation, starting {mons} does not restore the quorum.",
-    DiagnosisStop = "Stop {mons}",
-    DiagnosisWatch = "Watch {mons}",
+    // The last known state of a monitor.
+    StatusStopped = "not running",
+    StatusSilent = "did not answer",
+    StatusSince = "{state} since {time}",
+    StatusLogged = "{state} at {time}",
+    StatusInQuorum = "in quorum",
+    StatusOutOfQuorum = "out of quorum",
+    StatusNoMember = "not in the monmap",
+    StatusRunning = "running; its state is unknown",
+    StatusUnknown = "unknown: not asked",
 
-    // Who is outside, and why.
-    DiagnosisSilent = "Not heard from: it may be down, hung or unreachable.",
-    DiagnosisBack = "{what} If it is down, start it and allow at least 30 s for it to rejoin (simulated: {span}).",
-    DiagnosisBackSoon = "{what} If it is down, start it and allow at least 30 s for it to rejoin.",
-    DiagnosisSeat = "The majority is counted over the whole monmap, including {mons}.",
+    // What was assumed, or could not be read.
+    NoteLeaderAssumed = "The input does not name the leader. With the default election strategy, `classic`, it is \
+        {mon}.",
+    NoteLogsEnd = "The findings describe the end of the logs, at {time}.",
+    NoteStatusIsNewer = "The logs end at {time}. Status output has no timestamp, and is taken to be current.",
+    NoteJournal = "With packages, the journal has only errors. Elections are in /var/log/ceph/ceph-mon.NAME.log.",
+    NoteOtherCluster = "The input also shows a quorum of {mons} with another fsid. Diagnose each cluster separately.",
+    InputTruncated = "the compressed file ends early, so only its beginning was read",
+    InputDamaged = "the compressed file is damaged, so what was read from it may be wrong",
+    InputScenario = "this is a scenario, not output from a Ceph cluster",
 
-    DiagnosisAnotherCluster = "Runs, but for another cluster: its fsid begins with {own}, that of the others with \
-        {others}. A restart won't help.",
-    DiagnosisNotInMap = "Running, but not in the other monitors' monmap. A new monitor joins by itself once it reaches \
-        the quorum: check its network, `mon_host`, fsid, `mon.` key and, in stretch mode, its location.",
-    DiagnosisOwnMap = "Runs, but is alone in its own map: it doesn't know the others.",
-    DiagnosisAnotherAddress = "Runs at {own}, and the others look for it at {others}.",
-    DiagnosisTooOld = "Runs {own}, and the others accept {least} or newer only. Upgrade it.",
-    DiagnosisSynchronizing = "Copies the others' data first. It joins when it is done.",
-    DiagnosisOlderMap = "Runs with an older map: epoch {own}, and the others have {others}. It hears none of them.",
-    DiagnosisLeft = "Running, but stuck in an election. Test its network, also with large packets. If it received \
-        `quorum exit`, run `{command}`.",
-    DiagnosisProbing = "Runs, and looks for the others. Test the ports 3300 and 6789 between them, in both directions.",
-
-    // What a loss costs.
-    DiagnosisRestart = "Simulated: a restart blocks map updates for {restart}; if it stays down, for {stop}.",
+    // Predictions.
+    DiagnosisCure = "Simulated: starting {mons} restores the quorum in {range}, with {mon} as leader. Real monitors \
+        can take 30 s.",
+    DiagnosisNoCure = "Simulated: starting {mons} does not restore the quorum.",
+    PredictedRestart = "Simulated: restarting {mon} blocks map updates for {range}.",
+    DiagnosisRestart = "Simulated: a restart blocks map updates for {restart}. If the monitor stays down, they are \
+        blocked for {stop}.",
     DiagnosisRestartFatal = "If it stops, the quorum is lost until it is back.",
-    DiagnosisOneHost = "{mons} run on one host, {place}. If it fails, nobody leads.",
-    DiagnosisOneSite = "{mons} stand at one site, {place}. If it fails, nobody leads.",
-    DiagnosisOrder = "To restart all of them, take one at a time: {mons}. Run the `ok-to-stop` check before each, and \
-        wait until it has rejoined the quorum.",
+    DiagnosisOneHost = "{mons} share the host {place}. If it fails, the quorum is lost.",
+    DiagnosisOneSite = "{mons} share the site {place}. If it fails, the quorum is lost.",
+    DiagnosisOrder = "To restart all monitors, take one at a time, in this order: {mons}.",
 
-    // The pages of docs/clinic.md.
+    // The titles of the guides in docs/clinic.md.
     ClinicTooFew = "Too few monitors are left",
     ClinicOutside = "One monitor stays outside",
     ClinicAgain = "Elections again and again",
@@ -81,27 +103,17 @@ phrases! {
     ClinicComesAndGoes = "In and out every few seconds",
     ClinicLost = "Most monitors are lost for good",
 
-    // What stands around all that on the page.
+    // The page's diagnosis panel.
+    DiagnosisSilent = "Not heard from: it may be down, hung or unreachable.",
+    DiagnosisStart = "Start {mons}",
+    DiagnosisStop = "Stop {mons}",
+    DiagnosisWatch = "Watch {mons}",
     DiagnosisShow = "Show me",
     DiagnosisSimulated = "The picture and the tabs are a simulation. They guess which monitors are running.",
     DiagnosisWhoIsOut = "Who is out, and why",
     DiagnosisCosts = "What a restart costs",
     DiagnosisInstalled = "installed as",
     DiagnosisPackages = "packages",
-    DiagnosisAtNight = "For the night",
-
-    // Commands to check it with.
+    DiagnosisAtNight = "Troubleshooting",
     CheckTitle = "Check it yourself",
-    CheckRuns = "Is {mon} running? Check on its host",
-    CheckAnswers = "If {mon} is running, query it there. No reply means that it is hung; `leader` or `peon` means that \
-        it is in a quorum",
-    CheckPort = "If {mon} answers, test its address from the other monitors' hosts. Repeat with port 6789, and in the \
-        other direction",
-    CheckAllowStart = "If {mon} is down, allow it to start again",
-    CheckStart = "Then start {mon}, only if it is down",
-    CheckSees = "What does {mon} see? (on its own host)",
-    CheckBefore = "Look for the cause in the log of {mon}",
-    CheckQuorum = "Who is in the quorum? Compare `quorum_names` with the `monmap`",
-    CheckStop = "May {mon} be stopped now?",
-    CheckHangs = "`ceph -s` waits until there is a quorum; these don't.",
 }

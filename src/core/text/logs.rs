@@ -77,17 +77,6 @@ phrases! {
     LogsNotInMap = "{mons} started {when}, but is in the monmap no more: somebody had removed it.",
     LogsWrites = "{count} commands of one kind wrote to the monitors' store, beginning {when}.",
 
-    // What to check next.
-    LogsCheckProcess = "On the host of {mon}, read the end of its log: `{command}`",
-    LogsCheckHost = "On the host of {mon}, check the service: `{command}`",
-    LogsCheckLink = "On the host of {mon}, test the connection, then repeat with port 6789: `{command}`",
-    LogsCheckNetwork = "On the host of {mon}, query its state: `{command}`",
-    LogsCheckStore = "On the host of {mon}, look for a slow disk: `{command}`",
-    LogsCheckClock = "Show the clock skew that the leader measured: `{command}`",
-    LogsCheckFsid = "On the host of {mon}, read its fsid and compare it with that of the other monitors: `{command}`",
-    LogsCheckMemory = "On the host of {mon}, check free memory: `{command}`",
-    LogsCheckDisk = "On the host of {mon}, check free disk space: `{command}`",
-
     // Files that cannot be decoded. These are clauses of a longer message.
     DecodeArchive = "this file is in {format} format, which monscope does not read",
     DecodeUnpack = "unpack it first with `{command}`",

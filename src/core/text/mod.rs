@@ -32,6 +32,7 @@ mod cli;
 mod diagnosis;
 mod document;
 mod files;
+mod findings;
 pub mod glossary;
 mod lang;
 mod logs;
@@ -40,6 +41,7 @@ mod paste;
 mod recorded;
 mod run;
 mod settings;
+mod steps;
 mod template;
 
 #[doc(hidden)]
@@ -65,6 +67,8 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("logs", logs::ALL),
     ("recorded", recorded::ALL),
     ("cli", cli::ALL),
+    ("findings", findings::ALL),
+    ("steps", steps::ALL),
 ];
 
 /// A translatable template. `{name}` is a placeholder; a lone `}` is literal, a `{` never is.

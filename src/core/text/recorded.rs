@@ -7,6 +7,7 @@ phrases! {
     RecordedRead = "Read: {files}. {lines} lines, {from} to {to} UTC. Nothing has left this browser.",
     RecordedReading = "Reading {name}: {done} of {all} MB",
     RecordedStop = "Stop",
+    RecordedOmitted = "{count} more findings are not shown. `monscope run --log` prints all of them.",
     RecordedStopped = "Reading was stopped: what comes later is missing.",
     RecordedNothing = "This log has no lines about monitors. With a package install, use \
         /var/log/ceph/ceph-mon.NAME.log from the monitor's host.",

@@ -68,11 +68,56 @@ fn why_reads_several_files_as_one_input() {
     assert_eq!(run(&format!("why {STATUS} missing.json")).status, 2);
 }
 
+const FAULTS: &str = "../../../../tests/diagnosis/faults";
+
+#[test]
+fn why_warns_about_an_unrecognized_file_beside_usable_input() {
+    let output = run(&format!("why {STATUS} ../../Cargo.toml"));
+    assert!(
+        output.status == 0 && output.stderr.starts_with("warning: ") && output.stderr.contains("Cargo.toml"),
+        "{output:?}"
+    );
+    assert_eq!(run("why ../../Cargo.toml").status, 2);
+}
+
+#[test]
+fn why_prints_json_and_anonymizes_every_format() {
+    let report: Value =
+        serde_json::from_str(&stdout(&format!("why --format json {FAULTS}/changed-address"))).expect("JSON");
+    assert_eq!(
+        (&report["quorum"]["leader"], &report["findings"][0]["cause"]),
+        (&"a".into(), &"address_missing".into())
+    );
+    for format in ["text", "json", "markdown"] {
+        let args = format!("why --format {format} {FAULTS}/changed-address");
+        let (plain, anonymous) = (stdout(&args), stdout(&format!("{args} --anonymize --install cephadm")));
+        assert!(plain.contains("10.0.0.13") && anonymous.contains("192.0.2."), "{anonymous}");
+        assert!(["10.0.0.", "408c2882", "ceph-mon.c.log"].iter().all(|it| !anonymous.contains(it)), "{anonymous}");
+    }
+}
+
+#[test]
+fn why_limits_the_logs_to_a_period() {
+    let log = format!("why {FAULTS}/changed-address/ceph-mon.c.log.gz");
+    assert!(run(&format!("{log} --until 2026-12-25")).stdout.contains("cannot bind"));
+    assert!(run(&format!("{log} --since 2026-12-25T02:28 --zone +02:00")).stdout.contains("02:28:49 +02:00"));
+    for args in
+        ["--since 2026-12-26", "--until 2026-12-25T00:20", "--since soon", "--since 2026-12-26 --until 2026-12-24"]
+    {
+        assert_eq!(run(&format!("{log} {args}")).status, 2, "{args}");
+    }
+}
+
 #[test]
 fn an_oversized_file_is_rejected() -> io::Result<()> {
     let file = tempfile::NamedTempFile::new()?;
     file.as_file().set_len((64 << 20) + 1)?;
-    for output in [capture(monscope("why").arg(file.path())), capture(monscope("why").stdin(File::open(&file)?))] {
+    let mut outputs =
+        vec![capture(monscope("run").arg(file.path())), capture(monscope("run -").stdin(File::open(&file)?))];
+    // Logs may be of any size, but other text may not.
+    std::fs::write(&file, ("x".repeat(4_095) + "\n").repeat((16 << 10) + 1))?;
+    outputs.push(capture(monscope("why").arg(file.path())));
+    for output in outputs {
         assert!(output.status == 2 && output.stderr.contains("larger than 64 MB"), "{output:?}");
     }
     Ok(())

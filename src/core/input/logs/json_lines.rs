@@ -39,11 +39,22 @@ enum Line<'a> {
 
 /// Elections, outages and findings, then the summary. Each ends with a line break.
 pub fn lines(run: &Run, lang: Lang) -> impl Iterator<Item = String> {
-    let elections = run.elections.iter().map(|election| election_line(run, election));
-    let outages = run.outages.iter().map(outage_line);
-    let findings = run.findings.iter().map(move |finding| finding_line(run, finding, lang));
-    let lines = elections.chain(outages).chain(findings).chain(std::iter::once_with(|| summary(run)));
-    lines.map(|line| serde_json::to_string(&line).unwrap_or_default() + "\n")
+    with_findings(run, run.findings.iter().map(move |finding| print(&finding_line(run, finding, lang))))
+}
+
+/// The same with other lines, made by [`finding`], in place of the timeline's findings.
+pub fn with_findings(run: &Run, findings: impl Iterator<Item = String>) -> impl Iterator<Item = String> {
+    let elections = run.elections.iter().map(|election| print(&election_line(run, election)));
+    let outages = run.outages.iter().map(|outage| print(&outage_line(outage)));
+    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| print(&summary(run))))
+}
+
+pub fn finding(finding: &impl Serialize) -> String {
+    print(&std::collections::BTreeMap::from([("finding", finding)]))
+}
+
+fn print(line: &impl Serialize) -> String {
+    serde_json::to_string(line).unwrap_or_default() + "\n"
 }
 
 fn names<'a>(run: &'a Run, monitors: &[usize]) -> Vec<&'a str> {

@@ -1,11 +1,11 @@
 //! Goes through a text, and through texts inside it, and hands what it finds to the readers of the commands.
 
 use super::commands::{FORMS, Form, Lines, text_of};
-use super::merge::Merged;
 use super::objects::{Piece, pieces};
+use super::outputs::Outputs;
 use super::{xml, yaml};
 use crate::input::status::import::hint;
-use crate::scenario::syntax::json::parse;
+use crate::scenario::syntax::json::{parse, print};
 use crate::scenario::syntax::{Data, DocError, Node, Place, Value};
 use crate::text::Phrase;
 
@@ -15,7 +15,7 @@ const DEPTH_MAX: usize = 4;
 /// What the text is called where a log has an object for each line.
 const LOGGED: [&str; 3] = ["\"log\"", "\"MESSAGE\"", "\"message\""];
 
-pub(super) fn gather(text: &str, depth: usize, into: &mut Merged) {
+pub(super) fn gather(text: &str, depth: usize, into: &mut Outputs) {
     let mut rest = String::with_capacity(text.len());
     let mut from = 0;
     let mut logged: Vec<String> = Vec::new();
@@ -62,13 +62,13 @@ pub(super) fn gather(text: &str, depth: usize, into: &mut Merged) {
         look_into(&Node::root(&value), depth, into);
     }
     if logged.len() > 1 && depth < DEPTH_MAX {
-        gather(&logged.join("\n"), depth + 1, into);
+        gather_quoted(&logged.join("\n"), 0, depth, into);
     }
     if depth == 0 && hint::is_cut_off(&rest) {
         into.damaged(DocError::new(first_field(&rest).unwrap_or_else(|| end_of(&rest)), Phrase::PrintedCutOff));
     }
     for text in escaped(&rest).filter(|_| depth < DEPTH_MAX) {
-        gather(&text, depth + 1, into);
+        gather_quoted(&text, 0, depth, into);
     }
     for value in yaml::values(&rest).iter().chain(&xml::values(&rest)) {
         look_into(&Node::root(value), depth, into);
@@ -84,8 +84,25 @@ pub(super) fn gather(text: &str, depth: usize, into: &mut Merged) {
             Some((*command, fits.then(|| read(&Lines { all: &lines, at })).flatten()?))
         });
         if let Some((command, found)) = found {
-            into.add(command, found);
+            into.add(command, at as u32 + 1, lines[at], found);
         }
+    }
+}
+
+/// Searches a text that is quoted on `line` of the outer one; 0 if that line is not known.
+fn gather_quoted(text: &str, line: u32, depth: usize, into: &mut Outputs) {
+    let outer = into.outer_line;
+    into.outer_line = outer.or(Some(line));
+    gather(text, depth + 1, into);
+    into.outer_line = outer;
+}
+
+/// The line and text of the field that best represents an output as evidence.
+fn key_field(node: &Node<'_>) -> (u32, String) {
+    let field = ["state", "quorum_names", "quorum"].into_iter().find_map(|name| Some((name, node.get(name)?.value)));
+    match field {
+        Some((name, value)) => (value.at.line, format!("\"{name}\": {}", print(value))),
+        None => (node.value.at.line, String::new()),
     }
 }
 
@@ -114,11 +131,13 @@ fn is_one_of_several(value: &Value) -> bool {
 }
 
 fn is_of_monitors(text: &str) -> bool {
-    ["mon", "\"ceph_version\"", ":6789", ":3300"].iter().any(|word| text.contains(word))
+    ["mon", "\"ceph_version\"", ":6789", ":3300", "\"peer_alive\"", "\"time_skew_status\"", "\"HEALTH_"]
+        .iter()
+        .any(|word| text.contains(word))
 }
 
 /// Looks for what Ceph printed in a value; in what is inside it if it is none itself.
-fn look_into(node: &Node<'_>, depth: usize, into: &mut Merged) {
+pub(super) fn look_into(node: &Node<'_>, depth: usize, into: &mut Outputs) {
     let first = node.value.items().first().map(Node::root);
     let has = |name: &&str| first.as_ref().unwrap_or(node).get(name).is_some();
     let found = FORMS.iter().find_map(|(command, form)| {
@@ -126,16 +145,21 @@ fn look_into(node: &Node<'_>, depth: usize, into: &mut Merged) {
         Some((*command, fields.iter().all(has).then(|| read(node)).flatten()?))
     });
     if let Some((command, found)) = found {
-        return into.add(command, found);
+        let (line, text) = key_field(node);
+        return into.add(command, line, &text, found);
     }
     match &node.value.data {
-        Data::Text(text) if depth < DEPTH_MAX && is_of_monitors(text) => gather(text, depth + 1, into),
+        Data::Text(text) if depth < DEPTH_MAX && is_of_monitors(text) => {
+            gather_quoted(text, node.value.at.line, depth, into)
+        }
         Data::Object(fields) => fields.iter().for_each(|field| look_into(&Node::root(&field.value), depth, into)),
         Data::List(items) => {
             // Ansible prints a text as a list of its lines.
             let lines: Option<Vec<&str>> = items.iter().map(|item| Node::root(item).as_text()).collect();
             match lines {
-                Some(lines) if lines.len() > 1 && depth < DEPTH_MAX => gather(&lines.join("\n"), depth + 1, into),
+                Some(lines) if lines.len() > 1 && depth < DEPTH_MAX => {
+                    gather_quoted(&lines.join("\n"), node.value.at.line, depth, into)
+                }
                 _ => items.iter().for_each(|item| look_into(&Node::root(item), depth, into)),
             }
         }

@@ -19,8 +19,6 @@ pub(super) struct Merged {
     views: Vec<View>,
     /// Why the first output that isn't enough isn't.
     error: Option<DocError>,
-    /// The first thing that is no whole output any more.
-    damage: Option<DocError>,
 }
 
 /// What was said of one cluster, by its fsid if that was printed.
@@ -50,17 +48,13 @@ struct Now {
 }
 
 impl Merged {
-    pub(super) fn damaged(&mut self, error: DocError) {
-        self.damage.get_or_insert(error);
-    }
-
-    pub(super) fn add(&mut self, command: &'static str, found: Found) {
+    pub(super) fn add(&mut self, command: &'static str, found: &Found) {
         let answer = match found {
-            Ok(answer) => answer,
-            Err(error) => {
-                self.error.get_or_insert(error);
+            Ok(Answer { obstacle: Some(error), .. }) | Err(error) => {
+                self.error.get_or_insert_with(|| error.clone());
                 return;
             }
+            Ok(answer) => answer,
         };
         if !self.found.contains(&command) {
             self.found.push(command);
@@ -69,7 +63,7 @@ impl Merged {
             self.see(view);
         }
         if let Some(scenario) = &answer.scenario {
-            self.add_cluster(scenario, &answer);
+            self.add_cluster(scenario, answer);
         }
     }
 
@@ -120,8 +114,8 @@ impl Merged {
     }
 
     /// The cluster that most monitors know, else the one that was named first; or why there is none.
-    pub(super) fn finish(self) -> Result<Opened, Option<DocError>> {
-        let Self { found, mut clusters, views, error, damage } = self;
+    pub(super) fn finish(self, damage: Option<DocError>) -> Result<Opened, Option<DocError>> {
+        let Self { found, mut clusters, views, error } = self;
         let known = |cluster: &Cluster| views.iter().filter(|view| view.fsid == cluster.fsid).count();
         let most = clusters.iter().map(known).max().unwrap_or_default();
         let Some(place) = clusters.iter().position(|cluster| known(cluster) == most) else {

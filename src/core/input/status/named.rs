@@ -1,8 +1,9 @@
 //! A cluster of which only some things are said: who its monitors are, perhaps where, perhaps who runs.
 
-use super::commands::unplaced::placed;
 use super::commands::{Answer, Found};
-use crate::input::status::import::{Import, Member, build};
+use super::facts::{self, observed};
+use crate::input::observation::{Fact, Monmap, Observation, Quorum};
+use crate::input::status::import::{ClusterState, Member, plain_addr};
 use crate::mon::{Rank, RankSet};
 use crate::scenario::format::keywords::{COMMANDS, OTHER_TOOLS};
 use crate::scenario::{Edition, addr_key, default_addr};
@@ -21,6 +22,7 @@ pub(super) struct Named {
     pub(super) is_modern: bool,
     /// `is_up` comes from a process list or a log, neither of which shows the current quorum.
     pub(super) is_quorum_assumed: bool,
+    pub(super) quorum_age: Option<u64>,
 }
 
 #[derive(Clone, Default)]
@@ -30,6 +32,8 @@ pub(super) struct Mon {
     pub(super) rank: Option<usize>,
     /// Is it in the quorum, or does it run? `None`: not said.
     pub(super) is_up: Option<bool>,
+    /// What a process list says, where it is unambiguous.
+    pub(super) is_running: Option<bool>,
 }
 
 impl Mon {
@@ -59,6 +63,7 @@ impl Named {
         if self.mons.is_empty() {
             return None;
         }
+        let facts = self.facts();
         self.as_numbered();
         let ranked = self.mons.iter().all(|mon| mon.rank.is_some());
         let mut remarks: Vec<Said> = Vec::new();
@@ -71,7 +76,7 @@ impl Named {
         }
         self.by_rank();
         let known = COMMANDS.iter().find(|command| **command == self.command);
-        let mut import = Import { command: known.unwrap_or(&OTHER_TOOLS), remarks, ..Import::default() };
+        let mut import = ClusterState { command: known.unwrap_or(&OTHER_TOOLS), remarks, ..ClusterState::default() };
         let mut made_up =
             (0..).map(default_addr).filter(|addr| self.mons.iter().all(|mon| mon.addr.as_ref() != Some(addr)));
         let mut addr = |mon: &Mon| mon.addr.clone().or_else(|| made_up.next()).unwrap_or_default();
@@ -88,13 +93,52 @@ impl Named {
         import.fsid = self.fsid;
         import.monmap_epoch = self.monmap_epoch;
         import.election_epoch = self.election_epoch;
-        let scenario = build(placed(import));
-        Some(scenario.map(|scenario| Answer {
-            scenario: Some(scenario),
-            tells_who_is_up,
-            is_guessed,
-            ..Answer::default()
-        }))
+        Some(Answer::of(import, |error| error).map(|answer| Answer { tells_who_is_up, is_guessed, facts, ..answer }))
+    }
+
+    fn facts(&self) -> Vec<Observation> {
+        let mut mons: Vec<&Mon> = self.mons.iter().collect();
+        let is_ranked = mons.iter().all(|mon| mon.rank.is_some());
+        if is_ranked {
+            mons.sort_by_key(|mon| mon.rank);
+        }
+        // Lists of processes, hosts and endpoints need not match the monmap.
+        if self.is_quorum_assumed || self.command == "microceph status" {
+            let listed = |mon: &&Mon| mon.is_running.map_or(Fact::Listed, |is_running| Fact::Process { is_running });
+            let named = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
+            return named.map(|mon| observed(listed(mon), vec![mon.name.clone()])).collect();
+        }
+        let member = |mon: &&Mon| facts::member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
+        let monmap = Monmap {
+            epoch: self.monmap_epoch,
+            fsid: self.fsid.clone(),
+            members: mons.iter().map(member).collect(),
+            // `ceph status` lists the quorum by rank.
+            is_ranked: is_ranked || self.command == "ceph status" && mons.iter().all(|mon| mon.is_up == Some(true)),
+            ..Monmap::default()
+        };
+        if mons.iter().any(|mon| mon.is_up.is_none()) || mons.iter().all(|mon| mon.is_up == Some(false)) {
+            return vec![observed(Fact::Monmap(monmap), Vec::new())];
+        }
+        let members = mons.iter().filter(|mon| mon.is_up == Some(true)).map(|mon| mon.name.clone());
+        let quorum = Quorum { monmap: Some(monmap), ..self.quorum(mons.len()) };
+        vec![observed(Fact::Quorum(quorum), members.collect())]
+    }
+
+    fn quorum(&self, size: usize) -> Quorum {
+        Quorum {
+            leader: Some(self.leader.clone()).filter(|name| !name.is_empty()),
+            size: Some(size),
+            epoch: self.election_epoch,
+            age_secs: self.quorum_age,
+            monmap: None,
+            is_from_health: self.command == "ceph health detail",
+        }
+    }
+
+    /// For output that names only the quorum, out of `size` monitors.
+    pub(super) fn partial_quorum(&self, size: usize) -> Observation {
+        observed(Fact::Quorum(self.quorum(size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
     }
 
     /// Where a quorum is in the order in which people number hosts, the others have their place there, too.

@@ -1,6 +1,7 @@
 //! What was found in what somebody brought along: the cluster, and what each monitor said of it.
 
 use crate::scenario::Scenario;
+use crate::shell::Method;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Opened {
@@ -21,15 +22,12 @@ pub enum Installed {
     Rook,
 }
 
-impl Installed {
-    pub(super) fn of(text: &str) -> Self {
-        const ROOK: [&str; 3] = ["rook-ceph", "kubectl", "openshift-storage"];
-        const CEPHADM: [&str; 5] = ["cephadm", "[ceph: root@", "ceph orch", "CONTAINER ID", "\"daemon_type\""];
-        let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
-        match () {
-            () if has(&ROOK) => Self::Rook,
-            () if has(&CEPHADM) => Self::Cephadm,
-            () => Self::Packages,
+impl From<Method> for Installed {
+    fn from(method: Method) -> Self {
+        match method {
+            Method::Cephadm => Self::Cephadm,
+            Method::Rook => Self::Rook,
+            Method::Packages | Method::MicroCeph | Method::Proxmox => Self::Packages,
         }
     }
 }

@@ -1,7 +1,8 @@
 //! What can't be read: what it is, why that isn't enough, and which command to run instead.
 
 use super::gather::end_of;
-use crate::input::status::import::hint;
+use crate::input::status::import::{self, hint};
+use crate::scenario::syntax::Value;
 use crate::scenario::{DocError, Place};
 use crate::text::{Lang, Phrase, Said};
 
@@ -44,7 +45,7 @@ const KINDS: &[(&[&str], Phrase, Phrase)] = &[
 ];
 
 /// Says what this is, and then what to run.
-pub(super) fn then_run(what: impl Into<Said>) -> Said {
+pub(in crate::input) fn then_run(what: impl Into<Said>) -> Said {
     Phrase::GivenThen.with("what", what.into()).with("instead", Phrase::GivenInstead)
 }
 
@@ -52,9 +53,9 @@ pub(in crate::input) fn refuse<T>(what: Phrase) -> Result<T, DocError> {
     Err(DocError::new(Place::NOWHERE, then_run(what)))
 }
 
-/// Why nothing was found in a text that is no scenario. `known`: why an output of Ceph in it isn't enough; `plain`:
-/// what the page itself says of it.
-pub(super) fn explain(text: &str, known: Option<DocError>, plain: DocError) -> DocError {
+/// Explains a text that is neither a scenario nor usable status output. `known` is the error of an output in it, and
+/// `json` is its first JSON value.
+pub(in crate::input) fn explain(text: &str, known: Option<DocError>, json: Option<&Value>) -> DocError {
     if hint::is_cut_off(text) {
         // Where it ends, or where somebody left out something.
         let dots = text.lines().position(|line| matches!(line.trim(), "..." | "…" | "[...]"));
@@ -70,8 +71,13 @@ pub(super) fn explain(text: &str, known: Option<DocError>, plain: DocError) -> D
         Some((_, what, instead)) => {
             DocError::new(Place::NOWHERE, Phrase::GivenThen.with("what", *what).with("instead", *instead))
         }
-        None if names_a_command(&plain) && plain.said != hint::instead(Phrase::PrintedNeither.into()) => plain,
-        None => DocError::new(Place::NOWHERE, then_run(Phrase::GivenNothing)),
+        None => {
+            let of_json =
+                json.map(import::refusal).filter(|it| it.said != hint::instead(Phrase::PrintedNeither.into()));
+            let of_text =
+                || Some(DocError::new(Place { line: 1, column: 1 }, hint::of_text(text).filter(|_| json.is_none())?));
+            of_json.or_else(of_text).unwrap_or_else(|| DocError::new(Place::NOWHERE, then_run(Phrase::GivenNothing)))
+        }
     }
 }
 

@@ -2,10 +2,11 @@
 //! HTML. Each line stays a line, so that errors still name the right one.
 
 use super::objects::has_half_a_string;
+use crate::input::decode::strip_colours;
 
 /// The text without what is around it.
-pub(super) fn without(text: &str) -> String {
-    let mut text = without_colours(text);
+pub(in crate::input) fn without(text: &str) -> String {
+    let mut text = strip_colours(text);
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|part| text.contains(part)) {
         text = without_html(&text);
     }
@@ -21,23 +22,6 @@ pub(super) fn without(text: &str) -> String {
         text = without_borders(&text);
     }
     without_wraps(&without_prefix(&without_hosts(&without_quotation(&without_numbers(&text)))))
-}
-
-/// Colours of terminals: `ESC [ 34;1 m`. Some editors lose the first sign.
-pub(super) fn without_colours(text: &str) -> String {
-    let mut parts = text.split('[');
-    let mut out = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let code = part.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';');
-        match code.strip_prefix('m') {
-            Some(rest) if code.len() < part.len() || out.ends_with('\u{1b}') => {
-                out.truncate(out.trim_end_matches('\u{1b}').len());
-                out.push_str(rest);
-            }
-            _ => out.extend(["[", part]),
-        }
-    }
-    out
 }
 
 /// Markdown's way to say that a sign is just that: `last\_changed`, `\[v2:10.0.0.1:3300/0\]`. JSON has none of these.

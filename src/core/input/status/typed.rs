@@ -6,7 +6,7 @@ use crate::scenario::format::text::statements;
 use crate::scenario::syntax::{Number, nearest};
 
 /// The same scenario in the words of the format; `None`: this is none.
-pub(super) fn as_written(text: &str) -> Option<String> {
+pub(in crate::input) fn as_written(text: &str) -> Option<String> {
     let (statements, words) = (statements(), words());
     let begins = |line: &str| statements.contains(&first_word(line).as_str());
     let lines: Vec<&str> = text.lines().map(|line| unmarked(line, &begins)).collect();

@@ -12,7 +12,9 @@ pub use strip::{RecordedStrip, Window};
 
 use serde::Serialize;
 
+use crate::diagnosis;
 use crate::input::logs::{Instant, Run, Sure};
+use crate::input::{Evidence, Input};
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{MonId, Time};
 use crate::text::Phrase;
@@ -57,14 +59,29 @@ pub struct Recorded {
     end: Time,
     facts: Facts,
     story: Vec<story::Entry>,
+    evidence: Evidence,
 }
 
 impl Recorded {
+    /// Like [`Self::new`], with the findings of the diagnosis in the overview.
+    pub fn of_input(Input { mut run, evidence, .. }: Input) -> Self {
+        diagnosis::add_next_steps(&mut run, &evidence.install);
+        Self { evidence, ..Self::new(run) }
+    }
+
     pub fn new(run: Run) -> Self {
         let mut mons = run.members();
         mons.truncate(MONITORS_MAX);
         let begin = run.from.unwrap_or_default();
-        let mut recorded = Self { mons, begin, end: Time::ZERO, facts: Facts::default(), story: story::of(&run), run };
+        let mut recorded = Self {
+            mons,
+            begin,
+            end: Time::ZERO,
+            facts: Facts::default(),
+            story: story::of(&run),
+            run,
+            evidence: Evidence::default(),
+        };
         recorded.end = recorded.time(recorded.run.to.unwrap_or_default());
         recorded.facts = recorded.facts();
         recorded

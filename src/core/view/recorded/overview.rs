@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::story::Proof;
 use super::{Known, Recorded};
+use crate::diagnosis::{self, Confidence, Options, Quote};
 use crate::input::logs::Finding;
 use crate::text::{Arg, Lang, Phrase};
 use crate::view::draw::text_width::{SAMPLE, text_width};
@@ -115,27 +116,61 @@ impl Recorded {
         let lines: u64 = run.files.iter().map(|file| file.lines).sum();
         let read = Phrase::RecordedRead.with("files", lang.list(&files)).with("lines", lines);
         let read = read.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end));
+        let report = diagnosis::diagnose(&self.evidence, &Options::new(&self.evidence, lang));
+        let (causes, incidents) = report.merge_with(run);
+        let omitted = (causes.len() + incidents.len()).saturating_sub(FINDINGS_MAX + 1) as u64;
+        let omitted = (omitted > 0).then(|| Phrase::RecordedOmitted.with("count", omitted).text(lang));
+        let verdict = (!self.evidence.is_empty()).then(|| report.quorum.text.clone());
         let cut = is_cut.then(|| lang.say(Phrase::RecordedStopped).to_owned());
-        let (head, findings) = run.findings.split_first().unzip();
-        let head = head.map(|head: &Finding| head.text.line(lang)).unwrap_or_default();
+        let (head, findings) = incidents.split_first().unzip();
+        let head = head.map(|head| head.text.line(lang)).unwrap_or_default();
         // A summary without a strong part is all heading.
         let (headline, detail): (Vec<_>, Vec<_>) =
             head.0.iter().cloned().partition(|run| run.role == Role::Strong || head.0.len() == 1);
         Overview {
             read: read.text(lang),
-            remarks: run.remarks.iter().map(|said| said.text(lang)).chain(cut).collect(),
+            remarks: verdict
+                .into_iter()
+                .chain(run.remarks.iter().map(|said| said.text(lang)))
+                .chain(omitted)
+                .chain(cut)
+                .collect(),
             head: head.text(),
             headline: Line(headline).text(),
             detail: Line(detail).text().trim().to_owned(),
-            findings: findings
-                .unwrap_or_default()
+            findings: causes
                 .iter()
+                .map(|cause| self.cause(cause, lang))
+                .chain(findings.unwrap_or_default().iter().map(|found| self.found(found, lang)))
                 .take(FINDINGS_MAX)
-                .map(|found| self.found(found, lang))
                 .collect(),
             end_ms: self.end.0 / 1_000,
             words: Words::new(lang),
             sample: (SAMPLE, text_width(SAMPLE, 12.0, false, 1.0)),
+        }
+    }
+
+    fn cause(&self, finding: &diagnosis::Finding, lang: Lang) -> Found {
+        let step = finding.next.iter().find_map(|step| Some((&step.text, step.commands.first()?)));
+        let proof = |quote: &Quote| Proof {
+            file: quote.file.clone(),
+            number: quote.line.unwrap_or(1),
+            text: quote.text.clone(),
+        };
+        Found {
+            known: match finding.confidence {
+                Confidence::Observed => Known::InLog,
+                Confidence::Inferred => Known::Concluded,
+                Confidence::Possible => Known::Unknown,
+            },
+            text: finding.sentences(lang),
+            next: step.map(|(text, command)| format!("{text} `{command}`")),
+            command: step.map(|(_, command)| command.clone()),
+            at_ms: match &finding.when {
+                Some(when) => [when.span.from, when.span.to].map(|at| self.time(at).0.min(self.end.0) / 1_000),
+                None => [self.end.0 / 1_000; 2],
+            },
+            lines: finding.evidence.iter().map(proof).collect(),
         }
     }
 

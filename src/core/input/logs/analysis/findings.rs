@@ -7,7 +7,6 @@ use super::verdict::verdict;
 use crate::input::logs::parse::commands::OF_THE_MAP;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Finding, Kind, Run, Sure, When};
-use crate::shell::{Command, Target};
 use crate::text::{Phrase, Said};
 
 /// Clocks may differ by so much before Ceph complains.
@@ -36,7 +35,7 @@ pub(in crate::input) fn find(run: &Run) -> Vec<Finding> {
             is: Sure::Concluded,
             count: 1,
             text: text.with("other", names(run, &[first])),
-            next: next(run, Kind::ClockSkew, &[clock.monitor]),
+            next: None,
             lines: Vec::new(),
         })
     }));
@@ -219,26 +218,5 @@ pub(in crate::input) fn finding(run: &Run, incident: &Incident) -> Finding {
             .with("when", when(incident.when, run.zone));
     }
     let lines = incident.lines.iter().copied().take(LINES_MAX).collect();
-    Finding { kind, next: next(run, kind, &monitors), monitors, when: incident.when, is, count: number, text, lines }
-}
-
-/// The next step: a sentence that ends with one command in backticks.
-fn next(run: &Run, kind: Kind, monitors: &[usize]) -> Option<Said> {
-    let (phrase, command) = match kind {
-        Kind::CrashLoop | Kind::Crash => (Phrase::LogsCheckProcess, Command::ReadLog),
-        Kind::Stop | Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => (Phrase::LogsCheckHost, Command::ServiceStatus),
-        Kind::BrokenLink => (Phrase::LogsCheckLink, Command::TestPort),
-        Kind::CutOff | Kind::LeftOut | Kind::NoMajority | Kind::Outside => {
-            (Phrase::LogsCheckNetwork, Command::MonStatus)
-        }
-        Kind::SlowStore | Kind::LateLease => (Phrase::LogsCheckStore, Command::DiskLatency),
-        Kind::ClockSkew => (Phrase::LogsCheckClock, Command::TimeSyncStatus),
-        Kind::DiskFull => (Phrase::LogsCheckDisk, Command::DiskSpace),
-        Kind::OtherCluster => (Phrase::LogsCheckFsid, Command::MonStatus),
-        Kind::OutOfMemory => (Phrase::LogsCheckMemory, Command::Memory),
-        _ => return None,
-    };
-    let peer_address = monitors.get(1).and_then(|peer| run.monitors.get(*peer)?.address.as_deref());
-    let target = Target::new(run.name(*monitors.first()?), None, peer_address);
-    Some(phrase.with("mon", format!("mon.{}", target.name())).with("command", command.for_packages(&target)))
+    Finding { kind, next: None, monitors, when: incident.when, is, count: number, text, lines }
 }

@@ -194,6 +194,13 @@ fn told(merged: &Merged) -> Vec<Incident> {
             What::Starts => LAUNCH,
             _ => SAME_COMMAND,
         };
+        // The journal has whole seconds, so its record of an exit can sort before the monitor's last line.
+        let is_early_exit = |last: &Incident| {
+            last.kind == Kind::Stop && last.monitors == incident.monitors && act.at.since(last.when.to) < 1_000_000
+        };
+        if matches!(kind, Kind::Crash | Kind::DiskFull | Kind::Shutdown) && found.last().is_some_and(is_early_exit) {
+            found.pop();
+        }
         let is_same = |other: &&mut Incident| {
             let is_about_it = other.monitors == incident.monitors;
             match kind {

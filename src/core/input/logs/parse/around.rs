@@ -289,7 +289,8 @@ fn of_journal(line: &[u8]) -> Option<Said<'_>> {
 }
 
 fn split<'a>(text: &'a [u8], at: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
-    let found = if let [byte] = at { memchr(*byte, text)? } else { memmem::find(text, at)? };
+    // The separator is near, so setting up a substring search would take longer than this.
+    let found = memchr_iter(*at.first()?, text).find(|start| text[*start..].starts_with(at))?;
     Some((&text[..found], &text[found + at.len()..]))
 }
 

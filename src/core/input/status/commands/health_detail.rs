@@ -1,8 +1,10 @@
 //! `ceph health detail`. It names the monitors only while one of them is missing.
 
+use super::super::facts::observed;
 use super::super::named::{Mon, Named};
 use super::super::refusal::then_run;
-use super::{Found, Lines, text_of};
+use super::{Answer, Found, Lines, text_of};
+use crate::input::observation::{Fact, Quorum};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
@@ -49,7 +51,7 @@ fn down(line: &str) -> Option<Mon> {
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let check = node.get("checks")?;
     let Some(check) = check.get("MON_DOWN") else {
-        return Some(Err(node.error(then_run(Phrase::GivenHealth))));
+        return Some(Ok(without_monitors(node)));
     };
     let mut messages = Vec::new();
     messages.extend(check.get("summary").and_then(|summary| text_of(&summary, "message")));
@@ -58,5 +60,11 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     messages.extend(detail.filter_map(|item| text_of(&item, "message")));
     let messages: Vec<&str> = messages.iter().map(String::as_str).collect();
     let found = (1..messages.len()).find_map(|at| text(&Lines { all: &messages, at }));
-    Some(found.unwrap_or_else(|| Err(node.error(then_run(Phrase::GivenHealth)))))
+    Some(found.unwrap_or_else(|| Ok(without_monitors(node))))
+}
+
+/// Only a quorum answers `ceph health`.
+fn without_monitors(node: &Node<'_>) -> Answer {
+    let quorum = observed(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), Vec::new());
+    Answer::without_scenario(vec![quorum], node.error(then_run(Phrase::GivenHealth)))
 }

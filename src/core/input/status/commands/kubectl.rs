@@ -1,8 +1,10 @@
 //! Rook's monitors as `kubectl get` lists them: their pods or deployments, or the services that have their
 //! addresses.
 
+use super::super::facts::observed;
 use super::super::named::{Mon, Named};
-use super::{Found, Lines, text_of};
+use super::{Answer, Found, Lines, text_of};
+use crate::input::observation::{Fact, Message};
 use crate::scenario::syntax::Node;
 
 const COMMAND: &str = "kubectl get";
@@ -23,12 +25,16 @@ fn row(line: &str) -> Option<Mon> {
     let kind = rest.first()?;
     if let Some((ready, all)) = kind.split_once('/') {
         if rest.get(1)?.parse::<u8>().is_ok() {
-            return (!name.contains('-')).then(|| Mon::new(name, Some(ready == all)));
+            let runs = ready == all && all != "0";
+            let is_running = (runs || all == "0").then_some(runs);
+            return (!name.contains('-')).then(|| Mon { is_running, ..Mon::new(name, Some(runs)) });
         }
         let runs = ready == all && rest.get(1) == Some(&"Running");
         let is_addr = |word: &&&str| word.split('.').count() == 4 && word.parse::<std::net::Ipv4Addr>().is_ok();
         let addr = rest.iter().find(is_addr).copied().unwrap_or_default();
-        return Some(Mon::new(of_pod(name)?, Some(runs)).at(addr));
+        // A pod can be running but not ready, and the container that fails may be a sidecar.
+        let is_running = (runs || rest.get(1) != Some(&"Running")).then_some(runs);
+        return Some(Mon { is_running, ..Mon::new(of_pod(name)?, Some(runs)).at(addr) });
     }
     let port = rest.get(3)?.split(['/', ':', ',']).next()?;
     let addr = rest.get(1).filter(|_| kind.ends_with("IP"))?;
@@ -44,6 +50,7 @@ fn of_pod(name: &str) -> Option<&str> {
 /// The same as JSON or YAML: one object, or a list of them.
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let mut named = Named { command: COMMAND, is_quorum_assumed: true, ..Named::default() };
+    let mut faults = Vec::new();
     let items = node.get("items");
     for item in items.as_ref().unwrap_or(node).items_or_one() {
         let meta = item.get("metadata")?;
@@ -53,9 +60,27 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
         if let Some(addr) = spec.as_ref().and_then(|spec| text_of(spec, "clusterIP")) {
             named.mons.push(Mon::new(name, None).at(&addr));
         } else if let (Some(name), Some(status)) = (of_pod(name), status) {
-            let runs = text_of(&status, "phase").as_deref() == Some("Running");
-            named.mons.push(Mon::new(name, Some(runs)).at(&text_of(&status, "podIP").unwrap_or_default()));
+            let (is_running, fault) = container_state(&status);
+            let runs = is_running.unwrap_or_else(|| text_of(&status, "phase").as_deref() == Some("Running"));
+            let mon = Mon::new(name, Some(runs)).at(&text_of(&status, "podIP").unwrap_or_default());
+            named.mons.push(Mon { is_running, ..mon });
+            faults.extend(fault.map(|fault| observed(Fact::Message(fault, None), vec![name.to_owned()])));
         }
     }
-    named.answer()
+    Some(named.answer()?.map(|answer| Answer { facts: [answer.facts, faults].concat(), ..answer }))
+}
+
+/// A pod's phase stays `Running` in a crash loop. Only the state of its `mon` container tells.
+fn container_state(status: &Node<'_>) -> (Option<bool>, Option<Message>) {
+    let Some(containers) = status.get("containerStatuses") else { return (None, None) };
+    let Some(mon) = containers.items_or_one().find(|it| text_of(it, "name").as_deref() == Some("mon")) else {
+        return (None, None);
+    };
+    let reason = |state: &str, kind: &str| text_of(&mon.get(state)?.get(kind)?, "reason");
+    let fault = if reason("lastState", "terminated").as_deref() == Some("OOMKilled") {
+        Some(Message::OutOfMemory)
+    } else {
+        (reason("state", "waiting").as_deref() == Some("CrashLoopBackOff")).then_some(Message::RestartLoop)
+    };
+    (mon.get("state").map(|state| state.get("running").is_some()), fault)
 }

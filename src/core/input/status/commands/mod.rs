@@ -1,6 +1,7 @@
 //! What each command prints. A form is recognised by what stands in it, and has its own reader: one file for a command,
 //! one row for each of its forms.
 
+mod connection_scores;
 mod dashboard;
 mod health_detail;
 mod kubectl;
@@ -17,11 +18,14 @@ mod proxmox;
 mod quorum_status;
 mod rook;
 mod status;
+mod time_sync_status;
 pub(super) mod unplaced;
 
+use super::import::{self, ClusterState};
 use super::opened::View;
+use crate::input::observation::Observation;
+use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Node, Place};
-use crate::scenario::{Scenario, read_value};
 use crate::text::Phrase;
 
 /// What one command printed.
@@ -34,6 +38,25 @@ pub(super) struct Answer {
     /// Were addresses made up, as none are printed?
     pub(super) is_guessed: bool,
     pub(super) views: Vec<View>,
+    pub(super) facts: Vec<Observation>,
+    /// Why there is no scenario, although the output is informative.
+    pub(super) obstacle: Option<DocError>,
+}
+
+impl Answer {
+    /// `locate` adds the position to an error.
+    pub(super) fn of(mut state: ClusterState, locate: impl Fn(DocError) -> DocError) -> Found {
+        let (facts, tells_who_is_up) = (state.facts(), state.quorum.is_some());
+        if let Some(obstacle) = state.obstacle.take() {
+            return Ok(Self::without_scenario(facts, locate(DocError::new(Place::NOWHERE, obstacle))));
+        }
+        let scenario = import::build(unplaced::placed(state)).map_err(locate)?;
+        Ok(Self { scenario: Some(scenario), tells_who_is_up, facts, ..Self::default() })
+    }
+
+    fn without_scenario(facts: Vec<Observation>, obstacle: DocError) -> Self {
+        Self { facts, obstacle: Some(obstacle), ..Self::default() }
+    }
 }
 
 /// An error says why this output isn't enough.
@@ -60,6 +83,8 @@ pub(super) const FORMS: &[(&str, Form)] = &[
     ("ceph mon dump", Object(&["rank", "name", "addr"], mon_dump::list)),
     ("ceph mon stat", Object(&["num_mons", "quorum"], mon_stat::json)),
     ("ceph health detail", Object(&["checks", "status"], health_detail::json)),
+    ("connection scores dump", Object(&["reports", "half_life"], connection_scores::json)),
+    ("ceph time-sync-status", Object(&["time_skew_status"], time_sync_status::json)),
     ("ceph orch ps", Object(&["daemon_type", "daemon_id"], orch::ps_json)),
     ("ceph orch ls", Object(&["service_type", "service_name"], orch::ls_json)),
     ("ceph mon metadata", Object(&["name", "ceph_version"], mon_metadata::json)),
@@ -125,20 +150,16 @@ impl<'a> Lines<'a> {
     }
 }
 
-/// A whole map in JSON, as the page reads it, too.
+/// A whole monmap in JSON.
 fn map_of(node: &Node<'_>) -> Found {
-    let tells_who_is_up = node.get("quorum").is_some();
     if let Some(mons) = node.get("monmap").as_ref().unwrap_or(node).get("mons") {
         let last = mons.items_or_one().filter_map(|mon| whole_of(&mon, "rank")).max();
         if last.is_some_and(|last| last >= mons.items_or_one().count() as u64) {
             return Err(mons.error(Phrase::PrintedCutOff));
         }
     }
-    let mut value = node.value.clone();
-    let made_up = unplaced::place(&mut value);
-    let mut scenario = read_value(&value)?;
-    scenario.import_remarks.extend(made_up.map(Into::into));
-    Ok(Answer { scenario: Some(scenario), tells_who_is_up, ..Answer::default() })
+    let map = node.get("monmap");
+    Answer::of(import::state(node)?, |error| map.as_ref().unwrap_or(node).locate(error))
 }
 
 pub(super) fn text_of(node: &Node<'_>, name: &str) -> Option<String> {

@@ -1,7 +1,7 @@
 //! `ceph mon dump`, and the same map as `monmaptool --print` has it.
 
-use super::{Answer, Found, Lines, map_of, unplaced};
-use crate::input::status::import::{build, one_dump};
+use super::{Answer, Found, Lines, map_of};
+use crate::input::status::import::one_dump;
 use crate::scenario::format::keywords::MAPS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Place};
 use crate::scenario::{Origin, Scenario};
@@ -12,8 +12,9 @@ const LENGTH: usize = 80;
 
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     // Health has such a list, too, of disks and clocks.
-    let has_addr = |mon: Node<'_>| ["addr", "public_addr", "public_addrs"].iter().any(|name| mon.get(name).is_some());
-    if !node.get("mons")?.items_or_one().next().is_none_or(has_addr) {
+    const FIELDS: [&str; 4] = ["rank", "addr", "public_addr", "public_addrs"];
+    let is_member = |mon: Node<'_>| FIELDS.iter().any(|name| mon.get(name).is_some());
+    if !node.get("mons")?.items_or_one().next().is_none_or(is_member) {
         return None;
     }
     Some(map_of(node))
@@ -103,10 +104,8 @@ fn map(lines: &Lines<'_>, first: usize) -> Option<Found> {
     if ranks.enumerate().any(|(place, rank)| place != rank) {
         return Some(Err(DocError::new(place, Phrase::PrintedCutOff)));
     }
-    let (_, import) = one_dump(&plain.join("\n"))?;
-    let built = import.map_err(|said| DocError::new(place, said)).and_then(|import| build(unplaced::placed(import)));
-    let answer = |scenario| Answer { scenario: Some(scenario), ..Answer::default() };
-    Some(built.map(answer).map_err(|error| error.at(place)))
+    let state = one_dump(&plain.join("\n"))?.map_err(|said| DocError::new(place, said));
+    Some(state.and_then(|state| Answer::of(state, |error| error.at(place))))
 }
 
 fn rank_of(line: &str) -> Option<usize> {

@@ -1,8 +1,11 @@
 //! `ceph mon metadata`: where each monitor runs, and which release. It doesn't say who is up.
 
+use super::super::facts::observed;
 use super::super::named::{Mon, Named};
 use super::super::opened::View;
 use super::{Answer, Found, text_of};
+use crate::input::observation::Fact;
+use crate::mon::Release;
 use crate::scenario::syntax::Node;
 
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
@@ -25,10 +28,13 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     if node.get("osd_data").is_some() || node.items_or_one().any(|one| one.get("osd_data").is_some()) {
         return None;
     }
-    if !node.is_list() {
-        return Some(Ok(Answer { views, ..Answer::default() }));
-    }
-    Some(named.answer()?.map(|answer| Answer { views, ..answer }))
+    let release = |view: &View| {
+        let release = Release::find(view.release.as_ref()?)?;
+        Some(observed(Fact::Release(release.0), vec![view.mon.clone()]))
+    };
+    let releases: Vec<_> = views.iter().filter_map(release).collect();
+    let found = if node.is_list() { named.answer()? } else { Ok(Answer::default()) };
+    Some(found.map(|answer| Answer { views, facts: [answer.facts, releases].concat(), ..answer }))
 }
 
 /// `ceph version 16.2.10 (45fa1a0…) pacific (stable)`

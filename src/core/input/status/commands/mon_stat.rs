@@ -1,23 +1,26 @@
 //! `ceph mon stat`, which older releases print inside `ceph status`, too.
 
 use super::super::named::{Mon, Named};
-use super::{Answer, Found, Lines, text_of, unplaced, whole_of};
-use crate::input::status::import::{build, hint, stat};
+use super::{Answer, Found, Lines, text_of, whole_of};
+use crate::input::status::import::{hint, stat};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
 /// `e1: 3 mons at {a=…,b=…,c=…}, election epoch 6, leader 0 a, quorum 0,1,2 a,b,c`, broken into lines by some.
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     const LENGTH: usize = 8;
+    const UUID_LENGTH: usize = 36;
     let rest = lines.on(LENGTH);
     let end = rest.iter().skip(1).position(|line| line.contains(" mons at") || line.contains("osdmap"));
-    let (_, import) = stat(&rest[..end.map_or(rest.len(), |end| end + 1)].join(" "))?;
-    let built = import.map_err(|said| DocError::new(lines.place(), said)).and_then(|import| {
-        let tells_who_is_up = import.quorum.is_some();
-        let scenario = build(unplaced::placed(import)).map_err(|error| error.at(lines.place()))?;
-        Ok(Answer { scenario: Some(scenario), tells_who_is_up, ..Answer::default() })
+    let words = rest[..end.map_or(rest.len(), |end| end + 1)].iter().flat_map(|line| line.split_whitespace());
+    let state = stat(&words.collect::<Vec<_>>().join(" "))?;
+    let state = state.map_err(|said| DocError::new(lines.place(), said)).map(|mut state| {
+        // `ceph status` prints the fsid above.
+        let fsid = lines.above(LENGTH * 4).find_map(|line| line.trim_start().strip_prefix("cluster "));
+        state.fsid = fsid.map(|fsid| fsid.trim().to_owned()).filter(|fsid| fsid.len() == UUID_LENGTH);
+        state
     });
-    Some(built)
+    Some(state.and_then(|state| Answer::of(state, |error| error.at(lines.place()))))
 }
 
 /// JSON of it names the quorum only: that is all of them, or it isn't enough.
@@ -29,8 +32,10 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     }
     named.monmap_epoch = whole_of(node, "epoch");
     named.leader = text_of(node, "leader").unwrap_or_default();
-    if whole_of(node, "num_mons")? != named.mons.len() as u64 {
-        return Some(Err(node.error(hint::instead(Phrase::PrintedMonStat.into()))));
+    let size = whole_of(node, "num_mons")? as usize;
+    if size != named.mons.len() {
+        let obstacle = node.error(hint::instead(Phrase::PrintedMonStat.into()));
+        return Some(Ok(Answer::without_scenario(vec![named.partial_quorum(size)], obstacle)));
     }
     named.answer()
 }

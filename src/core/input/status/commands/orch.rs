@@ -25,14 +25,26 @@ fn daemon(line: &str) -> Option<Mon> {
         "stopped" | "error" | "unknown" | "host" => false,
         _ => return None,
     };
-    line.contains("ago").then(|| Mon::new(name, Some(is_up)))
+    line.contains("ago").then(|| Mon { is_running: is_running(status), ..Mon::new(name, Some(is_up)) })
+}
+
+fn is_running(status: &str) -> Option<bool> {
+    match status {
+        "running" => Some(true),
+        "stopped" | "error" => Some(false),
+        _ => None,
+    }
 }
 
 pub(super) fn ps_json(node: &Node<'_>) -> Option<Found> {
     let mut mons = Vec::new();
     for daemon in node.items_or_one().filter(|daemon| text_of(daemon, "daemon_type").as_deref() == Some("mon")) {
         let state = text_of(&daemon, "status_desc");
-        mons.push(Mon::new(&text_of(&daemon, "daemon_id")?, state.map(|state| state == "running")));
+        let is_running = state.as_deref().and_then(is_running);
+        mons.push(Mon {
+            is_running,
+            ..Mon::new(&text_of(&daemon, "daemon_id")?, state.map(|state| state == "running"))
+        });
     }
     if mons.is_empty() {
         return Some(Err(node.error(then_run(Phrase::GivenNoMons.with("command", PS)))));

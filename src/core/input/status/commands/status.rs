@@ -1,7 +1,7 @@
 //! `ceph status`, or `ceph -s`. Since luminous it names the monitors, but doesn't say where they are.
 
 use super::super::named::{Mon, Named};
-use super::{Found, Lines, map_of, text_of, whole_of};
+use super::{Answer, Found, Lines, map_of, text_of, whole_of};
 use crate::input::status::import::hint;
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
@@ -16,8 +16,13 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let more: Vec<&str> = lines.on(LENGTH).iter().skip(1).take_while(ends).map(|line| line.trim()).collect();
     let this = &lines.this()[at..];
     let count: Option<usize> = this["mon: ".len()..].split(' ').next().and_then(|count| count.parse().ok());
+    // The start of `, out of quorum` is not one more name.
+    let rest_of_out = [(", o", "ut"), (", ou", "t")].into_iter().find(|(start, _)| this.trim_end().ends_with(start));
+    if rest_of_out.is_some_and(|(_, rest)| more.first().is_none_or(|next| !next.starts_with(rest))) {
+        return Some(Err(DocError::new(lines.place(), Phrase::PrintedCutOff)));
+    }
     let mut named = members(&[this, &more.join(" ")].join(" "));
-    if count.is_some_and(|count| count != named.mons.len()) {
+    if rest_of_out.is_some() || count.is_some_and(|count| count != named.mons.len()) {
         // Narrow windows break names, and some cut off the rest.
         let is_whole = |line: &str| ["quorum", "quorum:", "out", "of"].iter().any(|word| line.ends_with(word));
         let join = |line: String, next: &&str| line.clone() + if is_whole(&line) { " " } else { "" } + next;
@@ -49,7 +54,16 @@ fn members(line: &str) -> Named {
     named.leader = after("leader: ").unwrap_or_default().to_owned();
     // Since nautilus it says how long a quorum has lasted.
     named.is_modern = line.contains("(age ");
+    named.quorum_age = line.split_once("(age ").and_then(|(_, rest)| seconds(rest.split_once(')')?.0));
     named
+}
+
+/// `27s`, `0.9s`, `41m`, `2w`
+fn seconds(age: &str) -> Option<u64> {
+    const UNITS: [(char, u64); 7] =
+        [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400), ('w', 604_800), ('M', 2_592_000), ('y', 31_536_000)];
+    let (number, factor) = UNITS.iter().find_map(|(unit, factor)| Some((age.strip_suffix(*unit)?, factor)))?;
+    number.split('.').next()?.parse::<u64>().ok()?.checked_mul(*factor)
 }
 
 /// Since nautilus its map is a summary, with the names of those in the quorum beside it.
@@ -67,8 +81,10 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     named.fsid = text_of(node, "fsid");
     named.monmap_epoch = whole_of(&map, "epoch");
     named.election_epoch = whole_of(node, "election_epoch");
-    if whole_of(&map, "num_mons")? != named.mons.len() as u64 {
-        return Some(Err(node.error(hint::of_json(node))));
+    named.quorum_age = whole_of(node, "quorum_age");
+    let size = whole_of(&map, "num_mons")? as usize;
+    if size != named.mons.len() {
+        return Some(Ok(Answer::without_scenario(vec![named.partial_quorum(size)], node.error(hint::of_json(node)))));
     }
     named.answer()
 }

@@ -1,9 +1,9 @@
 //! Ceph's JSON. It has many fields; only those that matter here are read.
 
-use super::{Import, Location, Member, build, hint, strategy};
+use super::{ClusterState, Location, Member, hint, strategy};
 use crate::mon::{Rank, RankSet};
+use crate::scenario::Edition;
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value};
-use crate::scenario::{Edition, Scenario};
 use crate::text::Phrase;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,26 +25,27 @@ pub(crate) fn recognise(value: &Value) -> Kind {
     }
 }
 
-pub(crate) fn read(value: &Value) -> Result<Scenario, DocError> {
-    let doc = Node::root(value);
-    match doc.get("monmap") {
-        _ if doc.get("mons").is_some() => monmap(&doc, &doc, "ceph mon dump"),
-        Some(map) if map.get("mons").is_some() => {
-            let command = if doc.get("quorum_names").is_some() && doc.get("health").is_none() {
-                "ceph quorum_status"
-            } else if doc.get("state").is_some() && doc.get("rank").is_some() {
-                "ceph tell mon.X mon_status"
-            } else {
-                "ceph status"
-            };
-            monmap(&doc, &map, command)
-        }
-        _ => Err(doc.locate(DocError::new(value.at, hint::of_json(&doc)))),
-    }
+/// Explains JSON that lists no monitors.
+pub(crate) fn refusal(value: &Value) -> DocError {
+    DocError::new(value.at, hint::of_json(&Node::root(value)))
 }
 
-fn monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<Scenario, DocError> {
-    let mut import = Import { command, ..Import::default() };
+pub(crate) fn state(doc: &Node<'_>) -> Result<ClusterState, DocError> {
+    if doc.get("mons").is_some() {
+        return monmap(doc, doc, "ceph mon dump");
+    }
+    let command = if doc.get("quorum_names").is_some() && doc.get("health").is_none() {
+        "ceph quorum_status"
+    } else if doc.get("state").is_some() && doc.get("rank").is_some() {
+        "ceph tell mon.X mon_status"
+    } else {
+        "ceph status"
+    };
+    monmap(doc, &doc.need("monmap")?, command)
+}
+
+fn monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<ClusterState, DocError> {
+    let mut import = ClusterState { command, ..ClusterState::default() };
     import.monmap_epoch = import.whole(map, "epoch");
     import.election_epoch = import.whole(doc, "election_epoch");
     if let Some(node) = map.get("election_strategy") {
@@ -80,10 +81,11 @@ fn monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<Scena
     if import.as_now.unwrap_or(looks) && import.quorum.is_none_or(RankSet::is_empty) {
         import.quorum = Some(seen(doc, &mut import));
     }
-    build(import).map_err(|error| map.locate(error))
+    import.quorum_age = doc.get("quorum_age").and_then(|age| age.as_number()?.as_whole());
+    Ok(import)
 }
 
-impl Import {
+impl ClusterState {
     fn text(&mut self, of: &Node<'_>, name: &str) -> Option<String> {
         let text = of.get(name)?.as_text().map(str::to_owned);
         self.if_read(name, text)
@@ -104,7 +106,7 @@ impl Import {
 }
 
 /// Whom a monitor without a quorum has seen, itself included.
-fn seen(doc: &Node<'_>, import: &mut Import) -> RankSet {
+fn seen(doc: &Node<'_>, import: &mut ClusterState) -> RankSet {
     let mut names = import.names(doc, "outside_quorum");
     names.push(',');
     names += &import.text(doc, "name").unwrap_or_default();
@@ -112,7 +114,7 @@ fn seen(doc: &Node<'_>, import: &mut Import) -> RankSet {
     names.split(',').filter_map(place).map(|place| Rank(place as u8)).collect()
 }
 
-fn members(mons: &Node<'_>, import: &mut Import) -> Result<Vec<Member>, DocError> {
+fn members(mons: &Node<'_>, import: &mut ClusterState) -> Result<Vec<Member>, DocError> {
     let Data::List(list) = &mons.value.data else {
         return Err(mons.expected(Phrase::PrintedMons));
     };

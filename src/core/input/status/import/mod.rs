@@ -1,15 +1,12 @@
-//! What Ceph printed, as a scenario: the monmap becomes the cluster, as it is now.
+//! The state of a cluster as one command printed it, and the scenario that simulates it.
 
 pub(crate) mod hint;
-pub(crate) mod inside;
 mod json;
 mod place;
 mod text;
 
-pub(crate) use hint::of_text;
-pub(crate) use json::{Kind, read, recognise};
+pub(crate) use json::{Kind, recognise, refusal, state};
 use place::Location;
-pub(crate) use text::read as read_text;
 pub(crate) use text::{one_dump, stat};
 
 use crate::mon::{MonId, RankSet, Release};
@@ -20,8 +17,9 @@ use crate::scenario::{
 };
 use crate::text::{Phrase, Said};
 
+/// Whatever the output does not state is `None` or empty.
 #[derive(Default)]
-pub(crate) struct Import {
+pub(crate) struct ClusterState {
     /// The command, as a person would type it; one of `COMMANDS`.
     pub(crate) command: &'static str,
     pub(crate) monmap_epoch: Option<u64>,
@@ -45,11 +43,16 @@ pub(crate) struct Import {
     pub(crate) is_quorum_assumed: bool,
     /// `None`: as it is now if it names a quorum.
     pub(crate) as_now: Option<bool>,
+    pub(crate) quorum_age: Option<u64>,
+    /// The output gives neither the election strategy nor the ranks of monitors that are out of quorum.
+    pub(crate) is_summary: bool,
+    /// Why no scenario can be derived from it, although what it states is valid.
+    pub(crate) obstacle: Option<Said>,
     pub(crate) mons: Vec<Member>,
     pub(crate) remarks: Vec<Said>,
 }
 
-impl Import {
+impl ClusterState {
     fn unread(&mut self, name: &str) {
         self.remarks.push(Phrase::PrintedUnread.with("name", name));
     }
@@ -73,7 +76,7 @@ impl Import {
 
 #[derive(Clone, Default)]
 pub(crate) struct Member {
-    name: String,
+    pub(crate) name: String,
     pub(crate) addr: String,
     /// Is its address printed as nautilus and later releases do it?
     of_nautilus: bool,
@@ -94,7 +97,7 @@ impl Member {
 }
 
 /// Makes the scenario. Errors have no place yet: they concern the whole.
-pub(crate) fn build(mut import: Import) -> Result<Scenario, DocError> {
+pub(crate) fn build(mut import: ClusterState) -> Result<Scenario, DocError> {
     import.guess_edition();
     if import.mons.is_empty() || import.mons.len() as u64 > limits::MONS_MAX {
         return refuse(Phrase::PrintedCount.with("count", import.mons.len() as u64).with("most", limits::MONS_MAX));
@@ -175,7 +178,7 @@ pub(crate) fn build(mut import: Import) -> Result<Scenario, DocError> {
 }
 
 /// The release that the map asks for; one that came after this program counts as the newest it knows.
-fn least_release(import: &mut Import) -> Option<Release> {
+fn least_release(import: &mut ClusterState) -> Option<Release> {
     let number = import.min_release;
     if number == 0 {
         return None;
@@ -221,7 +224,7 @@ fn check_members(monitors: &[MonSpec]) -> Result<(), Said> {
 
 /// The address to show of what Ceph prints: the old protocol's if there is one, without its nonce.
 /// `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]` and `10.0.0.1:6789/0` both become `10.0.0.1:6789`.
-fn plain_addr(printed: &str) -> String {
+pub(crate) fn plain_addr(printed: &str) -> String {
     let inner = match printed.strip_prefix('[') {
         Some(rest) if rest.starts_with('v') => rest.trim_end_matches(']'),
         _ => printed,

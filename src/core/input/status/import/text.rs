@@ -2,66 +2,24 @@
 //! `ceph status`, too).
 
 use super::hint::instead;
-use super::{Import, Location, Member, build, strategy};
+use super::{ClusterState, Location, Member, strategy};
 use crate::mon::{Rank, RankSet};
-use crate::scenario::syntax::{DocError, Place};
-use crate::scenario::{Edition, Scenario, addr_key};
+use crate::scenario::{Edition, addr_key};
 use crate::text::{Phrase, Said};
 
-pub(crate) fn read(text: &str) -> Option<Result<Scenario, DocError>> {
-    let (line, import) = stat(text).or_else(|| dump(text))?;
-    let place = Place { line, column: 1 };
-    let import = import.map_err(|said| DocError::new(place, said));
-    Some(import.and_then(|import| build(import).map_err(|error| error.at(place))))
-}
-
-pub(crate) type Found = Option<(u32, Result<Import, Said>)>;
-
-/// The newest of the maps in a text: `ceph mon dump` can print older ones, too.
-fn dump(text: &str) -> Found {
-    let begins = |line: &str| line.trim().strip_prefix("epoch ").is_some_and(|epoch| epoch.parse::<u64>().is_ok());
-    let starts: Vec<usize> = text.lines().enumerate().filter(|(_, line)| begins(line)).map(|(nth, _)| nth).collect();
-    if starts.len() < 2 {
-        return one_dump(text);
-    }
-    let lines: Vec<&str> = text.lines().collect();
-    let ends = starts.iter().skip(1).copied().chain([lines.len()]);
-    let maps = starts.iter().zip(ends).filter_map(|(from, to)| {
-        let (line, import) = one_dump(&lines[*from..to].join("\n"))?;
-        Some((line + *from as u32, import))
-    });
-    let epoch = |import: &Result<Import, Said>| import.as_ref().ok().and_then(|import| import.monmap_epoch);
-    let (mut newest, mut count): (Found, u64) = (None, 0);
-    for map in maps {
-        count += 1;
-        newest = match newest {
-            Some(best) if epoch(&map.1) <= epoch(&best.1) => Some(best),
-            _ => Some(map),
-        };
-    }
-    let (line, mut import) = newest?;
-    if let Ok(import) = &mut import
-        && count > 1
-    {
-        let epoch = import.monmap_epoch.unwrap_or_default();
-        import.remarks.push(Phrase::PrintedNewest.with("count", count).with("epoch", epoch));
-    }
-    Some((line, import))
-}
+type Found = Option<Result<ClusterState, Said>>;
 
 /// `0: 10.0.0.1:6789/0 mon.a` and what stands around such lines.
 pub(crate) fn one_dump(text: &str) -> Found {
-    let mut import = Import { command: "ceph mon dump", ..Import::default() };
-    let mut first = None;
+    let mut import = ClusterState { command: "ceph mon dump", ..ClusterState::default() };
     let mut refused = None;
-    for (index, line) in text.lines().enumerate() {
+    for line in text.lines() {
         let line = line.trim();
         let after = |name: &str| line.strip_prefix(name)?.trim_start_matches(':').trim().split(' ').next();
         if let Some((rank, member)) = dump_line(line, &mut import) {
-            first.get_or_insert(index as u32 + 1);
             if rank != import.mons.len() {
                 let order = Phrase::PrintedRankOrder.with("expected", import.mons.len() as u64);
-                return Some((index as u32 + 1, Err(order.with("found", rank as u64))));
+                return Some(Err(order.with("found", rank as u64)));
             }
             import.mons.push(member);
         } else if let Some(word) = after("epoch ") {
@@ -70,7 +28,7 @@ pub(crate) fn one_dump(text: &str) -> Found {
             import.edition = Edition::Modern;
             match import.number("election_strategy", word).map(strategy) {
                 Some(Ok(known)) => import.strategy = known,
-                Some(Err(said)) => refused = Some((index as u32 + 1, Err(said))),
+                Some(Err(said)) => refused = Some(Err(said)),
                 None => {}
             }
         } else if let Some(names) = line.strip_prefix("disallowed_leaders ") {
@@ -87,10 +45,10 @@ pub(crate) fn one_dump(text: &str) -> Found {
             import.fsid = Some(fsid.to_owned());
         }
     }
-    refused.or(Some((first?, Ok(import))))
+    refused.or((!import.mons.is_empty()).then_some(Ok(import)))
 }
 
-fn dump_line(line: &str, import: &mut Import) -> Option<(usize, Member)> {
+fn dump_line(line: &str, import: &mut ClusterState) -> Option<(usize, Member)> {
     let (rank, rest) = line.split_once(": ")?;
     let rank = rank.parse().ok()?;
     let (addr, rest) = rest.split_once(" mon.")?;
@@ -108,7 +66,7 @@ fn dump_line(line: &str, import: &mut Import) -> Option<(usize, Member)> {
     Some((rank, member))
 }
 
-impl Import {
+impl ClusterState {
     fn number(&mut self, name: &str, word: &str) -> Option<u64> {
         self.if_read(name, word.trim().parse().ok())
     }
@@ -118,8 +76,7 @@ impl Import {
 pub(crate) fn stat(text: &str) -> Found {
     let (before, rest) = text.split_once(" mons at {")?;
     let (inside, after) = rest.split_once('}')?;
-    let line = before.lines().count().max(1) as u32;
-    let mut import = Import { command: "ceph mon stat", ..Import::default() };
+    let mut import = ClusterState { command: "ceph mon stat", is_summary: true, ..ClusterState::default() };
     if after.trim_start().starts_with("removed_ranks") {
         import.edition = Edition::Modern;
     }
@@ -133,16 +90,20 @@ pub(crate) fn stat(text: &str) -> Found {
     for entry in split_outside_brackets(inside) {
         let Some((name, addr)) = entry.split_once('=') else {
             let found = Phrase::DocWord.with("word", entry);
-            return Some((line, Err(Phrase::DocExpected.with("expected", Phrase::PrintedMember).with("found", found))));
+            return Some(Err(Phrase::DocExpected.with("expected", Phrase::PrintedMember).with("found", found)));
         };
         listed.push(Member::new(name.trim(), addr.trim()));
     }
-    Some((line, in_rank_order(&mut import, listed, after).map(|()| import)))
+    if before.rsplit(' ').next().and_then(|count| count.parse().ok()).is_some_and(|count: usize| count > listed.len()) {
+        return Some(Err(Phrase::PrintedCutOff.into()));
+    }
+    in_rank_order(&mut import, listed, after);
+    Some(Ok(import))
 }
 
 /// This form is sorted by name. The quorum says who has which rank; the ranks that are left go to the others in
 /// order of their addresses, as luminous gives them.
-fn in_rank_order(import: &mut Import, mut listed: Vec<Member>, after: &str) -> Result<(), Said> {
+fn in_rank_order(import: &mut ClusterState, mut listed: Vec<Member>, after: &str) {
     let quorum = after.split_once("quorum ").map(|(_, quorum)| quorum);
     let mut words = quorum.unwrap_or_default().split_whitespace();
     let (ranks, names) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
@@ -171,13 +132,12 @@ fn in_rank_order(import: &mut Import, mut listed: Vec<Member>, after: &str) -> R
         import.leader.clone_from(&member.name);
     }
     if disallowed || leader.is_some_and(|leader| set.first().is_some_and(|first| first.index() != leader)) {
-        return Err(instead(Phrase::PrintedNotClassic.into()));
+        import.obstacle = Some(instead(Phrase::PrintedNotClassic.into()));
     }
     import.guess_edition();
     if import.edition == Edition::Modern {
         import.remarks.push(Phrase::PrintedGuessed.with("command", import.command));
     }
-    Ok(())
 }
 
 fn number_after(text: &str, words: &str) -> Option<u64> {

@@ -1,0 +1,73 @@
+//! Streams files and folders through the core's reader, for `why` and `run --log`.
+
+use std::io::{self, ErrorKind, Read};
+use std::path::{Path, PathBuf};
+
+use monscope_core::input::{Assumed, Input, Instant, Reader, Window};
+
+use crate::error::Error;
+use crate::input;
+use crate::progress::Progress;
+
+const CHUNK_BYTES: usize = 256 << 10;
+
+pub(crate) struct Loaded {
+    pub input: Input,
+    /// Like grep, reading continues after a file that cannot be opened.
+    pub errors: Vec<Error>,
+    pub files_read: usize,
+}
+
+pub(crate) fn load(inputs: &[PathBuf], zone: i64, window: Window) -> Loaded {
+    let (mut paths, mut errors) = (Vec::new(), Vec::new());
+    for path in inputs {
+        match input::expand_folder(path) {
+            Ok(files) => paths.extend(files),
+            Err(error) => errors.push(error),
+        }
+    }
+    let progress = if paths.iter().any(|path| input::prompt(path, "status output or a monitor log")) {
+        Progress::hidden()
+    } else {
+        Progress::start("Reading", paths.iter().map(|path| input::file_size(path)).sum())
+    };
+    let mut reader = Reader::new(Assumed { year: assumed_year(&paths), zone }, window);
+    let folder = common_folder(&paths);
+    let mut files_read = 0;
+    for path in &paths {
+        match feed(&mut reader, path, &input::label(path.strip_prefix(&folder).unwrap_or(path)), &progress) {
+            Ok(()) => files_read += 1,
+            Err(error) => errors.push(Error::read(path, error)),
+        }
+    }
+    Loaded { input: reader.finish(), errors, files_read }
+}
+
+fn feed(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io::Result<()> {
+    let mut file = input::open(path)?;
+    let mut chunk = vec![0; CHUNK_BYTES];
+    reader.begin(name);
+    loop {
+        match file.read(&mut chunk) {
+            Ok(0) => return Ok(()),
+            Ok(length) => reader.feed(&chunk[..length]),
+            Err(error) if error.kind() == ErrorKind::Interrupted => {}
+            Err(error) => return Err(error),
+        }
+        progress.set(reader.progress().bytes);
+    }
+}
+
+/// Files are named relative to this folder, which keeps the lines of evidence short.
+fn common_folder(paths: &[PathBuf]) -> PathBuf {
+    let mut candidates = paths.first().into_iter().flat_map(|path| path.ancestors().skip(1));
+    candidates.find(|folder| paths.iter().all(|path| path.starts_with(folder))).map(Path::to_owned).unwrap_or_default()
+}
+
+/// Syslog timestamps have no year, so use the year in which the newest file was last modified.
+#[allow(clippy::disallowed_types, reason = "file times do not affect a simulation")]
+fn assumed_year(paths: &[PathBuf]) -> i64 {
+    let modified = paths.iter().filter_map(|path| path.metadata().ok()?.modified().ok()).max();
+    let since_epoch = modified.unwrap_or_else(std::time::SystemTime::now).duration_since(std::time::UNIX_EPOCH);
+    Instant(since_epoch.map_or(0, |duration| duration.as_micros() as i64)).year()
+}

@@ -1,0 +1,200 @@
+//! `monscope why`: diagnoses a cluster from its status output and logs.
+
+mod markdown;
+mod text;
+
+use std::io::{self, IsTerminal};
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use monscope_core::diagnosis::{self, Confidence, Method, Options, QuorumState, Quote, Severity};
+use monscope_core::input::{Input, Instant, Window};
+use monscope_core::text::{Lang, Phrase};
+
+use crate::error::{Error, Result};
+use crate::evidence::{self, Loaded};
+use crate::{output, values};
+
+const AFTER_HELP: &str = "\
+Examples:
+  timeout 10 ceph daemon mon.a mon_status | monscope why
+  monscope why mon_status.*.txt /var/log/ceph
+  monscope why evidence.tar.gz --since '2026-03-01 14:00' --format markdown --anonymize
+
+Run `monscope why` without arguments to see what to collect.
+
+Exit status: 0 if the input shows a quorum, 1 if it does not, 2 if a file cannot be opened or no input is usable.";
+
+#[derive(clap::Args)]
+#[command(after_help = AFTER_HELP)]
+pub(crate) struct Args {
+    /// Status output and logs from one cluster: files, folders, .gz and .tar.gz, or - for standard input
+    #[arg(value_name = "FILE|DIR")]
+    inputs: Vec<PathBuf>,
+
+    /// How to print the report
+    #[arg(long, value_enum, default_value = "text")]
+    format: Format,
+
+    /// Ignore log lines before this time, such as 2026-03-01 or '2026-03-01 14:00'
+    #[arg(long, value_name = "TIME")]
+    since: Option<String>,
+
+    /// Ignore log lines after this time; a date alone includes that day
+    #[arg(long, value_name = "TIME")]
+    until: Option<String>,
+
+    /// Time zone of the report, and of times that name none, such as +02:00 [default: UTC]
+    #[arg(long, value_parser = values::parse_zone, allow_hyphen_values = true)]
+    zone: Option<i64>,
+
+    /// Replace names, addresses and fsids, and quote only Ceph's fixed words, for a public ticket
+    #[arg(long)]
+    anonymize: bool,
+
+    /// Print commands for this installation [default: detected from the input]
+    #[arg(long, value_enum)]
+    install: Option<Install>,
+
+    /// Kubernetes namespace of Rook [default: detected from the input, or rook-ceph]
+    #[arg(long, value_name = "NAME")]
+    namespace: Option<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+enum Format {
+    Text,
+    Json,
+    Markdown,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Install {
+    Packages,
+    Cephadm,
+    Rook,
+    Microceph,
+    Proxmox,
+}
+
+pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
+    let zone = args.zone.unwrap_or_default();
+    let window = window(args, zone)?;
+    if args.inputs.is_empty() && io::stdin().is_terminal() {
+        text::collection_guide(&diagnosis::collection_steps(&options(args, Options::default(), lang)?), lang)
+            .print()?;
+        return Ok(ExitCode::from(Error::STATUS));
+    }
+    let stdin = [PathBuf::from("-")];
+    let Loaded { mut input, errors, files_read } =
+        evidence::load(if args.inputs.is_empty() { &stdin } else { &args.inputs }, zone, window);
+    errors.iter().for_each(|error| _ = error.report());
+    if input.evidence.is_empty() {
+        return if files_read == 0 { Ok(ExitCode::from(Error::STATUS)) } else { Err(unusable(&input, window, lang)) };
+    }
+    if args.anonymize {
+        input.evidence.anonymize();
+    }
+    let options = options(args, Options::new(&input.evidence, lang), lang)?;
+    let mut report = diagnosis::diagnose(&input.evidence, &options);
+    // The scenario and the remarks have the real names.
+    if !args.anonymize {
+        input.cluster.iter().for_each(|cluster| report.predict(&cluster.scenario, lang));
+        report.notes.extend(input.assumptions().map(|note| note.text(lang)));
+    }
+    match args.format {
+        Format::Text => text::render(&report, lang).print()?,
+        Format::Markdown => output::print_raw(markdown::render(&report, lang).as_bytes())?,
+        Format::Json => {
+            let json = serde_json::to_string_pretty(&report).unwrap_or_default() + "\n";
+            output::print_raw(output::escape_lines(&json).as_bytes())?;
+        }
+    }
+    // After the report, so that the verdict is the first line in a terminal.
+    for (file, problem) in &input.problems {
+        output::warn(format!("{file}: {}", problem.text(lang)));
+    }
+    let has_quorum = report.quorum.state == QuorumState::Shown;
+    Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::STATUS }))
+}
+
+fn options(args: &Args, mut options: Options, lang: Lang) -> Result<Options> {
+    (options.lang, options.zone) = (lang, args.zone.unwrap_or_default());
+    options.install.method = match args.install {
+        None if args.namespace.is_some() => Method::Rook,
+        None => options.install.method,
+        Some(Install::Rook) => Method::Rook,
+        Some(_) if args.namespace.is_some() => {
+            return Err(Error::new("`--namespace` applies only to `--install rook`"));
+        }
+        Some(Install::Packages) => Method::Packages,
+        Some(Install::Cephadm) => Method::Cephadm,
+        Some(Install::Microceph) => Method::MicroCeph,
+        Some(Install::Proxmox) => Method::Proxmox,
+    };
+    if args.namespace.is_some() && !args.anonymize {
+        options.install.namespace.clone_from(&args.namespace);
+    }
+    Ok(options)
+}
+
+fn window(args: &Args, zone: i64) -> Result<Window> {
+    const DAY_US: i64 = 86_400_000_000;
+    let parse = |option: &str, text: &Option<String>| {
+        let parse = |text: &String| {
+            Instant::parse(text, zone).ok_or_else(|| {
+                Error::new(format!("invalid time `{text}` for `{option}`"))
+                    .help("use a date or a date and time, such as `2026-03-01` or `2026-03-01T14:00:00+02:00`")
+            })
+        };
+        text.as_ref().map(parse).transpose()
+    };
+    let mut window = Window::default();
+    window.since = parse("--since", &args.since)?;
+    let is_date = args.until.as_ref().is_some_and(|text| !text.contains(':'));
+    window.until = parse("--until", &args.until)?.map(|until| if is_date { until.plus(DAY_US - 1) } else { until });
+    if window.since.zip(window.until).is_some_and(|(since, until)| since > until) {
+        return Err(Error::new("`--since` is later than `--until`"));
+    }
+    Ok(window)
+}
+
+fn unusable(input: &Input, window: Window, lang: Lang) -> Error {
+    let mut problems = input.problems.iter().map(|(file, problem)| format!("{file}: {}", problem.text(lang)));
+    let Some(last) = problems.next_back() else {
+        let scope = if window == Window::default() { "" } else { " between `--since` and `--until`" };
+        return Error::new(format!("the input says nothing about Ceph monitors{scope}"))
+            .help("run `monscope why` without arguments to see what to collect");
+    };
+    problems.for_each(output::error);
+    Error::new(last)
+}
+
+fn severity_label(severity: Severity, lang: Lang) -> &'static str {
+    lang.say(match severity {
+        Severity::Error => Phrase::ReportError,
+        Severity::Warning => Phrase::ReportWarning,
+        _ => Phrase::ReportNote,
+    })
+}
+
+fn confidence_label(confidence: Confidence, lang: Lang) -> &'static str {
+    lang.say(match confidence {
+        Confidence::Observed => Phrase::ReportObserved,
+        Confidence::Inferred => Phrase::ReportInferred,
+        _ => Phrase::ReportPossible,
+    })
+}
+
+/// `ceph-mon.c.log:212`
+fn location(quote: &Quote) -> String {
+    quote.line.map_or_else(|| quote.file.clone(), |line| format!("{}:{line}", quote.file))
+}
+
+fn repetitions(quote: &Quote, lang: Lang) -> Option<String> {
+    (quote.count > 1).then(|| Phrase::ReportTimes.with("count", u64::from(quote.count)).text(lang))
+}
+
+fn has_no_fault(report: &diagnosis::Report) -> bool {
+    !report.quorum.members.is_empty() && report.findings.iter().all(|finding| finding.severity == Severity::Note)
+}

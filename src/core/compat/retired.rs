@@ -1,0 +1,48 @@
+//! Released phrases that the diagnosis no longer uses. Each stands for its closest successor.
+
+use crate::text::Phrase;
+
+macro_rules! retired {
+    ($($successor:ident: $($name:ident)+;)+) => {
+        #[doc(hidden)]
+        #[allow(non_upper_case_globals, reason = "released names")]
+        impl Phrase {
+            $($(
+                #[deprecated(note = "the diagnosis no longer uses this phrase")]
+                pub const $name: Self = Self::$successor;
+            )+)+
+        }
+    };
+}
+
+retired! {
+    SummaryMinority: DiagnosisAlone DiagnosisFew;
+    DiagnosisUnsaid: DiagnosisNobody;
+    SummaryQuorum: DiagnosisBestHeard DiagnosisLowest DiagnosisLowestAllowed DiagnosisSeat;
+    DiagnosisCure: DiagnosisWouldLead DiagnosisWouldLeadAlone;
+    AddressChanged: DiagnosisAnotherAddress;
+    WrongFsid: DiagnosisAnotherCluster;
+    Joining: DiagnosisNotInMap;
+    StaleMonmap: DiagnosisOlderMap;
+    OwnCluster: DiagnosisOwnMap;
+    TooOld: DiagnosisTooOld;
+    Synchronizing: DiagnosisCopies DiagnosisSynchronizing;
+    LeftElection: DiagnosisLeft;
+    Unreachable: DiagnosisProbing;
+    NoLeader: DiagnosisElecting DiagnosisStuck;
+    NoLeaderProbing: DiagnosisPorts;
+    StepAskEach: CheckHangs DiagnosisAskEach;
+    StepStart: CheckStart DiagnosisBack DiagnosisBackSoon;
+    StepStartIfDown: DiagnosisStartAll DiagnosisStartAny DiagnosisStartEither DiagnosisStartSome;
+    StepService: CheckRuns LogsCheckHost;
+    StepReadLog: CheckBefore LogsCheckProcess;
+    StepAsk: CheckSees LogsCheckNetwork;
+    StepConfirmQuorum: CheckQuorum;
+    StepOkToStop: CheckStop;
+    StepClock: LogsCheckClock;
+    StepDiskSpace: LogsCheckDisk;
+    StepFsid: LogsCheckFsid;
+    StepLink: LogsCheckLink;
+    StepMemory: LogsCheckMemory;
+    StepLoad: LogsCheckStore;
+}

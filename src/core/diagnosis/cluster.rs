@@ -1,0 +1,134 @@
+//! Combines the observations into one picture of the cluster, for the rules to examine.
+
+use std::collections::BTreeSet;
+
+use super::monitor::{Monitor, is_cleared, latest};
+use super::quorum::{self, Claim, Inputs, QuorumState, Verdict};
+use crate::input::logs::Instant;
+use crate::input::observation::{Fact, Message, Monmap, Observation, unnamed_rank};
+
+/// Damaged input can name any number of monitors.
+const MAX_MONITORS: usize = 64;
+
+pub(super) struct Cluster<'a> {
+    pub all: &'a [Observation],
+    pub monmap: Option<&'a Monmap>,
+    /// The members of the monmap first.
+    pub monitors: Vec<Monitor<'a>>,
+    pub verdict: Verdict<'a>,
+    pub logs_end: Option<Instant>,
+}
+
+impl<'a> Cluster<'a> {
+    pub fn new(all: &'a [Observation]) -> Self {
+        let monmap = choose_monmap(all);
+        let mut names: Vec<&str> = Vec::new();
+        let members = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
+        let others: BTreeSet<&String> = all.iter().flat_map(|observation| &observation.monitors).collect();
+        for name in members.chain(others) {
+            if !names.contains(&name.as_str()) && names.len() < MAX_MONITORS {
+                names.push(name);
+            }
+        }
+        let mut monitors: Vec<Monitor<'a>> = names.into_iter().map(|name| Monitor::new(name, all)).collect();
+        let logs_end = all.iter().filter(|it| !it.is(Message::ClientTimeout)).filter_map(Observation::at).max();
+        let names = monitors.iter().map(|monitor| monitor.name);
+        let strays = names.filter(|name| !quorum::own_cluster_evidence(name, all).is_empty()).collect();
+        let verdict = quorum::decide(&Inputs { all, monitors: &monitors, monmap, logs_end, strays });
+        let claim = verdict.last.as_ref().filter(|claim| verdict.is_current && !claim.members.is_empty());
+        for monitor in &mut monitors {
+            monitor.in_quorum = match claim {
+                Some(claim) if !monitor.name.is_empty() => Some(claim.contains(monitor.name)),
+                _ => own_membership(monitor, all),
+            };
+        }
+        Self { all, monmap, monitors, verdict, logs_end }
+    }
+
+    /// The quorum that says who is in and who is out.
+    pub fn quorum(&self) -> Option<&Claim<'a>> {
+        self.verdict.last.as_ref().filter(|claim| self.verdict.is_current && !claim.members.is_empty())
+    }
+
+    pub fn has_quorum(&self) -> bool {
+        self.verdict.state == QuorumState::Shown
+    }
+
+    pub fn size(&self) -> Option<usize> {
+        self.verdict.last.as_ref().and_then(|claim| claim.size).or(self.monmap.map(|monmap| monmap.members.len()))
+    }
+
+    /// `None` if no monmap is known.
+    pub fn is_member(&self, name: &str) -> Option<bool> {
+        self.monmap.filter(|_| !name.is_empty() && unnamed_rank(name).is_none()).map(|it| it.member(name).is_some())
+    }
+
+    pub fn address(&self, name: &str) -> Option<&'a str> {
+        let ours =
+            |monmap: &&Monmap| self.monmap.is_some_and(|ours| ours.epoch.is_none() || ours.epoch == monmap.epoch);
+        let mut monmaps = self.monmap.into_iter().chain(self.all.iter().filter_map(Observation::monmap).filter(ours));
+        monmaps.find_map(|monmap| monmap.member(name)?.address.as_deref())
+    }
+
+    pub fn fsid(&self) -> Option<&'a str> {
+        let logged = || latest(self.all.iter().filter(|it| it.is(Message::Fsid)))?.value();
+        self.monmap.and_then(|monmap| monmap.fsid.as_deref()).or_else(logged)
+    }
+
+    /// The lines of status output that give the overall health, such as `HEALTH_WARN`.
+    pub fn health_lines(&self) -> impl Iterator<Item = &'a Observation> {
+        self.all.iter().filter(|it| matches!(it.fact, Fact::Quorum(_)) && it.source.summary == "HEALTH_")
+    }
+
+    /// Whether a logged message is among the last of the logs. A line without a timestamp always is.
+    pub fn is_recent(&self, observation: &Observation, within_us: i64) -> bool {
+        observation.at().zip(self.logs_end).is_none_or(|(at, end)| end.since(at) <= within_us)
+    }
+}
+
+/// What a monitor's own evidence says, when no quorum lists its members.
+fn own_membership(monitor: &Monitor<'_>, all: &[Observation]) -> Option<bool> {
+    if monitor.is_stopped() || monitor.outside_state().is_some() {
+        return Some(false);
+    }
+    let mark = latest(monitor.messages(&[Message::OutOfQuorum, Message::BackInQuorum]).into_iter());
+    let is_over = |mark: &Observation| {
+        is_cleared(all, mark, "MON_DOWN") || monitor.last_joined.is_some_and(|election| election.is_after(mark))
+    };
+    match monitor.state() {
+        Some((seen, state)) if state.in_quorum() && mark.is_none_or(|mark| !mark.is_after(seen)) => Some(true),
+        _ => mark.filter(|mark| !is_over(mark)).map(|mark| mark.is(Message::BackInQuorum)),
+    }
+}
+
+/// The monmap of the cluster that most outputs belong to: the newest, and of those the most detailed.
+fn choose_monmap(all: &[Observation]) -> Option<&Monmap> {
+    let monmaps = || all.iter().filter_map(|it| Some((it, it.monmap().filter(|monmap| !monmap.members.is_empty())?)));
+    let support = |monmap: &Monmap| {
+        let same =
+            monmaps().filter(|(_, other)| other.fsid.is_none() || monmap.fsid.is_none() || other.fsid == monmap.fsid);
+        let weight = |(observation, other): (&Observation, &Monmap)| match observation.fact {
+            Fact::Quorum(_) => 2 * observation.monitors.len(),
+            _ => usize::from(other.epoch != Some(0)),
+        };
+        same.map(weight).sum::<usize>()
+    };
+    let with_fsid = monmaps().filter(|(_, monmap)| monmap.fsid.is_some() && !quorum::is_own_cluster(monmap, all));
+    let fsid = with_fsid.rev().max_by_key(|(_, monmap)| support(monmap)).and_then(|(_, monmap)| monmap.fsid.as_ref());
+    let candidates = || {
+        monmaps().filter(|(_, it)| (it.fsid.is_none() || it.fsid.as_ref() == fsid) && !quorum::is_own_cluster(it, all))
+    };
+    let newest = candidates().max_by_key(|(observation, monmap)| {
+        (monmap.epoch, observation.period.is_none(), matches!(observation.fact, Fact::Quorum(_)), monmap.is_ranked)
+    })?;
+    // `ceph status` prints no epoch, but is newer than a monmap in the logs or of a monitor that is out of quorum.
+    let has_other_members = |monmap: &Monmap| {
+        monmap.members.len() != newest.1.members.len()
+            || monmap.members.iter().any(|it| newest.1.member(&it.name).is_none())
+    };
+    let is_live =
+        |observation: &Observation| matches!(observation.fact, Fact::Quorum(_)) && observation.period.is_none();
+    let mut live = candidates().filter(|(observation, monmap)| is_live(observation) && monmap.epoch.is_none());
+    let live = live.rfind(|(_, monmap)| !is_live(newest.0) && has_other_members(monmap));
+    Some(live.unwrap_or(newest).1)
+}

@@ -1,0 +1,258 @@
+//! A finding in words, with its evidence and next steps.
+
+use std::mem::discriminant;
+
+use serde::Serialize;
+
+use super::cluster::Cluster;
+use super::report::Options;
+use super::rules::{Applies, Confidence, Detection, Match, Role, Scope, Severity, Step};
+use super::wording::{duration, names};
+use crate::input::logs::When;
+use crate::input::observation::{Fact, Message, Observation, Period};
+use crate::shell::{Command, Method, Target};
+use crate::text::{Lang, Phrase, Said};
+
+const MAX_QUOTES: usize = 3;
+/// Unrecognized errors are the only lead there is, so more of them are shown.
+const MAX_UNRECOGNIZED_QUOTES: usize = 6;
+/// The commands for further monitors would differ only in the name.
+const MAX_COMMAND_TARGETS: usize = 4;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Finding {
+    pub cause: &'static str,
+    pub severity: Severity,
+    pub confidence: Confidence,
+    pub monitors: Vec<String>,
+    /// One line that names the monitors and the cause.
+    pub title: String,
+    pub likely: Option<String>,
+    pub when: Option<Occurrence>,
+    pub evidence: Vec<Quote>,
+    /// Read-only steps come first.
+    pub next: Vec<NextStep>,
+    /// Whether it explains why its monitors are out of quorum.
+    #[serde(skip)]
+    pub(crate) is_explanation: bool,
+}
+
+impl Finding {
+    /// The title and the likely cause as running text.
+    pub fn sentences(&self, lang: Lang) -> String {
+        let mut title = self.title.clone();
+        if let Some(first) = title.get_mut(..1).filter(|_| !self.title.starts_with("mon.")) {
+            first.make_ascii_uppercase();
+        }
+        let title = Phrase::ReportSentence.with("text", title);
+        match &self.likely {
+            Some(likely) => Phrase::ReportSentences.with("first", title).with("second", likely).text(lang),
+            None => title.text(lang),
+        }
+    }
+}
+
+/// When the logs show it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Occurrence {
+    pub first: String,
+    pub last: String,
+    pub count: u32,
+    /// The mean time between repetitions.
+    pub period_ms: Option<u64>,
+    pub text: String,
+    #[serde(skip)]
+    pub(crate) span: When,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Quote {
+    pub file: String,
+    /// `None` if the file as a whole is the evidence.
+    pub line: Option<u64>,
+    pub text: String,
+    pub count: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct NextStep {
+    pub text: String,
+    pub commands: Vec<String>,
+    pub changes_cluster: bool,
+}
+
+/// Puts the results of the rules into words.
+pub(super) struct Writer<'a> {
+    pub cluster: &'a Cluster<'a>,
+    pub files: &'a [String],
+    pub options: &'a Options,
+}
+
+impl Writer<'_> {
+    pub fn finding(&self, (rule, detection): &Match<'_>) -> Finding {
+        let plural = rule.plural.filter(|_| detection.monitors.len() > 1);
+        let render = |phrase: Phrase| {
+            let time = detection.last_seen.map(|at| at.in_zone(self.options.zone)).unwrap_or_default();
+            let text = phrase.with("mons", names(&detection.monitors)).with("time", time);
+            detection
+                .values
+                .iter()
+                .fold(text, |text, (name, value)| text.with(name, value.clone()))
+                .text(self.options.lang)
+        };
+        Finding {
+            cause: rule.cause,
+            severity: rule.severity,
+            confidence: detection.confidence,
+            monitors: detection
+                .monitors
+                .iter()
+                .filter(|name| !name.is_empty())
+                .map(|name| (*name).to_owned())
+                .collect(),
+            title: render(detection.title.or(plural).unwrap_or(rule.title)),
+            likely: detection.likely.or(rule.likely).map(render),
+            when: self.occurrence(detection),
+            evidence: self.quotes(&detection.evidence),
+            next: self.steps(rule.steps, &detection.monitors, &detection.peers),
+            is_explanation: rule.role == Role::Explanation,
+        }
+    }
+
+    fn quotes(&self, evidence: &[&Observation]) -> Vec<Quote> {
+        let is_unrecognized = evidence.iter().any(|it| it.is(Message::Unrecognized));
+        let mut quotes: Vec<Quote> = Vec::new();
+        for observation in evidence {
+            let quote = self.quote(observation);
+            // The cluster log repeats the leader's log.
+            let is_copy = |known: &Quote| {
+                known.text == quote.text
+                    && observation.period.is_some()
+                    && matches!(observation.fact, Fact::Message(..))
+                    || (&known.file, known.line) == (&quote.file, quote.line)
+                        && (quote.line.is_some() || known.text == quote.text)
+            };
+            if !quotes.iter().any(is_copy) {
+                quotes.push(quote);
+            }
+        }
+        quotes.truncate(if is_unrecognized { MAX_UNRECOGNIZED_QUOTES } else { MAX_QUOTES });
+        quotes
+    }
+
+    pub fn quote(&self, observation: &Observation) -> Quote {
+        let source = &observation.source;
+        let text = match &observation.fact {
+            Fact::NoAnswer => self.options.lang.say(Phrase::ReportEmptyFile),
+            Fact::Message(Message::Unrecognized, _) if source.text.is_empty() => {
+                self.options.lang.say(Phrase::ReportWithheld)
+            }
+            _ if source.text.is_empty() => source.summary,
+            _ => &source.text,
+        };
+        Quote {
+            file: self.files.get(source.file).cloned().unwrap_or_default(),
+            line: (source.line > 0).then_some(source.line),
+            text: text.to_owned(),
+            count: if matches!(observation.fact, Fact::Message(..)) { observation.count } else { 1 },
+        }
+    }
+
+    /// The period of the strongest evidence that has a timestamp, and of other evidence of its kind.
+    fn occurrence(&self, detection: &Detection<'_>) -> Option<Occurrence> {
+        let first = detection.evidence.iter().find(|it| it.period.is_some())?;
+        let is_alike = |other: &&&Observation| match (&first.fact, &other.fact) {
+            (Fact::Message(own, _), Fact::Message(its, _)) => own == its,
+            (own, its) => discriminant(own) == discriminant(its),
+        };
+        let alike = || detection.evidence.iter().filter(is_alike);
+        let period = alike().filter_map(|it| it.period).reduce(Period::union)?;
+        // One election is evidence for the instant at which it ended.
+        let is_one_election = matches!(first.fact, Fact::Election(_)) && alike().count() == 1;
+        let period = if is_one_election { Period::at(period.last) } else { period };
+        let counts = alike().map(|it| it.count);
+        let count = if matches!(first.fact, Fact::Incident(_)) { counts.sum() } else { counts.max()? };
+        let mean_us = (count > 2).then(|| period.micros() / i64::from(count - 1)).filter(|mean| *mean >= 1_000_000);
+        let [from, to] = [period.first, period.last].map(|at| at.in_zone(self.options.zone));
+        let text: Said = match mean_us {
+            _ if from == to => Phrase::verbatim("{from}").into(),
+            Some(mean) => {
+                Phrase::ReportRepeated.with("count", u64::from(count)).with("span", duration(mean as f64 / 1e6))
+            }
+            None => Phrase::ReportPeriod.into(),
+        };
+        Some(Occurrence {
+            first: period.first.to_string(),
+            last: period.last.to_string(),
+            count,
+            period_ms: mean_us.map(|mean| mean.unsigned_abs() / 1_000),
+            text: text.with("from", from).with("to", to).text(self.options.lang),
+            span: When { from: period.first, to: period.last },
+        })
+    }
+
+    pub fn steps(&self, steps: &[Step], monitors: &[&str], peers: &[&str]) -> Vec<NextStep> {
+        // A quorum in the logs, or one with a member that has failed, may have ended since.
+        let has_quorum = self.cluster.has_quorum()
+            && self.cluster.quorum().is_some_and(|quorum| !quorum.is_logged())
+            && !self.cluster.monitors.iter().any(|monitor| monitor.in_quorum == Some(true) && monitor.is_stopped());
+        let applies =
+            |step: &&Step| step.applies == Applies::Always || has_quorum == (step.applies == Applies::WithQuorum);
+        let address = |name: &str| self.cluster.address(name);
+        let write = |step| next_step(step, monitors, peers, self.cluster.fsid(), &address, self.options);
+        steps.iter().filter(applies).map(write).collect()
+    }
+}
+
+pub(super) fn next_step<'a>(
+    step: &Step,
+    monitors: &[&str],
+    peers: &[&str],
+    fsid: Option<&str>,
+    address: &dyn Fn(&str) -> Option<&'a str>,
+    options: &Options,
+) -> NextStep {
+    // A finding about the whole cluster applies its steps to any monitor.
+    let subjects = if monitors.is_empty() { peers } else { monitors };
+    let targets = match step.scope {
+        Scope::Monitors => subjects,
+        Scope::Last => &subjects[subjects.len().saturating_sub(1)..],
+        Scope::Peers => peers,
+    };
+    let targets = if targets.is_empty() { &[""] } else { &targets[..targets.len().min(MAX_COMMAND_TARGETS)] };
+    let mut commands: Vec<String> = Vec::new();
+    for name in targets {
+        let target = Target::new(&options.install, name, fsid, address(name));
+        for line in step.commands.iter().flat_map(|command| command.lines(&target)) {
+            if !commands.contains(&line) {
+                commands.push(line);
+            }
+        }
+    }
+    let host: Said = match targets {
+        [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
+        _ => Phrase::ReportHost.with("mon", names(targets)),
+    };
+    let text = step
+        .text
+        .with("host", host)
+        .with("mon", names(targets))
+        .with("first", names(&subjects[..subjects.len().min(1)]));
+    let replaces_monitor =
+        step.commands.iter().any(|command| matches!(command, Command::Rebuild | Command::RestoreKey));
+    let remark = match options.install.method {
+        _ if commands.is_empty() && !step.commands.is_empty() => Some(Phrase::StepNoCommand),
+        Method::Cephadm if replaces_monitor => Some(Phrase::StepThenCephadm),
+        Method::Rook if replaces_monitor => Some(Phrase::StepThenRook),
+        _ => None,
+    };
+    let text = remark
+        .into_iter()
+        .fold(text, |text, remark| Phrase::ReportSentences.with("first", remark).with("second", text));
+    let changes_cluster = step.commands.iter().any(|command| command.changes_cluster());
+    NextStep { text: text.text(options.lang), commands, changes_cluster }
+}

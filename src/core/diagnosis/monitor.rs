@@ -1,0 +1,201 @@
+//! What the observations say about one monitor.
+
+use crate::input::logs::Instant;
+use crate::input::observation::{Answer, Fact, Message, Observation};
+use crate::mon::State;
+
+const SECOND_US: i64 = 1_000_000;
+/// A healthy monitor probes or elects for a few seconds at most.
+const MIN_STUCK_US: i64 = 20 * SECOND_US;
+/// A monitor can go on logging for so long after a fatal error.
+const MAX_EXIT_US: i64 = 30 * SECOND_US;
+/// The lines of one start are at most so far apart.
+const MAX_STARTUP_US: i64 = 2 * SECOND_US;
+
+/// The process ends after these messages.
+const FATAL: &[Message] = &[
+    Message::Terminated,
+    Message::Crashed,
+    Message::OutOfMemory,
+    Message::RestartLoop,
+    Message::Exited,
+    Message::DiskFull,
+    Message::StoreMissing,
+    Message::StoreCorrupt,
+    Message::StoreLocked,
+    Message::StoreForbidden,
+    Message::StoreUnreadable,
+    Message::AddressMissing,
+    Message::AddressInUse,
+    Message::BindFailed,
+    Message::NoAddress,
+    Message::BadMonHost,
+    Message::Removed,
+    Message::UpgradeTooFar,
+];
+
+pub(super) struct Monitor<'a> {
+    /// Empty if the input does not name the monitor.
+    pub name: &'a str,
+    /// The observations whose subject it is.
+    pub observations: Vec<&'a Observation>,
+    /// The last logged election that it was part of.
+    pub last_joined: Option<&'a Observation>,
+    /// `None` if the input does not say.
+    pub in_quorum: Option<bool>,
+}
+
+impl<'a> Monitor<'a> {
+    pub fn new(name: &'a str, all: &'a [Observation]) -> Self {
+        let is_subject = |it: &&Observation| match it.fact {
+            // These name the sender of the message second.
+            Fact::Message(Message::LeaseExpired | Message::FutureStamp, _) => it.monitors[0] == name,
+            Fact::Election(_) | Fact::Quorum(_) => false,
+            _ => it.is_about(name),
+        };
+        let joined = all.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_about(name));
+        Self {
+            name,
+            observations: all.iter().filter(is_subject).collect(),
+            last_joined: latest(joined),
+            in_quorum: None,
+        }
+    }
+
+    pub fn find(&self, is_wanted: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
+        latest(self.observations.iter().copied().filter(|it| is_wanted(&it.fact)))
+    }
+
+    /// Every occurrence of these messages, current or not.
+    pub fn messages(&self, kinds: &[Message]) -> Vec<&'a Observation> {
+        self.observations.iter().copied().filter(|it| kinds.iter().any(|kind| it.is(*kind))).collect()
+    }
+
+    /// Its newest answer to `mon_status`.
+    pub fn answer(&self) -> Option<(&'a Observation, &'a Answer)> {
+        let answers = self.observations.iter().filter_map(|it| match &it.fact {
+            Fact::Answer(answer) => Some((*it, answer)),
+            _ => None,
+        });
+        answers.reduce(|best, next| {
+            let is_newer = next.0.is_after(best.0) || !best.0.is_after(next.0) && next.1.epoch > best.1.epoch;
+            if is_newer { next } else { best }
+        })
+    }
+
+    /// The last state that it has logged since it started.
+    pub fn logged_state(&self) -> Option<(&'a Observation, State)> {
+        let start = self.find(|fact| matches!(fact, Fact::Message(Message::Started, _)));
+        let observation = self.find(|fact| matches!(fact, Fact::State(_)));
+        let observation = observation.filter(|seen| start.is_none_or(|start| !start.is_after(seen)))?;
+        let Fact::State(state) = observation.fact else { return None };
+        Some((observation, state))
+    }
+
+    /// Its answer, or else the last state in the logs.
+    pub fn state(&self) -> Option<(&'a Observation, State)> {
+        self.answer().map(|(observation, answer)| (observation, answer.state)).or_else(|| self.logged_state())
+    }
+
+    pub fn log_end(&self) -> Option<Instant> {
+        self.find(|fact| *fact == Fact::Log)?.at()
+    }
+
+    /// The logged state in which it has been out of quorum for longer than an election takes.
+    pub fn stuck_state(&self) -> Option<(&'a Observation, State)> {
+        let (observation, state) = self.logged_state().filter(|(_, state)| !state.in_quorum())?;
+        let period = observation.period?;
+        // A monitor logs when it stops probing, but not when it becomes a peon.
+        let end = if state == State::Electing { period.last } else { self.log_end().unwrap_or(period.last) };
+        // Operations count as slow after 30 s.
+        let has_slow_ops = (state != State::Electing || period.micros() >= MIN_STUCK_US / 2 - SECOND_US)
+            && self.messages(&[Message::SlowOps]).iter().any(|it| it.at() >= Some(period.first));
+        let has_rejoined = self.last_joined.is_some_and(|election| election.at() >= Some(period.last));
+        ((end.since(period.first) >= MIN_STUCK_US || has_slow_ops) && !has_rejoined).then_some((observation, state))
+    }
+
+    /// The occurrences of these messages that nothing newer has overtaken.
+    pub fn current(&self, kinds: &[Message]) -> Vec<&'a Observation> {
+        let mut found = self.messages(kinds);
+        found.retain(|message| self.in_quorum != Some(true) && !self.is_overtaken(message));
+        found.sort_by_key(|message| (message.source.file, message.source.line));
+        found
+    }
+
+    fn is_overtaken(&self, message: &Observation) -> bool {
+        let is_later = |other: &Observation, margin_us: i64| match other.at().zip(message.at()) {
+            Some((other, own)) => other.since(own) > margin_us,
+            None => other.is_after(message),
+        };
+        if self.last_joined.is_some_and(|election| is_later(election, 0)) {
+            return true;
+        }
+        let start = latest(self.messages(&[Message::Started, Message::Loopback]).into_iter());
+        let state = self.logged_state();
+        if !FATAL.iter().any(|kind| message.is(*kind)) {
+            return start.is_some_and(|start| is_later(start, MAX_STARTUP_US))
+                || state.is_some_and(|(seen, state)| state.in_quorum() && is_later(seen, 0));
+        }
+        if message.is(Message::Terminated) && start.is_some_and(|start| start.is_after(message)) {
+            return true;
+        }
+        // Status output has no timestamp, and counts as newer than the logs unless the same file says otherwise.
+        let running = self.find(|fact| matches!(fact, Fact::Answer(_)));
+        let has_restarted = start.filter(|start| start.is_after(message)).is_some_and(|start| {
+            state.is_some_and(|(seen, _)| seen.is_after(start))
+                || self.messages(FATAL).iter().any(|it| it.is_after(start))
+        });
+        running.is_some_and(|running| !message.is_after(running) || message.at().is_some())
+            || has_restarted
+            || self.has_service_recovered(message)
+            || state.is_some_and(|(seen, _)| seen.at().is_some() && is_later(seen, MAX_EXIT_US))
+    }
+
+    /// A journal records every exit, and often nothing else after a start that succeeds.
+    fn has_service_recovered(&self, failure: &Observation) -> bool {
+        let Some(start) = latest(self.messages(&[Message::ServiceStarted]).into_iter()) else { return false };
+        // The journal's timestamps and Ceph's may be in different zones.
+        let precedes = |it: &Observation| it.source.file == start.source.file && it.source.line < start.source.line;
+        start.is_after(failure)
+            && self.messages(FATAL).into_iter().all(precedes)
+            && self.find(|fact| *fact == Fact::Process { is_running: false }).is_none()
+    }
+
+    /// Why the process is known not to be running. Empty if it is running, or may be.
+    pub fn stop_evidence(&self) -> Vec<&'a Observation> {
+        let answer = self.answer().map(|(observation, _)| observation);
+        let process = self.find(|fact| matches!(fact, Fact::Process { .. }));
+        let mut evidence = self.messages(&[Message::SocketRefused]);
+        evidence.extend(process.filter(|it| it.fact == Fact::Process { is_running: false }));
+        evidence.retain(|it| answer.is_none_or(|answer| it.is_after(answer)));
+        if process.is_none_or(|it| it.fact != Fact::Process { is_running: true }) {
+            // A second process that finds the store or the port taken leaves the first one running.
+            let is_second = |it: &&Observation| it.is(Message::StoreLocked) || it.is(Message::AddressInUse);
+            let fatal = self.messages(FATAL).into_iter().filter(|it| !is_second(it) && !self.is_overtaken(it));
+            evidence.extend(fatal);
+        }
+        evidence
+    }
+
+    pub fn is_stopped(&self) -> bool {
+        !self.stop_evidence().is_empty()
+    }
+
+    /// The state in which it is running without being in a quorum, if the evidence rules out a passing election.
+    pub fn outside_state(&self) -> Option<(&'a Observation, State)> {
+        let state = match self.answer() {
+            Some((observation, answer)) => Some((observation, answer.state)),
+            None => self.stuck_state(),
+        };
+        state.filter(|(_, state)| !state.in_quorum() && self.in_quorum != Some(true) && !self.is_stopped())
+    }
+}
+
+pub(super) fn latest<'a>(observations: impl Iterator<Item = &'a Observation>) -> Option<&'a Observation> {
+    observations.reduce(|best, next| if best.is_after(next) { best } else { next })
+}
+
+/// Whether a later log line says that the health check `code` has cleared.
+pub(super) fn is_cleared(all: &[Observation], check: &Observation, code: &str) -> bool {
+    all.iter().any(|it| it.is(Message::Cleared) && it.value().is_none_or(|it| it == code) && it.is_after(check))
+}

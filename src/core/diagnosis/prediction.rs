@@ -1,0 +1,145 @@
+//! What the simulator predicts for an imported cluster. No finding depends on it.
+
+use serde::Serialize;
+
+use super::quorum::QuorumState;
+use super::report::Report;
+use super::wording::{name, names};
+use crate::mon::{MonId, Span};
+use crate::player::trial::{Calm, Outcome};
+use crate::scenario::{Action, Origin, Scenario};
+use crate::text::{Lang, Phrase, Said};
+
+/// How long a restarted daemon is down.
+const RESTART_DOWNTIME: Span = Span::from_secs(5);
+/// An outage depends on where in the 3 s lease cycle it begins.
+const PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs(2)];
+/// Larger clusters are slow to simulate, so only one phase is tried.
+const MAX_SWEPT_MONITORS: usize = 9;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Prediction {
+    pub text: String,
+    /// The shortest and longest simulated time, rounded outwards to seconds.
+    pub range_ms: [u64; 2],
+}
+
+/// For how long map updates are blocked after some actions.
+#[derive(Clone, Copy)]
+pub(crate) struct Outage {
+    pub leader: MonId,
+    /// In the run that can be replayed.
+    pub ms: u64,
+    pub range_ms: [u64; 2],
+}
+
+impl Outage {
+    pub fn range(&self) -> Said {
+        Phrase::ReportRange.with("from", self.range_ms[0] / 1_000).with("to", self.range_ms[1] / 1_000)
+    }
+}
+
+pub(crate) type Actions = Vec<(Span, Action)>;
+
+pub(crate) fn start(monitors: &[MonId]) -> Actions {
+    vec![(Span::ZERO, Action::Restart(monitors.to_vec()))]
+}
+
+pub(crate) fn kill(monitor: MonId) -> Actions {
+    vec![(Span::ZERO, Action::Kill(vec![monitor]))]
+}
+
+pub(crate) fn restart(monitor: MonId) -> Actions {
+    vec![(Span::ZERO, Action::Terminate(vec![monitor])), (RESTART_DOWNTIME, Action::Restart(vec![monitor]))]
+}
+
+pub(crate) struct Simulator<'a> {
+    pub scenario: &'a Scenario,
+    pub baseline: Calm,
+}
+
+impl<'a> Simulator<'a> {
+    pub fn new(scenario: &'a Scenario) -> Self {
+        Self { scenario, baseline: Calm::new(scenario) }
+    }
+
+    pub fn id(&self, name: &str) -> Option<MonId> {
+        self.scenario.monitors.iter().position(|monitor| monitor.name == name).map(|index| MonId(index as u8))
+    }
+
+    pub fn name(&self, monitor: MonId) -> &'a str {
+        &self.scenario.monitors[monitor.index()].name
+    }
+
+    /// `None` if the cluster ends without a quorum.
+    pub fn outage(&self, actions: &[(Span, Action)]) -> Option<Outage> {
+        let run = |phase: &Span| {
+            let delayed: Actions = actions.iter().map(|(after, action)| (*after + *phase, action.clone())).collect();
+            let Outcome { leads, outage, .. } = self.baseline.try_out(&delayed);
+            // Without a quorum, the delay itself would count as part of the outage.
+            let delay = if self.baseline.leader().is_some() { 0 } else { phase.0 };
+            Some((leads?, outage.0.saturating_sub(delay) / 1_000))
+        };
+        let phases = if self.scenario.monitors.len() <= MAX_SWEPT_MONITORS { &PHASES[..] } else { &PHASES[..1] };
+        let runs: Vec<(MonId, u64)> = phases.iter().map(run).collect::<Option<_>>()?;
+        let times = || runs.iter().map(|(_, ms)| *ms);
+        let range_ms = [times().min()? / 1_000 * 1_000, (times().max()? / 1_000 + 1) * 1_000];
+        Some(Outage { leader: runs[0].0, ms: runs[0].1, range_ms })
+    }
+
+    pub fn describe_start(&self, monitors: &[MonId], outage: Option<&Outage>) -> Said {
+        let started = names(&monitors.iter().map(|monitor| self.name(*monitor)).collect::<Vec<_>>());
+        match outage {
+            Some(it) => Phrase::DiagnosisCure
+                .with("mons", started)
+                .with("range", it.range())
+                .with("mon", name(self.name(it.leader))),
+            None => Phrase::DiagnosisNoCure.with("mons", started),
+        }
+    }
+}
+
+/// The recovery of a lost quorum, or the cost of the restart plan.
+pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Vec<Prediction> {
+    let Origin::Ceph { down, .. } = &scenario.origin else { return Vec::new() };
+    let stopped = || report.findings.iter().filter(|it| it.cause == "stopped").flat_map(|it| &it.monitors);
+    let is_recoverable = report.quorum.state == QuorumState::Lost && stopped().next().is_some();
+    if !is_recoverable && report.restart_plan.is_none() || scenario.monitors.len() > MAX_SWEPT_MONITORS {
+        return Vec::new();
+    }
+    let simulator = Simulator::new(scenario);
+    let prediction = |text: Said, outage: Outage| Prediction { text: text.text(lang), range_ms: outage.range_ms };
+    let Some(plan) = &report.restart_plan else {
+        let missing = (scenario.seats() / 2 + 1).saturating_sub(scenario.seats().saturating_sub(down.len()));
+        let monitors: Vec<MonId> =
+            stopped().filter_map(|it| simulator.id(it)).filter(|it| down.contains(it)).take(missing).collect();
+        let outage = simulator.outage(&start(&monitors)).filter(|_| !monitors.is_empty());
+        return outage.map(|it| prediction(simulator.describe_start(&monitors, Some(&it)), it)).into_iter().collect();
+    };
+    let cost = |monitor: &String| {
+        let outage = simulator.outage(&restart(simulator.id(monitor)?))?;
+        Some(prediction(Phrase::PredictedRestart.with("mon", name(monitor)).with("range", outage.range()), outage))
+    };
+    plan.order.first().into_iter().chain(plan.order.last()).filter_map(cost).collect()
+}
+
+/// Hosts and sites whose failure would end this quorum.
+pub(crate) fn shared_locations(scenario: &Scenario, members: &[String]) -> Vec<Said> {
+    let spare = members.len().saturating_sub(scenario.seats() / 2 + 1);
+    let quorum = || scenario.monitors.iter().filter(|monitor| members.contains(&monitor.name));
+    let hosts = quorum().filter_map(|it| Some((Phrase::DiagnosisOneHost, it.addr.rsplit_once(':')?.0, &it.name)));
+    let sites = quorum().filter_map(|it| Some((Phrase::DiagnosisOneSite, it.location.as_deref()?, &it.name)));
+    let mut groups: Vec<(Phrase, &str, Vec<&String>)> = Vec::new();
+    for (phrase, place, monitor) in hosts.chain(sites) {
+        match groups.iter_mut().find(|(kind, known, _)| (*kind, *known) == (phrase, place)) {
+            Some((.., monitors)) => monitors.push(monitor),
+            None => groups.push((phrase, place, vec![monitor])),
+        }
+    }
+    groups.retain(|(.., monitors)| monitors.len() > spare.max(1));
+    groups
+        .into_iter()
+        .map(|(phrase, place, monitors)| phrase.with("mons", names(&monitors)).with("place", place))
+        .collect()
+}

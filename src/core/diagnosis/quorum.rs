@@ -1,0 +1,320 @@
+//! Decides whether the observations show a quorum, and which.
+
+use serde::Serialize;
+
+use super::monitor::{Monitor, is_cleared, latest};
+use crate::input::logs::Instant;
+use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Quorum};
+use crate::mon::State;
+
+const SECOND_US: i64 = 1_000_000;
+/// So many unrequested elections, each within `MAX_STORM_GAP_US` of the next, are an election storm.
+const MIN_STORM_ELECTIONS: usize = 4;
+const MAX_STORM_GAP_US: i64 = 40 * SECOND_US;
+const MIN_STORM_US: i64 = 15 * SECOND_US;
+/// A quorum of this age has outlasted any storm in the logs.
+const MIN_STABLE_SECS: u64 = 45;
+/// Health checks can report the previous quorum for so long after an election.
+const MAX_HEALTH_LAG_US: i64 = 60 * SECOND_US;
+
+/// Whether the cluster has a quorum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum QuorumState {
+    Shown,
+    /// Quorums form, but each ends within seconds.
+    Unstable,
+    /// Too many monitors are known to be stopped or out of quorum.
+    Lost,
+    Unknown,
+}
+
+/// A quorum that was reported at some time.
+#[derive(Clone)]
+pub(super) struct Claim<'a> {
+    pub observation: &'a Observation,
+    /// Empty if the output only proves that a quorum exists.
+    pub members: &'a [String],
+    pub leader: Option<&'a str>,
+    pub size: Option<usize>,
+    pub epoch: Option<u64>,
+    pub age_secs: Option<u64>,
+}
+
+impl<'a> Claim<'a> {
+    fn of(observation: &'a Observation) -> Option<Self> {
+        let (leader, size, epoch, age_secs) = match &observation.fact {
+            Fact::Quorum(quorum) => (&quorum.leader, quorum.size, quorum.epoch, quorum.age_secs),
+            Fact::Election(Election { leader: leader @ Some(_), epoch, .. }) => (leader, None, *epoch, None),
+            _ => return None,
+        };
+        Some(Self { observation, members: &observation.monitors, leader: leader.as_deref(), size, epoch, age_secs })
+    }
+
+    pub fn contains(&self, name: &str) -> bool {
+        self.members.iter().any(|member| member == name)
+    }
+
+    fn has_same_members(&self, other: &Self) -> bool {
+        self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
+    }
+
+    fn is_from_health(&self) -> bool {
+        matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
+    }
+
+    pub fn is_logged(&self) -> bool {
+        self.observation.period.is_some()
+    }
+}
+
+pub(super) struct Verdict<'a> {
+    pub state: QuorumState,
+    /// The newest quorum. It may have ended.
+    pub last: Option<Claim<'a>>,
+    /// Whether `last` still says who is in the quorum.
+    pub is_current: bool,
+    /// The elections of a storm that lasts until the logs end.
+    pub storm: Vec<&'a Observation>,
+    /// The monitors that are known to be stopped or out of quorum.
+    pub lost: Vec<&'a str>,
+}
+
+pub(super) struct Inputs<'a, 'b> {
+    pub all: &'a [Observation],
+    pub monitors: &'b [Monitor<'a>],
+    pub monmap: Option<&'a Monmap>,
+    pub logs_end: Option<Instant>,
+    /// Monitors that lead a one-member cluster of their own.
+    pub strays: Vec<&'a str>,
+}
+
+pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>) -> Verdict<'a> {
+    let logged = inputs.logged_claim();
+    let is_outdated = |status: &Claim<'_>| {
+        logged.as_ref().is_some_and(|logged| logged.epoch.zip(status.epoch).is_some_and(|(log, status)| log > status))
+    };
+    let status = inputs.status_claim().filter(|status| !is_outdated(status));
+    let mut storm = inputs.storm();
+    if status.as_ref().is_some_and(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
+        storm.clear();
+    }
+    let mut last = status.filter(|status| !status.members.is_empty() || logged.is_none() || !storm.is_empty());
+    let has_status = inputs.status_claim().is_some_and(|status| inputs.holds(&status));
+    last = last.or(logged).map(|claim| inputs.complete(claim));
+    let size = last.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
+
+    let is_current = last.as_ref().is_some_and(|claim| inputs.holds(claim));
+    let is_member = |monitor: &&Monitor<'_>| inputs.monmap.is_none_or(|monmap| monmap.member(monitor.name).is_some());
+    let is_out = |monitor: &&Monitor<'_>| monitor.is_stopped() || monitor.outside_state().is_some();
+    let lost: Vec<&str> = inputs
+        .monitors
+        .iter()
+        .filter(is_member)
+        .filter(is_out)
+        .map(|it| it.name)
+        .filter(|name| !name.is_empty())
+        .collect();
+    let lacks_majority =
+        |claim: &Claim<'_>| !claim.members.is_empty() && size.is_some_and(|size| claim.members.len() <= size / 2);
+
+    let state = match &last {
+        _ if !storm.is_empty() => QuorumState::Unstable,
+        Some(claim) if lacks_majority(claim) => QuorumState::Lost,
+        Some(claim) if is_current && (!claim.is_logged() || has_status || inputs.has_own_log(claim)) => {
+            QuorumState::Shown
+        }
+        _ if size.is_some_and(|size| lost.len() >= size.div_ceil(2)) => QuorumState::Lost,
+        None if inputs.ends_in_quorum() => QuorumState::Shown,
+        _ => QuorumState::Unknown,
+    };
+    let is_current = match state {
+        QuorumState::Unstable => last.is_some(),
+        QuorumState::Lost => last.as_ref().is_some_and(lacks_majority),
+        _ => is_current,
+    };
+    Verdict { state, last: last.map(|claim| Claim { size, ..claim }), is_current, storm, lost }
+}
+
+/// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
+pub(super) fn is_own_cluster(monmap: &Monmap, all: &[Observation]) -> bool {
+    let [only] = &monmap.members[..] else { return false };
+    all.iter().any(|other| {
+        let Some(larger) = other.monmap().filter(|it| it.members.len() > 1 && it.member(&only.name).is_some()) else {
+            return false;
+        };
+        // A monmap that was cut down to one survivor has a higher epoch than the one it replaces.
+        let is_replaced = larger.epoch.is_some()
+            && larger.epoch < monmap.epoch
+            && all.iter().any(|own| own.monmap() == Some(monmap) && !other.is_after(own));
+        let is_live = matches!(other.fact, Fact::Quorum(_)) && other.period.is_none();
+        larger.epoch >= monmap.epoch || is_live && !is_replaced
+    })
+}
+
+/// The output or log line in which this monitor leads its own one-member cluster.
+pub(super) fn own_cluster_evidence<'a>(name: &str, all: &'a [Observation]) -> Vec<&'a Observation> {
+    let is_evidence = |observation: &&Observation| {
+        let Some(own) = observation.monmap().filter(|own| own.member(name).is_some() && is_own_cluster(own, all))
+        else {
+            return false;
+        };
+        // Every cluster that grew from one monitor has such a monmap in its past.
+        let is_larger = |it: &&Observation| it.monmap().is_some_and(|it| it.members.len() > 1 && it.epoch >= own.epoch);
+        match observation.period {
+            Some(_) => {
+                all.iter().filter(is_larger).any(|larger| larger.period.is_some() && observation.is_after(larger))
+            }
+            None => observation.monitors == [name],
+        }
+    };
+    all.iter().filter(is_evidence).collect()
+}
+
+impl<'a> Inputs<'a, '_> {
+    fn status_claims(&self) -> impl Iterator<Item = Claim<'a>> {
+        let fsid = self.monmap.and_then(|monmap| monmap.fsid.as_ref());
+        let is_foreign = move |monmap: &Monmap| {
+            monmap.fsid.as_ref().zip(fsid).is_some_and(|(own, ours)| own != ours) || is_own_cluster(monmap, self.all)
+        };
+        self.all
+            .iter()
+            .filter(move |it| it.period.is_none() && !it.monmap().is_some_and(is_foreign))
+            .filter_map(Claim::of)
+    }
+
+    fn status_claim(&self) -> Option<Claim<'a>> {
+        self.status_claims().max_by_key(|claim| {
+            let source = &claim.observation.source;
+            (!claim.members.is_empty(), !claim.is_from_health(), claim.epoch, source.file, source.line)
+        })
+    }
+
+    fn elections(&self) -> impl DoubleEndedIterator<Item = &'a Observation> {
+        let is_stray = |it: &Observation| matches!(&it.monitors[..], [only] if self.strays.contains(&only.as_str()));
+        self.all.iter().filter(move |it| matches!(it.fact, Fact::Election(_)) && !is_stray(it))
+    }
+
+    fn logged_claim(&self) -> Option<Claim<'a>> {
+        let election = self.elections().filter(|it| !it.monitors.is_empty()).filter_map(Claim::of).next_back();
+        let health = latest(self.all.iter().filter(|it| it.period.is_some() && matches!(it.fact, Fact::Quorum(_))));
+        let health = health.filter(|health| !is_cleared(self.all, health, "MON_DOWN")).and_then(Claim::of);
+        match (election, health) {
+            (Some(election), Some(health)) => {
+                let lag = health.observation.at()?.since(election.observation.at()?);
+                if election.has_same_members(&health) {
+                    Some(Claim { size: health.size.filter(|_| lag >= 0), ..election })
+                } else {
+                    Some(if lag > MAX_HEALTH_LAG_US { health } else { election })
+                }
+            }
+            (election, health) => election.or(health),
+        }
+    }
+
+    /// Adds what other outputs say about the same quorum.
+    fn complete(&self, mut claim: Claim<'a>) -> Claim<'a> {
+        for other in self.status_claims() {
+            if other.has_same_members(&claim) && (other.epoch.is_none() || other.epoch == claim.epoch) {
+                claim.leader = claim.leader.or(other.leader);
+                claim.size = claim.size.or(other.size);
+                claim.age_secs = claim.age_secs.or(other.age_secs);
+            }
+        }
+        if claim.observation.monmap().is_some_and(|monmap| monmap.is_classic) {
+            claim.leader = claim.leader.or(claim.members.first().map(String::as_str));
+        }
+        claim
+    }
+
+    /// Whether nothing newer contradicts the claim.
+    fn holds(&self, claim: &Claim<'_>) -> bool {
+        let reported = claim.observation;
+        let members = || self.monitors.iter().filter(|monitor| claim.contains(monitor.name));
+        let has_left = |monitor: &Monitor<'_>| {
+            monitor.answer().is_some_and(|(observation, answer)| {
+                let is_newer = answer.epoch.zip(claim.epoch).map(|(answer, claim)| answer >= claim);
+                !answer.state.in_quorum() && is_newer.unwrap_or(claim.is_logged() || !reported.is_after(observation))
+            })
+        };
+        let mut timeouts = self.all.iter().filter(|it| it.is(Message::ClientTimeout));
+        let has_timed_out = timeouts.any(|it| it.is_after(reported) || claim.is_logged() && it.period.is_none());
+        if members().any(has_left) || has_timed_out && reported.reporter.as_ref().is_none_or(|_| claim.is_logged()) {
+            return false;
+        }
+        if claim.is_logged() {
+            return !members().any(|monitor| monitor.is_stopped() || left_after(monitor, claim))
+                && !self.elections().any(|it| it.is_after(reported) && self.is_rival(it, claim));
+        }
+        // A leader goes on reporting its quorum for ten seconds after its peons have died.
+        let is_dead = |monitor: &&Monitor<'_>| {
+            monitor.stop_evidence().iter().any(|stop| stop.period.is_none() && !reported.is_after(stop))
+        };
+        let answered_out = self.monitors.iter().filter(|it| it.answer().is_some_and(|(_, it)| !it.state.in_quorum()));
+        let size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
+        // A log that follows the status in a paste may still be older, but hardly shows every member failing.
+        let has_failed = |monitor: &Monitor<'_>| monitor.stop_evidence().iter().any(|stop| stop.is_after(reported));
+        match members().filter(is_dead).count() {
+            _ if claim.members.is_empty() => size == 0 || answered_out.count() < size.div_ceil(2),
+            _ if members().all(has_failed) => false,
+            0 => true,
+            dead => claim.members.len() - dead > size / 2,
+        }
+    }
+
+    /// Whether a later election may have replaced the quorum. Monitors outside it call elections in vain.
+    fn is_rival(&self, election: &Observation, claim: &Claim<'_>) -> bool {
+        let is_in_quorum = |monitor: &Monitor<'_>| {
+            monitor.logged_state().is_some_and(|(seen, state)| state.in_quorum() && seen.at() > election.at())
+        };
+        !self.monitors.iter().any(|monitor| claim.contains(monitor.name) && is_in_quorum(monitor))
+            || !election.monitors.is_empty()
+    }
+
+    /// The cluster log is written by the quorum, so only a monitor's own log would show that the quorum has ended.
+    fn has_own_log(&self, claim: &Claim<'_>) -> bool {
+        self.monitors.iter().any(|it| claim.contains(it.name) && it.log_end() >= claim.observation.at())
+    }
+
+    fn ends_in_quorum(&self) -> bool {
+        let has_timed_out = self.all.iter().any(|it| it.is(Message::ClientTimeout));
+        let is_in_quorum = |monitor: &Monitor<'_>| {
+            let at = monitor.logged_state().filter(|(_, state)| state.in_quorum()).and_then(|(seen, _)| seen.at());
+            let is_recent = at.zip(self.logs_end).is_some_and(|(at, end)| end.since(at) <= MAX_STORM_GAP_US);
+            is_recent && monitor.log_end().is_some() && !monitor.is_stopped() && monitor.answer().is_none()
+        };
+        !has_timed_out && self.monitors.iter().any(is_in_quorum)
+    }
+
+    fn storm(&self) -> Vec<&'a Observation> {
+        let mut storm: Vec<&Observation> = Vec::new();
+        let mut next = self.logs_end;
+        for election in self.elections().rev() {
+            let is_requested = matches!(election.fact, Fact::Election(Election { is_requested: true, .. }));
+            // A long election without a winner is an outage, not a storm.
+            let is_close =
+                election.period.zip(next).is_some_and(|(period, next)| next.since(period.first) <= MAX_STORM_GAP_US);
+            if is_requested || !is_close {
+                break;
+            }
+            next = election.period.map(|period| period.first);
+            storm.insert(0, election);
+        }
+        let is_long = self.logs_end.zip(next).is_some_and(|(end, start)| end.since(start) >= MIN_STORM_US);
+        // The storm is over if its last election, and no other, included every monitor.
+        let is_over = storm.split_last().is_some_and(|(last, earlier)| {
+            earlier
+                .iter()
+                .all(|it| it.monitors.len() < last.monitors.len() && it.monitors.iter().all(|name| last.is_about(name)))
+        });
+        if storm.len() >= MIN_STORM_ELECTIONS && is_long && !is_over { storm } else { Vec::new() }
+    }
+}
+
+fn left_after(monitor: &Monitor<'_>, claim: &Claim<'_>) -> bool {
+    // Only the winner logs a victory, so a former leader's log just shows it as a peon.
+    let has_left = |state: State| state == State::Probing || state == State::Peon && claim.leader == Some(monitor.name);
+    let state = monitor.stuck_state().or(monitor.logged_state().filter(|(_, state)| has_left(*state)));
+    state.is_some_and(|(seen, _)| seen.is_after(claim.observation))
+}

@@ -1,0 +1,108 @@
+//! Ceph's own health checks about monitors. `clocks.rs` has `MON_CLOCK_SKEW`, and the verdict covers `MON_DOWN`.
+
+use super::Confidence::Observed;
+use super::Role::HealthCheck;
+use super::Severity::Warning;
+use super::steps::{DISK_SPACE, LINK, step};
+use super::{Context, Detect, Detection, Rule};
+use crate::diagnosis::cluster::Cluster;
+use crate::diagnosis::monitor::{Monitor, is_cleared};
+use crate::input::observation::{Fact, Message, Observation};
+use crate::shell::Command::{Compact, HealthDetail};
+use crate::text::Phrase;
+
+/// The leader logs the checks that are failing at least once an hour.
+const MAX_CHECK_AGE_US: i64 = 70 * 60 * 1_000_000;
+/// `mon_data_avail_warn`
+const DEFAULT_WARNING_PERCENT: u32 = 30;
+
+pub(super) const RULES: &[Rule] = &[
+    Rule::new("disk_critical", Phrase::DiskCritical, Detect::Monitor(disk_critical), &[DISK_SPACE])
+        .plural(Phrase::DiskCriticalPlural)
+        .likely(Phrase::DiskCriticalLikely)
+        .role(HealthCheck),
+    Rule::new("disk_low", Phrase::DiskLow, Detect::Monitor(disk_low), &[DISK_SPACE])
+        .plural(Phrase::DiskLowPlural)
+        .likely(Phrase::DiskLowLikely)
+        .severity(Warning)
+        .role(HealthCheck),
+    Rule::new(
+        "store_large",
+        Phrase::StoreLarge,
+        Detect::Monitor(|context, it| checked(context, it, Message::StoreLarge, "MON_DISK_BIG")),
+        &[DISK_SPACE, step(Phrase::StepCompact, &[Compact])],
+    )
+    .plural(Phrase::StoreLargePlural)
+    .likely(Phrase::StoreLargeLikely)
+    .severity(Warning)
+    .role(HealthCheck),
+    Rule::new("netsplit", Phrase::Netsplit, Detect::Cluster(netsplit), &[LINK]).role(HealthCheck),
+    Rule::new("health_check", Phrase::OtherCheck, Detect::Cluster(other), &[step(Phrase::StepHealth, &[HealthDetail])])
+        .severity(Warning)
+        .role(HealthCheck),
+];
+
+/// Whether the health check `code` was still failing when the input ends.
+pub(super) fn is_failing(cluster: &Cluster<'_>, check: &Observation, code: &str) -> bool {
+    if check.period.is_none() {
+        // In JSON, the same word also describes single monitors.
+        let is_healthy = |line: &Observation| line.source.text.ends_with("HEALTH_OK");
+        return !cluster.health_lines().any(|line| is_healthy(line) && line.is_after(check));
+    }
+    // Health output lists every failing check, so it overrules the logs.
+    let mut outputs = cluster.all.iter().filter(|it| it.period.is_none());
+    let has_health_output = cluster.health_lines().next().is_some();
+    let is_confirmed =
+        outputs.any(|it| matches!((&it.fact, &check.fact), (Fact::Message(a, _), Fact::Message(b, _)) if a == b));
+    (is_confirmed || !has_health_output)
+        && cluster.is_recent(check, MAX_CHECK_AGE_US)
+        && !is_cleared(cluster.all, check, code)
+}
+
+fn checked<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kind: Message, code: &str) -> Option<Detection<'a>> {
+    let mut evidence = monitor.messages(&[kind]);
+    evidence.retain(|check| is_failing(context.cluster, check, code));
+    // Prefer lines that give the amount, and status output to logs.
+    evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
+    Detection::of(monitor, Observed, evidence)
+}
+
+fn disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    checked(context, monitor, Message::DiskCritical, "MON_DISK_CRIT")
+}
+
+fn disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let is_worse =
+        context.has_found_for(monitor.name, &["disk_critical"]) || !monitor.current(&[Message::DiskFull]).is_empty();
+    let detection = checked(context, monitor, Message::DiskLow, "MON_DISK_LOW").filter(|_| !is_worse)?;
+    let percent = detection.evidence[0].value().and_then(|percent| percent.parse::<u32>().ok());
+    Some(if percent > Some(DEFAULT_WARNING_PERCENT) { detection.because(Phrase::DiskLowThreshold) } else { detection })
+}
+
+fn failing<'a>(cluster: &Cluster<'a>, kind: Message, code: fn(&Observation) -> &str) -> Vec<&'a Observation> {
+    let mut checks: Vec<_> = cluster.all.iter().filter(|it| it.is(kind) && is_failing(cluster, it, code(it))).collect();
+    checks.sort_by_key(|it| (&it.monitors, it.value()));
+    checks.dedup_by_key(|it| (&it.monitors, it.value()));
+    checks
+}
+
+fn netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let detect = |check: &'a Observation| {
+        let detection = Detection::about(check.monitors.iter().map(String::as_str).collect(), Observed, vec![check]);
+        // In stretch mode, the check may name data centres instead.
+        if check.monitors.is_empty() {
+            detection.titled(Phrase::OtherCheck).with("code", "MON_NETSPLIT")
+        } else {
+            detection
+        }
+    };
+    failing(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(detect).collect()
+}
+
+fn other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let checks = failing(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
+    let is_new = |check: &&Observation| check.value() != Some("MON_NETSPLIT") || !context.has_found(&["netsplit"]);
+    let detect =
+        |check| Detection::about(Vec::new(), Observed, vec![check]).with("code", check.value().unwrap_or_default());
+    checks.into_iter().filter(is_new).map(detect).collect()
+}

@@ -1,0 +1,257 @@
+//! Monitors that are running, but that the others do not accept as one of them.
+
+use std::net::SocketAddr;
+
+use super::Confidence::{Inferred, Observed, Possible};
+use super::Severity::Warning;
+use super::steps::{ASK, ASK_PEERS, Applies, CONFIRM_QUORUM, KEEP_STORE, LOAD, READ_LOG, REBUILD, Scope, step};
+use super::{Context, Detect, Detection, Rule};
+use crate::diagnosis::monitor::Monitor;
+use crate::diagnosis::quorum::own_cluster_evidence;
+use crate::diagnosis::wording::duration;
+use crate::input::logs::Instant;
+use crate::input::observation::{Fact, Message, Monmap, Observation};
+use crate::mon::State;
+use crate::shell::Command::{
+    Addresses, KeyChecksum, MonDump, MonStatus, QuorumEnter, RestoreKey, TestMtu, TestPorts, Version,
+};
+use crate::text::Phrase;
+
+/// A monitor that is rejected retries at least this often.
+const MAX_RETRY_US: i64 = 5 * 60 * 1_000_000;
+/// Even a large store is copied in less time than this.
+const MAX_SYNC_US: i64 = 10 * 60 * 1_000_000;
+
+pub(super) const RULES: &[Rule] = &[
+    Rule::new(
+        "wrong_fsid",
+        Phrase::WrongFsid,
+        Detect::Monitor(wrong_fsid),
+        &[step(Phrase::StepFsid, &[MonStatus, MonDump]), KEEP_STORE, CONFIRM_QUORUM, REBUILD],
+    )
+    .likely(Phrase::WrongFsidLikely),
+    Rule::new(
+        "own_cluster",
+        Phrase::OwnCluster,
+        Detect::Monitor(own_cluster),
+        &[ASK, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
+    )
+    .likely(Phrase::OwnClusterLikely),
+    Rule::new(
+        "wrong_key",
+        Phrase::WrongKey,
+        Detect::Monitor(wrong_key),
+        &[
+            step(Phrase::StepKeys, &[KeyChecksum, Version]),
+            step(Phrase::StepRestoreKey, &[RestoreKey]).only(Applies::WithQuorum),
+        ],
+    )
+    .likely(Phrase::WrongKeyLikely),
+    Rule::new(
+        "loopback",
+        Phrase::Loopback,
+        Detect::Monitor(loopback),
+        &[step(Phrase::StepPublicAddress, &[Addresses])],
+    ),
+    Rule::new(
+        "address_changed",
+        Phrase::AddressChanged,
+        Detect::Monitor(address_changed),
+        &[step(Phrase::StepCompareAddress, &[Addresses, MonDump])],
+    ),
+    Rule::new(
+        "not_in_monmap",
+        Phrase::NotInMonmap,
+        Detect::Monitor(not_in_monmap),
+        &[step(Phrase::StepMonmap, &[MonDump]), CONFIRM_QUORUM],
+    )
+    .likely(Phrase::RemovedLikely),
+    Rule::new(
+        "endless_sync",
+        Phrase::EndlessSync,
+        Detect::Monitor(endless_sync),
+        &[READ_LOG, LOAD, step(Phrase::StepMtu, &[TestMtu])],
+    )
+    .likely(Phrase::EndlessSyncLikely),
+    Rule::new(
+        "synchronizing",
+        Phrase::Synchronizing,
+        Detect::Monitor(synchronizing),
+        &[step(Phrase::StepWait, &[MonStatus])],
+    )
+    .likely(Phrase::SynchronizingLikely)
+    .severity(Warning),
+    Rule::new(
+        "joining",
+        Phrase::Joining,
+        Detect::Monitor(joining),
+        &[ASK_PEERS, step(Phrase::StepPeerPorts, &[TestPorts]).on(Scope::Peers)],
+    )
+    .likely(Phrase::JoiningLikely)
+    .severity(Warning),
+    Rule::new(
+        "quorum_exit",
+        Phrase::QuorumExit,
+        Detect::Monitor(quorum_exit),
+        &[ASK, step(Phrase::StepQuorumEnter, &[QuorumEnter])],
+    ),
+];
+
+fn own_monmap<'a>(monitor: &Monitor<'a>) -> Option<(&'a Observation, &'a Monmap)> {
+    monitor
+        .answer()
+        .filter(|_| monitor.in_quorum != Some(true))
+        .map(|(observation, answer)| (observation, &answer.monmap))
+}
+
+fn answer<'a>(monitor: &Monitor<'a>) -> Option<&'a Observation> {
+    monitor.answer().map(|(observation, _)| observation)
+}
+
+/// A rejection appears in the logs of both sides. If only the quorum's logs are given, the absent monitor is a suspect.
+fn rejected<'a>(
+    context: &Context<'a, '_>,
+    monitor: &Monitor<'a>,
+    kind: Message,
+    suspected: Phrase,
+) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let is_recent = |it: &&Observation| cluster.is_recent(it, MAX_RETRY_US);
+    let mut own: Vec<_> = monitor.current(&[kind]).into_iter().filter(is_recent).collect();
+    own.sort_by_key(|it| std::cmp::Reverse(it.count));
+    if !own.is_empty() {
+        return Some(Detection::of(monitor, Inferred, own)?.citing(answer(monitor)));
+    }
+    let members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
+    let theirs = members.flat_map(|it| it.messages(&[kind])).filter(is_recent).collect();
+    let is_suspect = monitor.in_quorum == Some(false)
+        && monitor.log_end().is_none()
+        && cluster.is_member(monitor.name) != Some(false);
+    Some(Detection::of(monitor, Possible, theirs).filter(|_| is_suspect)?.titled(suspected))
+}
+
+fn wrong_fsid<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let fsids =
+        own_monmap(monitor).and_then(|(_, own)| own.fsid.as_ref()).zip(cluster.monmap.and_then(|it| it.fsid.as_ref()));
+    match fsids {
+        Some((own, ours)) if own != ours => {
+            let detection = Detection::of(monitor, Observed, answer(monitor).into_iter().collect())?;
+            Some(Detection { evidence: monitor.current(&[Message::ForeignFsid]), ..detection }.citing(answer(monitor)))
+        }
+        // Its fsid is that of the quorum, so the other side is wrong.
+        Some(_) if cluster.quorum().is_some() || context.has_found(&["wrong_fsid"]) => None,
+        _ => rejected(context, monitor, Message::ForeignFsid, Phrase::WrongFsidSuspected),
+    }
+}
+
+fn own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let is_listed = cluster.quorum().is_some_and(|quorum| quorum.contains(monitor.name));
+    let detection =
+        Detection::of(monitor, Inferred, own_cluster_evidence(monitor.name, cluster.all)).filter(|_| !is_listed)?;
+    let quorum = cluster.quorum().map(|quorum| quorum.observation);
+    // The first of two outputs in a paste may date from before the cluster grew.
+    let may_be_older = quorum.is_some_and(|it| it.period.is_none() && it.is_after(detection.evidence[0]));
+    let detection = detection.citing(quorum);
+    Some(if may_be_older {
+        Detection { confidence: Possible, ..detection }.titled(Phrase::OwnClusterSuspected)
+    } else {
+        detection
+    })
+}
+
+fn wrong_key<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let detection = rejected(context, monitor, Message::AuthFailed, Phrase::WrongKeySuspected)?;
+    // A client with an old ticket causes this line too, but only a monitor rejects a monitor.
+    let may_be_client = detection
+        .evidence
+        .iter()
+        .all(|it| !it.is(Message::AuthFailed) || it.source.summary.starts_with("verify_authorizer"));
+    Some(if may_be_client {
+        Detection { confidence: Possible, ..detection }.titled(Phrase::WrongKeySuspected)
+    } else {
+        detection
+    })
+}
+
+fn ip(monmap: &Monmap, name: &str) -> Option<std::net::IpAddr> {
+    Some(monmap.member(name)?.address.as_ref()?.parse::<SocketAddr>().ok()?.ip())
+}
+
+fn loopback<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let has = |monmap: &Monmap, is_loopback: bool| {
+        monmap.members.iter().any(|member| ip(monmap, &member.name).is_some_and(|ip| ip.is_loopback() == is_loopback))
+    };
+    // Test clusters run entirely on loopback.
+    if cluster.monmap.is_some_and(|monmap| monmap.members.len() > 1 && has(monmap, true) && !has(monmap, false)) {
+        return None;
+    }
+    let is_listed = |(_, own): &(&Observation, &Monmap)| {
+        ip(own, monitor.name).is_some_and(|ip| ip.is_loopback()) && cluster.monmap.is_some_and(|it| has(it, false))
+    };
+    let listed = own_monmap(monitor).filter(is_listed).map(|(observation, _)| observation);
+    Detection::of(monitor, Observed, monitor.current(&[Message::Loopback]).into_iter().chain(listed).collect())
+}
+
+fn address_changed<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let own = own_monmap(monitor).and_then(|(_, own)| ip(own, monitor.name));
+    match own.zip(context.cluster.monmap.and_then(|monmap| ip(monmap, monitor.name))) {
+        Some((own, expected)) if own != expected => {
+            let detection = Detection::of(monitor, Observed, answer(monitor).into_iter().collect())?;
+            Some(detection.with("own", own.to_string()).with("expected", expected.to_string()))
+        }
+        _ => Some(
+            Detection::of(monitor, Observed, monitor.current(&[Message::AddressMismatch]))?
+                .titled(Phrase::AddressMismatch),
+        ),
+    }
+}
+
+/// It was once a member, since its own monmap lists it.
+fn not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let (observation, own) = own_monmap(monitor)?;
+    let was_member = own.member(monitor.name).is_some() && own.epoch != Some(0);
+    Detection::of(monitor, Inferred, vec![observation])
+        .filter(|_| was_member && context.cluster.is_member(monitor.name) == Some(false))
+}
+
+fn joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let is_new = |(_, own): &(&Observation, &Monmap)| {
+        own.member(monitor.name).is_none() || cluster.is_member(monitor.name) == Some(false)
+    };
+    let answer = own_monmap(monitor).filter(is_new).map(|(observation, _)| observation);
+    let logged = monitor.current(&[Message::Joining]).into_iter().filter(|_| monitor.answer().is_none());
+    let mut detection = Detection::of(monitor, Observed, answer.into_iter().chain(logged).collect())?;
+    let members = cluster.monitors.iter().map(|it| it.name).filter(|name| *name != monitor.name);
+    detection.peers = members.filter(|name| cluster.is_member(name) == Some(true)).collect();
+    Some(detection)
+}
+
+fn synchronizing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let (observation, _) = monitor.state().filter(|(_, state)| *state == State::Synchronizing)?;
+    Detection::of(monitor, Observed, vec![observation]).filter(|_| monitor.in_quorum != Some(true))
+}
+
+fn endless_sync<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let logged = monitor.find(|fact| *fact == Fact::State(State::Synchronizing))?;
+    let period = logged.period.filter(|_| context.cluster.is_recent(logged, MAX_RETRY_US))?;
+    let has_moved_on =
+        monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing));
+    // Its oldest waiting operation shows that the wait began before the excerpt does. A zone is needed to compare.
+    let slow = monitor.current(&[Message::SlowOps]);
+    let oldest = slow.iter().filter_map(|it| Instant::parse(it.value().filter(|time| time.contains('T'))?, 0)).min();
+    let micros = period.last.since(oldest.map_or(period.first, |oldest| oldest.min(period.first)));
+    let is_endless = micros >= MAX_SYNC_US && !has_moved_on && monitor.in_quorum != Some(true);
+    let detection = Detection::of(monitor, Inferred, vec![logged]).filter(|_| is_endless)?;
+    Some(detection.citing(slow).with("span", duration(micros as f64 / 1e6)))
+}
+
+fn quorum_exit<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let entered = monitor.messages(&[Message::QuorumEnter]);
+    let mut evidence = monitor.current(&[Message::QuorumExit]);
+    evidence.retain(|exit| !entered.iter().any(|enter| enter.is_after(exit)));
+    Some(Detection::of(monitor, Observed, evidence)?.citing(answer(monitor)))
+}

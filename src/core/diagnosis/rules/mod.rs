@@ -1,0 +1,248 @@
+//! The table of rules. Each rule recognizes one cause, and says what to do about it.
+//!
+//! To add a cause, add a rule to one of the tables below, its text to `text/findings.rs`, and a fixture to
+//! `tests/diagnosis/causes.txt`. A new log message also needs a row in `input/messages/table.rs`.
+
+mod clocks;
+mod health;
+mod history;
+mod identity;
+mod network;
+mod process;
+mod startup;
+mod steps;
+
+use serde::Serialize;
+
+use super::cluster::Cluster;
+use super::monitor::Monitor;
+use crate::input::logs::Instant;
+use crate::input::observation::{Message, Observation};
+use crate::text::{Arg, Phrase};
+pub(super) use steps::{Applies, COLLECT, RESTART_PLAN, Scope, Step, for_incident};
+
+/// Rules run in this order, and a monitor that is out of quorum gets only the first explanation that fits.
+const TABLES: &[&[Rule]] = &[
+    health::RULES,
+    clocks::RULES,
+    startup::RULES,
+    process::DOWN,
+    identity::RULES,
+    network::RULES,
+    process::UNEXPLAINED,
+    history::RULES,
+];
+
+/// How a finding is known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Confidence {
+    /// Ceph or the host reported it.
+    Observed,
+    /// It follows from several observations.
+    Inferred,
+    /// The evidence also fits other causes.
+    Possible,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Severity {
+    /// It keeps a monitor out of quorum, or is about to.
+    Error,
+    Warning,
+    /// It is not a fault.
+    Note,
+}
+
+pub(super) struct Rule {
+    /// The identifier in JSON output.
+    pub cause: &'static str,
+    pub severity: Severity,
+    pub role: Role,
+    detect: Detect,
+    pub title: Phrase,
+    /// With a plural title, monitors with the same finding share one.
+    pub plural: Option<Phrase>,
+    pub likely: Option<Phrase>,
+    pub steps: &'static [Step],
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// One of Ceph's health checks, which are reported first.
+    HealthCheck,
+    /// It explains why a monitor is out of quorum.
+    Explanation,
+    /// It adds to any explanation.
+    Remark,
+}
+
+enum Detect {
+    /// The monitor has logged one of these messages, and has not recovered since.
+    Messages(&'static [Message]),
+    Monitor(for<'a> fn(&Context<'a, '_>, &Monitor<'a>) -> Option<Detection<'a>>),
+    Cluster(for<'a> fn(&Context<'a, '_>) -> Vec<Detection<'a>>),
+}
+
+impl Rule {
+    const fn new(cause: &'static str, title: Phrase, detect: Detect, steps: &'static [Step]) -> Self {
+        Self {
+            cause,
+            severity: Severity::Error,
+            role: Role::Explanation,
+            detect,
+            title,
+            plural: None,
+            likely: None,
+            steps,
+        }
+    }
+
+    const fn likely(self, likely: Phrase) -> Self {
+        Self { likely: Some(likely), ..self }
+    }
+
+    const fn plural(self, plural: Phrase) -> Self {
+        Self { plural: Some(plural), ..self }
+    }
+
+    const fn severity(self, severity: Severity) -> Self {
+        Self { severity, ..self }
+    }
+
+    const fn role(self, role: Role) -> Self {
+        Self { role, ..self }
+    }
+}
+
+/// One application of a rule.
+pub(super) struct Detection<'a> {
+    pub monitors: Vec<&'a str>,
+    /// Other monitors that the finding involves.
+    pub peers: Vec<&'a str>,
+    pub confidence: Confidence,
+    /// The strongest first.
+    pub evidence: Vec<&'a Observation>,
+    pub values: Vec<(&'static str, Arg)>,
+    /// The value of `{time}`, which is formatted in the reader's time zone.
+    pub last_seen: Option<Instant>,
+    /// These replace the rule's texts.
+    pub title: Option<Phrase>,
+    pub likely: Option<Phrase>,
+}
+
+impl<'a> Detection<'a> {
+    fn about(monitors: Vec<&'a str>, confidence: Confidence, evidence: Vec<&'a Observation>) -> Self {
+        Self {
+            monitors,
+            peers: Vec::new(),
+            confidence,
+            evidence,
+            values: Vec::new(),
+            last_seen: None,
+            title: None,
+            likely: None,
+        }
+    }
+
+    /// `None` without evidence.
+    fn of(monitor: &Monitor<'a>, confidence: Confidence, evidence: Vec<&'a Observation>) -> Option<Self> {
+        (!evidence.is_empty()).then(|| Self::about(vec![monitor.name], confidence, evidence))
+    }
+
+    fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
+        self.values.push((name, value.into()));
+        self
+    }
+
+    fn citing(mut self, more: impl IntoIterator<Item = &'a Observation>) -> Self {
+        self.evidence.extend(more);
+        self
+    }
+
+    fn titled(self, title: Phrase) -> Self {
+        Self { title: Some(title), ..self }
+    }
+
+    fn because(self, likely: Phrase) -> Self {
+        Self { likely: Some(likely), ..self }
+    }
+}
+
+pub(super) type Match<'a> = (&'static Rule, Detection<'a>);
+
+/// The cluster, and what earlier rules have found in it.
+struct Context<'a, 'b> {
+    cluster: &'b Cluster<'a>,
+    found: &'b [Match<'a>],
+}
+
+impl Context<'_, '_> {
+    fn is_explained(&self, name: &str) -> bool {
+        self.found.iter().any(|(rule, it)| rule.role == Role::Explanation && it.monitors.contains(&name))
+    }
+
+    /// Whether a finding already shows a message of this kind.
+    fn is_cited(&self, kind: Message) -> bool {
+        self.found.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.is(kind)))
+    }
+
+    fn has_found(&self, causes: &[&str]) -> bool {
+        self.found.iter().any(|(rule, _)| causes.contains(&rule.cause))
+    }
+
+    fn has_found_for(&self, name: &str, causes: &[&str]) -> bool {
+        self.found.iter().any(|(rule, it)| causes.contains(&rule.cause) && it.monitors.contains(&name))
+    }
+}
+
+pub(super) fn all() -> impl Iterator<Item = &'static Rule> {
+    TABLES.iter().copied().flatten()
+}
+
+/// Applies every rule. Health checks come first, and then the most severe findings.
+pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
+    let mut found: Vec<Match<'a>> = Vec::new();
+    for rule in all() {
+        let context = Context { cluster, found: &found };
+        let is_open = |it: &&Monitor<'_>| rule.role != Role::Explanation || !context.is_explained(it.name);
+        let monitors = cluster.monitors.iter().filter(is_open);
+        let mut detections: Vec<Detection<'a>> = match rule.detect {
+            Detect::Messages(kinds) => {
+                monitors.filter_map(|it| Detection::of(it, Confidence::Observed, it.current(kinds))).collect()
+            }
+            Detect::Monitor(detect) => monitors.filter_map(|monitor| detect(&context, monitor)).collect(),
+            Detect::Cluster(detect) => detect(&context),
+        };
+        // A monitor's standard error repeats its log without naming it.
+        if detections.len() > 1 {
+            detections.retain(|detection| detection.monitors != [""]);
+        }
+        let mut merged: Vec<Detection<'a>> = Vec::new();
+        for detection in detections {
+            let is_alike = |other: &&mut Detection<'_>| {
+                other.title.or(detection.title).is_none()
+                    && (other.confidence, other.likely, other.last_seen)
+                        == (detection.confidence, detection.likely, detection.last_seen)
+                    && other.values == detection.values
+            };
+            match merged.iter_mut().find(is_alike).filter(|_| rule.plural.is_some()) {
+                Some(other) => {
+                    // Keep each monitor's strongest evidence at the front.
+                    let mut evidence = detection.evidence.into_iter();
+                    let position = other.monitors.len().min(other.evidence.len());
+                    other.evidence.splice(position..position, evidence.next());
+                    other.evidence.extend(evidence);
+                    other.monitors.extend(detection.monitors);
+                }
+                None => merged.push(detection),
+            }
+        }
+        found.extend(merged.into_iter().map(|detection| (rule, detection)));
+    }
+    found.sort_by_key(|(rule, _)| (rule.role != Role::HealthCheck, rule.severity));
+    found
+}

@@ -1,0 +1,238 @@
+//! Monitors that are running but do not get each other's messages.
+
+use super::Confidence::{Inferred, Observed, Possible};
+use super::steps::{ASK, LINK, LOAD, MTU, OK_TO_STOP, PORTS, READ_LOG, SCORES, Scope, step};
+use super::{Confidence, Context, Detect, Detection, Role, Rule};
+use crate::diagnosis::cluster::Cluster;
+use crate::diagnosis::monitor::{Monitor, latest};
+use crate::diagnosis::quorum::QuorumState;
+use crate::input::logs::Kind;
+use crate::input::observation::{Election, Fact, Message, Observation};
+use crate::mon::State;
+use crate::shell::Command::{QuorumEnter, Stop};
+use crate::text::Phrase;
+
+/// A monitor that starts normally joins its first election within this time.
+const MAX_JOIN_US: i64 = 60_000_000;
+/// A quorum that is younger than this and has already ended suggests repeated elections.
+const MAX_SHORT_QUORUM_SECS: u64 = 10;
+
+pub(super) const RULES: &[Rule] = &[
+    Rule::new(
+        "broken_link",
+        Phrase::BrokenLink,
+        Detect::Cluster(broken_link),
+        &[LINK, SCORES, OK_TO_STOP, step(Phrase::StepStopOneEnd, &[Stop]).on(Scope::Last)],
+    )
+    .likely(Phrase::BrokenLinkLikely),
+    Rule::new("mtu", Phrase::Mtu, Detect::Monitor(mtu), &[MTU, PORTS]).likely(Phrase::MtuLikely),
+    Rule::new(
+        "left_election",
+        Phrase::LeftElection,
+        Detect::Monitor(left_election),
+        &[step(Phrase::StepNotParticipating, READ_LOG.commands), step(Phrase::StepQuorumEnter, &[QuorumEnter])],
+    )
+    .likely(Phrase::LeftElectionLikely),
+    Rule::new("stale_monmap", Phrase::StaleMonmap, Detect::Monitor(stale_monmap), &[READ_LOG, PORTS])
+        .likely(Phrase::StaleMonmapLikely),
+    Rule::new(
+        "partition",
+        Phrase::Partition,
+        Detect::Monitor(|context, it| cut_off(context, it, State::Electing)),
+        &[PORTS, MTU],
+    )
+    .plural(Phrase::PartitionPlural)
+    .likely(Phrase::PartitionLikely),
+    Rule::new(
+        "unreachable",
+        Phrase::Unreachable,
+        Detect::Monitor(unreachable),
+        &[PORTS, step(Phrase::StepKeyErrors, READ_LOG.commands)],
+    )
+    .plural(Phrase::UnreachablePlural),
+    Rule::new("no_leader", Phrase::NoLeader, Detect::Cluster(no_leader), &[SCORES, PORTS, MTU]),
+    Rule::new(
+        "repeated_elections",
+        Phrase::RepeatedElections,
+        Detect::Cluster(repeated_elections),
+        &[SCORES, ASK, LOAD],
+    )
+    .likely(Phrase::RepeatedElectionsLikely)
+    .role(Role::Remark),
+];
+
+fn broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let cluster = context.cluster;
+    let mut found: Vec<Detection<'a>> = Vec::new();
+    for detection in
+        [by_pings(cluster), by_timeline(cluster), by_storm(cluster), by_status(cluster)].into_iter().flatten()
+    {
+        let is_open = |name: &&str| !context.is_explained(name) && !context.has_found_for(name, &["netsplit"]);
+        let is_known = |known: &Detection<'_>| {
+            detection.confidence == Possible || known.monitors.iter().all(|name| detection.monitors.contains(name))
+        };
+        if detection.monitors.iter().all(is_open) && !found.iter().any(is_known) {
+            found.push(detection);
+        }
+    }
+    found
+}
+
+fn link<'a>(ends: [&'a str; 2], confidence: Confidence, evidence: Vec<&'a Observation>) -> Detection<'a> {
+    let detection = Detection::about(ends.into(), confidence, evidence);
+    if confidence == Possible { detection.titled(Phrase::BrokenLinkSuspected) } else { detection }
+}
+
+/// Two monitors report each other dead, while a third that answered gets replies from both.
+fn by_pings<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
+    let pings = || cluster.all.iter().filter(|it| matches!(it.fact, Fact::Ping { .. }));
+    let dead = || pings().filter(|it| matches!(it.fact, Fact::Ping { is_alive: false, .. }));
+    let is_running = |name: &str| {
+        pings().any(|it| match it.fact {
+            Fact::Ping { is_alive, is_firsthand: true } => {
+                it.reporter.as_deref() == Some(name) || is_alive && it.is_about(name)
+            }
+            _ => false,
+        })
+    };
+    let detect = |ping: &'a Observation| {
+        let (from, to) = (ping.reporter.as_deref()?, ping.monitors[0].as_str());
+        let is_mutual = dead().any(|back| back.reporter.as_deref() == Some(to) && back.is_about(from));
+        (from < to && is_mutual && is_running(from) && is_running(to)).then(|| link([from, to], Observed, vec![ping]))
+    };
+    dead().filter_map(detect).collect()
+}
+
+fn by_timeline<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
+    let detect = |incident: &'a Observation| {
+        let [one, other] = &incident.monitors[..] else { return None };
+        let is_together = |it: &Observation| it.is_about(one) && it.is_about(other);
+        let mut later = cluster.all.iter().filter(|it| matches!(it.fact, Fact::Election(_)) && it.is_after(incident));
+        let is_repaired = later.next_back().is_some_and(is_together)
+            || cluster.quorum().is_some_and(|it| is_together(it.observation));
+        // Once the elections have stopped, one end may have been stopped too.
+        let confidence = if cluster.verdict.storm.is_empty() { Possible } else { Inferred };
+        (!is_repaired)
+            .then(|| link([one, other], confidence, vec![incident]).citing(cluster.verdict.storm.last().copied()))
+    };
+    cluster.all.iter().filter(|it| it.fact == Fact::Incident(Kind::BrokenLink)).filter_map(detect).collect()
+}
+
+fn leader(election: &Observation) -> Option<&str> {
+    match &election.fact {
+        Fact::Election(Election { leader, .. }) => leader.as_deref(),
+        _ => None,
+    }
+}
+
+/// A monitor that is left out but keeps causing elections reaches some members, but probably not the leader.
+fn by_storm<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
+    let won: Vec<&Observation> = cluster.verdict.storm.iter().copied().filter(|it| !it.monitors.is_empty()).collect();
+    let Some((last, leader)) = won.last().and_then(|last| Some((*last, leader(last)?))) else { return Vec::new() };
+    let is_left_out = |it: &&Monitor<'a>| {
+        !it.name.is_empty()
+            && cluster.is_member(it.name) != Some(false)
+            && !it.is_stopped()
+            && won.iter().all(|won| !won.is_about(it.name))
+    };
+    let left_out: Vec<&Monitor<'a>> = cluster.monitors.iter().filter(is_left_out).collect();
+    let [monitor] = left_out[..] else { return Vec::new() };
+    let timeout = latest(monitor.messages(&[Message::LeaseTimeout]).into_iter());
+    vec![
+        link([leader, monitor.name], Possible, vec![last])
+            .citing(timeout)
+            .citing(monitor.state().map(|(seen, _)| seen)),
+    ]
+}
+
+/// The same from status output: a quorum without one running monitor has ended within seconds.
+fn by_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
+    let is_short = |age: u64| age <= MAX_SHORT_QUORUM_SECS;
+    let ended =
+        cluster.verdict.last.as_ref().filter(|it| !cluster.verdict.is_current && it.age_secs.is_some_and(is_short));
+    let detect = |quorum: &crate::diagnosis::quorum::Claim<'a>| {
+        let mut left_out = cluster.monitors.iter().filter(|it| !quorum.contains(it.name));
+        let monitor = left_out.next().filter(|_| left_out.next().is_none())?;
+        let (answer, _) = monitor.outside_state().filter(|(_, state)| *state == State::Electing)?;
+        Some(link([quorum.leader?, monitor.name], Possible, vec![quorum.observation, answer]))
+    };
+    ended.and_then(detect).into_iter().collect()
+}
+
+/// Probes are small and pass; the messages of an election are large and do not.
+fn mtu<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let (electing, _) = monitor.stuck_state().filter(|(_, state)| *state == State::Electing)?;
+    let start = latest(monitor.messages(&[Message::Started]).into_iter())?;
+    let is_first_election = (0..=MAX_JOIN_US).contains(&electing.period?.first.since(start.at()?));
+    let lacks_peers =
+        context.cluster.verdict.state == QuorumState::Lost && context.cluster.monitors.iter().any(Monitor::is_stopped);
+    let detection = Detection::of(monitor, Possible, vec![electing, start])?;
+    (is_first_election && !lacks_peers && monitor.outside_state().is_some()).then_some(detection)
+}
+
+/// A monitor that takes part in elections raises its epoch every few seconds.
+fn left_election<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let quorum = context.cluster.quorum().filter(|_| context.cluster.has_quorum())?;
+    let (observation, answer) = monitor.answer().filter(|_| monitor.in_quorum == Some(false))?;
+    let is_behind = answer.epoch.zip(quorum.epoch).is_some_and(|(own, theirs)| own < theirs);
+    let detection = Detection::of(monitor, Possible, vec![observation, quorum.observation])?;
+    (answer.state == State::Electing
+        && is_behind
+        && monitor.stuck_state().is_none_or(|(it, _)| !it.source.text.contains("bumping")))
+    .then_some(detection)
+}
+
+/// Epoch 0 is the monmap that a new store was created with.
+fn stale_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let (observation, answer) = monitor.answer().filter(|_| monitor.outside_state().is_some())?;
+    let (own, newest) =
+        answer.monmap.epoch.zip(context.cluster.monmap?.epoch).filter(|(own, newest)| (1..*newest).contains(own))?;
+    Some(Detection::of(monitor, Observed, vec![observation])?.with("own", own).with("newest", newest))
+}
+
+fn cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: State) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let (observation, _) = monitor.outside_state().filter(|(_, own)| *own == state)?;
+    let detection = Detection::of(monitor, Possible, vec![observation])
+        .filter(|_| cluster.has_quorum() || cluster.quorum().is_some())?;
+    Some(detection.citing(monitor.current(&[Message::LeaseTimeout])).citing(cluster.quorum().map(|it| it.observation)))
+}
+
+fn unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    // A wrong key would show in its log.
+    let (causes, likely) = match monitor.log_end() {
+        Some(_) => (Phrase::UnreachableCauses, Phrase::UnreachableLikely),
+        None => (Phrase::UnreachableOrKeyCauses, Phrase::UnreachableOrKey),
+    };
+    Some(cut_off(context, monitor, State::Probing)?.with("causes", causes).because(likely))
+}
+
+/// Enough monitors are running for a quorum, and there is none.
+fn no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let cluster = context.cluster;
+    let open = cluster.monitors.iter().filter(|it| !context.is_explained(it.name));
+    let running: Vec<_> = open.filter_map(|it| Some((it.name, it.outside_state()?))).collect();
+    let is_majority = cluster.size().is_some_and(|size| running.len() > size / 2 && running.len() > 1);
+    if !is_majority || cluster.verdict.state != QuorumState::Lost || context.has_found(&["mtu", "broken_link"]) {
+        return Vec::new();
+    }
+    let is_probing = running.iter().all(|(_, (_, state))| *state == State::Probing);
+    let (names, evidence) = running.into_iter().map(|(name, (observation, _))| (name, observation)).unzip();
+    let detection = Detection::about(names, Possible, evidence);
+    vec![if is_probing {
+        detection.titled(Phrase::NoLeaderProbing).because(Phrase::UnreachableOrKey)
+    } else {
+        detection.because(Phrase::NoLeaderLikely)
+    }]
+}
+
+fn repeated_elections<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let storm = &context.cluster.verdict.storm;
+    let (Some(first), Some(last)) = (storm.first(), storm.last()) else { return Vec::new() };
+    if context.has_found(&["broken_link", "netsplit", "crash_loop"]) {
+        return Vec::new();
+    }
+    let members = context.cluster.monitors.iter().map(|it| it.name).filter(|name| !name.is_empty());
+    let detection = Detection::about(Vec::new(), Observed, vec![*last, *first]).with("count", storm.len() as u64);
+    vec![Detection { peers: members.collect(), ..detection }]
+}

@@ -1,0 +1,268 @@
+//! Monitors that are down or hung, and those for which no other rule has an explanation.
+
+use super::Confidence::{Inferred, Observed, Possible};
+use super::Role::Remark;
+use super::Severity::Warning;
+use super::steps::{ASK, ASK_PEERS, LOAD, MEMORY, OK_TO_STOP, READ_LOG, SERVICE, START, Scope, step};
+use super::{Context, Detect, Detection, Rule};
+use crate::diagnosis::monitor::{Monitor, latest};
+use crate::diagnosis::wording::names;
+use crate::input::observation::{Fact, Message, Observation};
+use crate::mon::State;
+use crate::shell::Command::{ClusterStatus, MonStatus, ProcessState, ServiceStatus, Start, Stop, TestPorts};
+use crate::text::Phrase;
+
+/// So many crashes or unrequested starts are a loop, if they are on average at most `MAX_LOOP_PERIOD_US` apart.
+const MIN_LOOP_COUNT: u32 = 3;
+const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
+
+const TRIAGE: super::Step = step(Phrase::StepTriage, &[MonStatus]);
+
+pub(super) const DOWN: &[Rule] = &[
+    Rule::new("out_of_memory", Phrase::OutOfMemory, Detect::Messages(&[Message::OutOfMemory]), &[MEMORY, START]),
+    Rule::new("crash_loop", Phrase::CrashLoop, Detect::Monitor(crash_loop), &[SERVICE, START])
+        .plural(Phrase::CrashLoopPlural),
+    Rule::new("crashed", Phrase::Crashed, Detect::Messages(&[Message::Crashed]), &[READ_LOG, START])
+        .plural(Phrase::Crashed),
+    Rule::new("stopped", Phrase::Stopped, Detect::Monitor(stopped), &[SERVICE, START]).plural(Phrase::StoppedPlural),
+    Rule::new(
+        "hung",
+        Phrase::Hung,
+        Detect::Monitor(hung),
+        &[
+            step(Phrase::StepHung, &[ProcessState]),
+            LOAD,
+            OK_TO_STOP.on(Scope::Monitors),
+            step(Phrase::StepRestartHung, &[Stop, Start]),
+        ],
+    )
+    .plural(Phrase::HungPlural)
+    .likely(Phrase::HungLikely),
+];
+
+pub(super) const UNEXPLAINED: &[Rule] = &[
+    Rule::new(
+        "isolated",
+        Phrase::Isolated,
+        Detect::Cluster(isolated),
+        &[
+            ASK_PEERS,
+            step(Phrase::StepPeerPorts, &[TestPorts]).on(Scope::Peers),
+            step(Phrase::StepStartIfDown, &[Start]).on(Scope::Peers),
+        ],
+    )
+    .likely(Phrase::IsolatedLikely),
+    Rule::new(
+        "absent",
+        Phrase::Absent,
+        Detect::Monitor(absent),
+        &[TRIAGE, SERVICE, step(Phrase::StepStartIfDown, &[Start])],
+    )
+    .plural(Phrase::AbsentPlural),
+    Rule::new("unresponsive", Phrase::Unresponsive, Detect::Monitor(unresponsive), &[TRIAGE]),
+    Rule::new(
+        "absent_unnamed",
+        Phrase::AbsentUnnamed,
+        Detect::Cluster(absent_unnamed),
+        &[step(Phrase::StepWhoIsDown, &[ClusterStatus])],
+    ),
+    Rule::new(
+        "client_timeout",
+        Phrase::ClientTimeout,
+        Detect::Cluster(client_timeout),
+        &[step(Phrase::StepAskEach, &[MonStatus])],
+    )
+    .likely(Phrase::ClientTimeoutLikely)
+    .severity(Warning)
+    .role(Remark),
+    Rule::new(
+        "client_denied",
+        Phrase::ClientDenied,
+        Detect::Cluster(client_denied),
+        &[step(Phrase::StepAskEach, &[MonStatus])],
+    )
+    .likely(Phrase::ClientDeniedLikely)
+    .severity(Warning)
+    .role(Remark),
+    Rule::new(
+        "disagreement",
+        Phrase::Disagreement,
+        Detect::Monitor(disagreement),
+        &[step(Phrase::StepAskAgain, &[ServiceStatus]), ASK],
+    )
+    .severity(Warning),
+];
+
+fn is_loop(observation: &Observation, count: u32) -> bool {
+    count >= MIN_LOOP_COUNT
+        && observation.period.is_none_or(|it| it.micros() / i64::from(count - 1) <= MAX_LOOP_PERIOD_US)
+}
+
+/// Repeated crashes, or repeated starts that no orderly stop precedes.
+pub(super) fn loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
+    let mut evidence = monitor.messages(&[Message::Crashed, Message::Exited]);
+    let stops = monitor.messages(&[Message::Terminated]).iter().map(|it| it.count).max().unwrap_or_default();
+    // Without timestamps, the repetitions within one crash report cannot be told from several crashes.
+    evidence.retain(|it| it.period.is_some() && is_loop(it, it.count.saturating_sub(stops)));
+    let starts = monitor.messages(&[Message::Started]).into_iter();
+    evidence.extend(starts.filter(|it| is_loop(it, it.count.saturating_sub(stops + 1))).take(1));
+    evidence
+}
+
+fn crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let mut evidence = loop_evidence(monitor);
+    evidence.retain(|it| monitor.in_quorum != Some(true) && context.cluster.is_recent(it, MAX_LOOP_PERIOD_US));
+    evidence.extend(monitor.current(&[Message::RestartLoop]));
+    let detection = Detection::of(monitor, Observed, evidence)?;
+    Some(detection.citing(monitor.current(&[Message::Crashed, Message::Unrecognized])))
+}
+
+fn stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let evidence = monitor.stop_evidence();
+    // Standard error repeats a named monitor's fatal error without the name.
+    let is_repetition = |it: &&Observation| matches!(it.fact, Fact::Message(kind, _) if context.is_cited(kind));
+    if monitor.in_quorum == Some(true) || monitor.name.is_empty() && evidence.iter().any(is_repetition) {
+        return None;
+    }
+    let missing = monitor.messages(&[Message::SocketMissing]);
+    let has = |kind: Message| evidence.iter().any(|it| it.is(kind));
+    if evidence.is_empty() {
+        // The same error appears on the wrong host, or with the wrong name.
+        let is_alive = monitor.answer().is_some() || monitor.stuck_state().is_some();
+        let detection = Detection::of(monitor, Possible, missing).filter(|_| !is_alive)?;
+        let title = if context.cluster.is_member(monitor.name) == Some(false) {
+            Phrase::NoSocketNoMember
+        } else {
+            Phrase::NoSocket
+        };
+        let start = latest(monitor.messages(&[Message::Started]).into_iter());
+        let failed_start = start.filter(|start| monitor.logged_state().is_none_or(|(seen, _)| start.is_after(seen)));
+        let likely = if failed_start.is_some() { Phrase::NoSocketAfterStart } else { Phrase::NoSocketLikely };
+        return Some(detection.titled(title).because(likely).citing(failed_start));
+    }
+    let likely = match () {
+        () if has(Message::Terminated) => Some(Phrase::StoppedOrderly),
+        () if has(Message::SocketRefused) => Some(Phrase::StoppedAbruptly),
+        () => None,
+    };
+    // A log shows that the process ended, but not that it has stayed down.
+    let confidence = if evidence.iter().any(|it| it.period.is_none()) { Observed } else { Inferred };
+    let errors = monitor.current(&[Message::Unrecognized]);
+    Some(Detection { likely, ..Detection::of(monitor, confidence, evidence)? }.citing(missing).citing(errors))
+}
+
+fn hung<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let silence = monitor.find(|fact| *fact == Fact::NoAnswer).filter(|_| monitor.answer().is_none());
+    Detection::of(monitor, Possible, silence.into_iter().collect())
+}
+
+/// Monitors that are running without a quorum, while the state of the others is unknown.
+fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let cluster = context.cluster;
+    if cluster.quorum().is_some() || cluster.has_quorum() || context.has_found(&["mtu", "broken_link", "no_leader"]) {
+        return Vec::new();
+    }
+    // A log that is still probing when it ends is worth reporting, however short it is.
+    let state = |it: &Monitor<'a>| {
+        let probing = it.logged_state().filter(|(_, state)| *state == State::Probing && it.in_quorum.is_none());
+        // It may have exited with an error that is not in the table.
+        let has_failed =
+            |seen: &Observation| it.messages(&[Message::Unrecognized]).iter().any(|error| !seen.is_after(error));
+        it.outside_state().or(probing.filter(|(seen, _)| !has_failed(seen)))
+    };
+    let open = || cluster.monitors.iter().filter(|it| !context.is_explained(it.name));
+    let running: Vec<&Monitor<'a>> = open().filter(|it| state(it).is_some()).collect();
+    let is_reached =
+        |name: &str| running.iter().any(|it| it.answer().is_some_and(|(_, it)| it.reached.iter().any(|it| it == name)));
+    let is_unheard = |it: &&Monitor<'a>| state(it).is_none() && it.answer().is_none() && !is_reached(it.name);
+    let unheard: Vec<&str> = open()
+        .filter(is_unheard)
+        .map(|it| it.name)
+        .filter(|it| cluster.is_member(it) != Some(false) && !it.is_empty())
+        .collect();
+    let is_all_explained =
+        unheard.is_empty() && context.found.iter().any(|(rule, _)| rule.role == super::Role::Explanation);
+    if running.is_empty() || is_all_explained {
+        return Vec::new();
+    }
+    let evidence = running.iter().filter_map(|it| Some(state(it)?.0)).collect();
+    let is_probing = running.iter().all(|it| state(it).is_some_and(|(_, state)| state == State::Probing));
+    let mut detection = Detection::about(running.iter().map(|it| it.name).collect(), Possible, evidence);
+    detection = match &unheard[..] {
+        [] => detection.with("peers", Phrase::ReportOthers),
+        _ => detection.with("peers", names(&unheard)),
+    };
+    detection.peers = unheard;
+    vec![if is_probing { detection } else { detection.titled(Phrase::IsolatedElecting) }]
+}
+
+fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    if monitor.in_quorum != Some(false)
+        || monitor.outside_state().is_some()
+        || cluster.is_member(monitor.name) == Some(false)
+    {
+        return None;
+    }
+    let quorum = cluster.quorum().map(|quorum| quorum.observation);
+    let marks = monitor.messages(&[Message::OutOfQuorum]);
+    // Without a monmap, a monitor that the logs named earlier may have been removed since.
+    let is_counted = cluster.quorum().is_none_or(|quorum| quorum.size.is_none_or(|size| size > quorum.members.len()));
+    let detection =
+        Detection::of(monitor, Possible, quorum.into_iter().chain(marks).collect()).filter(|_| is_counted)?;
+    let last_seen = monitor.logged_state().filter(|(seen, _)| seen.period.is_some());
+    Some(match last_seen {
+        Some((seen, state)) => Detection { last_seen: seen.at(), ..detection }
+            .because(Phrase::AbsentLastSeen)
+            .with("state", state.name())
+            .citing([seen]),
+        None => detection,
+    })
+}
+
+fn unresponsive<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let ping = monitor.find(|fact| *fact == Fact::Ping { is_alive: false, is_firsthand: true })?;
+    let detection = Detection::of(monitor, Possible, vec![ping]).filter(|_| monitor.in_quorum.is_none())?;
+    Some(detection.with("peer", names(&[ping.reporter.as_deref()?])))
+}
+
+/// `1/3 mons down` counts the missing monitors without naming them.
+fn absent_unnamed<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let cluster = context.cluster;
+    let named = cluster.monitors.iter().filter(|it| it.in_quorum == Some(false) || it.name.is_empty()).count();
+    let detect = |quorum: &crate::diagnosis::quorum::Claim<'a>| {
+        let missing = quorum.size?.checked_sub(quorum.members.len() + named).filter(|missing| *missing > 0)?;
+        Some(Detection::about(Vec::new(), Possible, vec![quorum.observation]).with("count", missing as u64))
+    };
+    cluster.quorum().and_then(detect).into_iter().collect()
+}
+
+/// Only if nothing else explains the failure.
+fn client_error<'a>(context: &Context<'a, '_>, kind: Message) -> Vec<Detection<'a>> {
+    let evidence: Vec<_> = context.cluster.all.iter().filter(|it| it.is(kind)).collect();
+    let is_explained =
+        !context.cluster.has_quorum() && context.found.iter().any(|(rule, _)| rule.role == super::Role::Explanation);
+    let is_over =
+        context.cluster.quorum().is_some_and(|it| evidence.iter().all(|error| it.observation.is_after(error)));
+    let members = context.cluster.monitors.iter().map(|it| it.name).collect();
+    if evidence.is_empty() || is_explained || is_over {
+        return Vec::new();
+    }
+    vec![Detection { peers: members, ..Detection::about(Vec::new(), Observed, evidence) }]
+}
+
+fn client_timeout<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    client_error(context, Message::ClientTimeout)
+}
+
+fn client_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    client_error(context, Message::ClientDenied)
+}
+
+/// The quorum notices a dead member only after ten seconds.
+fn disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let quorum = context.cluster.quorum().filter(|quorum| quorum.contains(monitor.name))?;
+    let mut evidence = monitor.stop_evidence();
+    evidence.retain(|stop| stop.period.is_none() && !quorum.observation.is_after(stop));
+    Some(Detection::of(monitor, Possible, evidence)?.citing([quorum.observation]))
+}

@@ -1,0 +1,123 @@
+//! The errors with which `ceph-mon` gives up.
+
+use super::Confidence::Observed;
+use super::steps::{CONFIRM_QUORUM, DISK_SPACE, KEEP_STORE, REBUILD, START, STORE, Step, step};
+use super::{Context, Detect, Detection, Rule, Severity};
+use crate::diagnosis::monitor::Monitor;
+use crate::input::observation::Message::*;
+use crate::input::observation::{Fact, Observation};
+use crate::shell::Command::{
+    Addresses, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start, Version, Versions,
+};
+use crate::text::Phrase;
+
+const ADDRESSES: Step = step(Phrase::StepAddresses, &[Addresses]);
+const RECREATE: &[Step] = &[STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
+const UPGRADE: &[Step] = &[step(Phrase::StepVersions, &[Version, Versions])];
+
+pub(super) const RULES: &[Rule] = &[
+    Rule::new(
+        "removed",
+        Phrase::Removed,
+        Detect::Messages(&[Removed]),
+        &[
+            step(Phrase::StepMonmap, &[MonDump]),
+            KEEP_STORE,
+            CONFIRM_QUORUM,
+            step(Phrase::StepAddAgain, REBUILD.commands).only(REBUILD.applies),
+        ],
+    )
+    .likely(Phrase::RemovedLikely)
+    .severity(Severity::Warning),
+    Rule::new(
+        "not_a_member",
+        Phrase::NotAMember,
+        Detect::Monitor(not_a_member),
+        &[step(Phrase::StepMonmap, &[MonDump])],
+    )
+    .likely(Phrase::NotAMemberLikely)
+    .severity(Severity::Warning),
+    Rule::new("disk_full", Phrase::DiskFull, Detect::Messages(&[DiskFull]), &[DISK_SPACE, START])
+        .likely(Phrase::DiskFullLikely),
+    Rule::new(
+        "store_locked",
+        Phrase::StoreLocked,
+        Detect::Messages(&[StoreLocked]),
+        &[step(Phrase::StepSecondProcess, &[ProcessState])],
+    ),
+    Rule::new(
+        "store_permissions",
+        Phrase::StoreForbidden,
+        Detect::Messages(&[StoreForbidden]),
+        &[step(Phrase::StepOwner, &[ListStore]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
+    )
+    .likely(Phrase::StoreForbiddenLikely),
+    Rule::new("store_corrupt", Phrase::StoreCorrupt, Detect::Messages(&[StoreCorrupt]), RECREATE)
+        .likely(Phrase::StoreCorruptLikely),
+    Rule::new("store_missing", Phrase::StoreMissing, Detect::Messages(&[StoreMissing]), RECREATE)
+        .likely(Phrase::StoreMissingLikely),
+    Rule::new("store_unreadable", Phrase::StoreUnreadable, Detect::Messages(&[StoreUnreadable]), RECREATE)
+        .likely(Phrase::StoreUnreadableLikely),
+    Rule::new(
+        "address_missing",
+        Phrase::AddressMissing,
+        Detect::Monitor(address_missing),
+        &[ADDRESSES, step(Phrase::StepRestoreAddress, &[Start])],
+    )
+    .likely(Phrase::AddressMissingLikely),
+    Rule::new(
+        "address_in_use",
+        Phrase::AddressInUse,
+        Detect::Messages(&[AddressInUse]),
+        &[step(Phrase::StepListener, &[ListeningPorts]), START],
+    ),
+    Rule::new(
+        "bind_failed",
+        Phrase::BindFailed,
+        Detect::Messages(&[BindFailed]),
+        &[ADDRESSES, step(Phrase::StepListener, &[ListeningPorts]), START],
+    )
+    .likely(Phrase::BindFailedLikely),
+    Rule::new(
+        "no_address",
+        Phrase::NoAddress,
+        Detect::Messages(&[NoAddress]),
+        &[step(Phrase::StepPublicAddress, &[Addresses]), START],
+    ),
+    Rule::new(
+        "bad_mon_host",
+        Phrase::BadMonHost,
+        Detect::Messages(&[BadMonHost]),
+        &[step(Phrase::StepMonHost, &[]), START],
+    ),
+    Rule::new("upgrade_too_far", Phrase::UpgradeTooFar, Detect::Messages(&[UpgradeTooFar]), UPGRADE)
+        .likely(Phrase::UpgradeTooFarLikely),
+    Rule::new("too_old", Phrase::TooOld, Detect::Monitor(too_old), UPGRADE).likely(Phrase::TooOldLikely),
+];
+
+/// A service that is left over, or has the wrong name, needs no repair.
+fn not_a_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let evidence = monitor.stop_evidence();
+    let is_plain = |it: &&Observation| {
+        matches!(it.fact, Fact::Process { .. } | Fact::Message(StoreMissing | Exited | RestartLoop | Terminated, _))
+    };
+    let applies = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
+    let detection = Detection::of(monitor, Observed, evidence).filter(|it| applies && it.evidence.iter().all(is_plain));
+    Some(detection?.citing(cluster.quorum().map(|quorum| quorum.observation)))
+}
+
+fn address_missing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let evidence = monitor.current(&[AddressMissing]);
+    let address = evidence.first()?.value().and_then(|address| address.parse::<std::net::SocketAddr>().ok());
+    let host = address.map_or_else(|| "ADDRESS".to_owned(), |address| address.ip().to_string());
+    Some(Detection::of(monitor, Observed, evidence)?.with("address", host))
+}
+
+fn too_old<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let required = context.cluster.monmap.and_then(|monmap| monmap.min_release);
+    let release = monitor.find(|fact| matches!(fact, Fact::Release(release) if Some(*release) < required));
+    let mut evidence = monitor.current(&[TooOld]);
+    evidence.extend(release.filter(|_| monitor.in_quorum != Some(true)));
+    Detection::of(monitor, Observed, evidence)
+}

@@ -1,0 +1,91 @@
+//! The next steps that rules share.
+
+use crate::input::logs::Kind;
+use crate::shell::Command::{self, *};
+use crate::text::Phrase;
+
+#[derive(Clone, Copy)]
+pub(in crate::diagnosis) struct Step {
+    pub text: Phrase,
+    pub commands: &'static [Command],
+    pub scope: Scope,
+    pub applies: Applies,
+}
+
+/// Whose name and address go into the commands.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::diagnosis) enum Scope {
+    Monitors,
+    /// Only the last of the finding's monitors.
+    Last,
+    Peers,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::diagnosis) enum Applies {
+    Always,
+    /// Only if status output shows a quorum without the monitor. Otherwise its store may be the last good one.
+    WithQuorum,
+    WithoutQuorum,
+}
+
+pub(super) const fn step(text: Phrase, commands: &'static [Command]) -> Step {
+    Step { text, commands, scope: Scope::Monitors, applies: Applies::Always }
+}
+
+impl Step {
+    pub(super) const fn on(self, scope: Scope) -> Self {
+        Self { scope, ..self }
+    }
+
+    pub(super) const fn only(self, applies: Applies) -> Self {
+        Self { applies, ..self }
+    }
+}
+
+pub(super) const SERVICE: Step = step(Phrase::StepService, &[ServiceStatus, ReadLog]);
+pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]);
+pub(super) const ASK: Step = step(Phrase::StepAsk, &[MonStatus]);
+pub(super) const ASK_PEERS: Step = step(Phrase::StepAskPeers, &[MonStatus]).on(Scope::Peers);
+pub(super) const START: Step = step(Phrase::StepStart, &[Start]);
+pub(super) const DISK_SPACE: Step = step(Phrase::StepDiskSpace, &[DiskSpace]);
+pub(super) const LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, Memory]);
+pub(super) const MEMORY: Step = step(Phrase::StepMemory, &[Memory, KernelLog]);
+pub(super) const STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);
+pub(super) const CLOCK: Step = step(Phrase::StepClock, &[TimeSyncStatus, TimeSource]);
+pub(super) const PORTS: Step = step(Phrase::StepPorts, &[TestPorts]);
+pub(super) const MTU: Step = step(Phrase::StepMtu, &[TestMtu]);
+pub(super) const SCORES: Step = step(Phrase::StepScores, &[ConnectionScores]).on(Scope::Last);
+pub(super) const LINK: Step = step(Phrase::StepLink, &[TestPorts]).on(Scope::Last);
+pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).on(Scope::Last);
+pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only(Applies::WithQuorum);
+pub(super) const CONFIRM_QUORUM: Step = step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only(Applies::WithQuorum);
+pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only(Applies::WithoutQuorum);
+
+/// For a healthy cluster.
+pub(in crate::diagnosis) const RESTART_PLAN: &[Step] = &[
+    step(Phrase::StepPlanCheck, &[HealthDetail, OkToStop]).on(Scope::Last),
+    step(Phrase::StepPlanRestart, &[Stop, Start]).on(Scope::Last),
+];
+
+/// What to collect for a diagnosis.
+pub(in crate::diagnosis) const COLLECT: &[Step] = &[
+    step(Phrase::StepCollectStatus, &[MonStatus]),
+    step(Phrase::StepCollectLog, &[ReadLog]),
+    step(Phrase::StepCollectHealth, &[ClusterStatus, HealthDetail]),
+];
+
+/// The first step for an incident in the timeline of the logs.
+pub(in crate::diagnosis) const fn for_incident(kind: Kind) -> Option<Step> {
+    Some(match kind {
+        Kind::CrashLoop | Kind::Crash => READ_LOG,
+        Kind::Stop | Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => SERVICE,
+        Kind::BrokenLink => LINK,
+        Kind::CutOff | Kind::LeftOut | Kind::NoMajority | Kind::Outside | Kind::OtherCluster => ASK,
+        Kind::SlowStore | Kind::LateLease => LOAD,
+        Kind::ClockSkew => CLOCK,
+        Kind::DiskFull => DISK_SPACE,
+        Kind::OutOfMemory => MEMORY,
+        _ => return None,
+    })
+}

@@ -1,0 +1,39 @@
+//! Formats names, lists and durations for findings.
+
+use crate::input::observation::unnamed_rank;
+use crate::text::{Phrase, Said};
+
+/// `mon.a`, `rank 0`, or `the monitor` if the input does not name it.
+pub(crate) fn name(monitor: &str) -> Said {
+    match unnamed_rank(monitor) {
+        Some(rank) => Phrase::ReportRank.with("rank", rank as u64),
+        None if monitor.is_empty() => Phrase::ReportUnnamed.into(),
+        None => Phrase::verbatim("mon.{name}").with("name", monitor),
+    }
+}
+
+/// `mon.a, mon.b and mon.c`
+pub(crate) fn names<S: AsRef<str>>(monitors: &[S]) -> Said {
+    join(monitors, Phrase::ListAnd)
+}
+
+pub(crate) fn join<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> Said {
+    let items = monitors.iter().enumerate().map(|(index, monitor)| (index, name(monitor.as_ref())));
+    let joined = items.reduce(|(_, list), (index, item)| {
+        let separator = if index + 1 == monitors.len() { conjunction } else { Phrase::ListComma };
+        (index, Phrase::verbatim("{a}{by}{b}").with("a", list).with("by", separator).with("b", item))
+    });
+    joined.map_or_else(|| Phrase::verbatim("").into(), |(_, list)| list)
+}
+
+/// Two significant digits, in the largest unit that needs no more.
+pub(crate) fn duration(seconds: f64) -> Said {
+    let (phrase, amount) = match seconds.abs() {
+        seconds if seconds < 120.0 => (Phrase::Seconds, seconds),
+        seconds if seconds < 7_200.0 => (Phrase::ReportMinutes, seconds / 60.0),
+        seconds if seconds < 172_800.0 => (Phrase::ReportHours, seconds / 3_600.0),
+        seconds => (Phrase::ReportDays, seconds / 86_400.0),
+    };
+    let decimals = if amount < 0.995 { 2 } else { usize::from(amount < 9.95) };
+    phrase.with("n", format!("{amount:.decimals$}"))
+}

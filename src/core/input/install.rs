@@ -1,0 +1,41 @@
+//! Detects how Ceph was installed, from prompts, paths and unit names.
+
+use crate::shell::{Install, Method};
+
+/// In order of precedence: a Rook toolbox, for example, also shows paths that look like cephadm's.
+const MARKERS: &[(Method, &[&str])] = &[
+    (Method::Rook, &["rook-ceph", "/var/lib/rook", "op-mon:", "openshift-storage", "kubectl"]),
+    (Method::MicroCeph, &["microceph", "MicroCeph"]),
+    (Method::Cephadm, &["cephadm", "[ceph: root@", "ceph orch", "CONTAINER ID", "\"daemon_type\"", "@mon."]),
+    (Method::Proxmox, &["pveceph", "pvesh ", "/etc/pve", "root@pve", "pvestatd", "pvedaemon"]),
+];
+
+/// Refines `install` with whatever `text` reveals.
+pub(super) fn detect(text: &str, install: &mut Install) {
+    let found = |(method, words): &&(Method, &[&str])| {
+        *method == install.method || words.iter().any(|word| text.contains(word))
+    };
+    install.method = MARKERS.iter().find(found).map_or(install.method, |(method, _)| *method);
+    if install.namespace.is_none() && install.method == Method::Rook {
+        install.namespace = namespace(text).map(str::to_owned);
+    }
+}
+
+/// `kubectl logs` prints a monitor's lines with the prefix `debug`, after its own timestamp if asked to. cephadm's
+/// monitors use the prefix too, usually after the journal's.
+pub(super) fn is_container_line(line: &str) -> bool {
+    let line = line.split_once("Z ").filter(|(time, _)| !time.contains(' ')).map_or(line, |(_, rest)| rest);
+    line.strip_prefix("debug ")
+        .is_some_and(|rest| rest.trim_start().starts_with(|c: char| c.is_ascii_digit() || c == '-'))
+}
+
+fn namespace(text: &str) -> Option<&str> {
+    let option = text.lines().find_map(|line| {
+        let words = line.split([' ', '=']).skip_while(|word| !["kubectl", "oc"].contains(word));
+        words
+            .take_while(|word| !["--", "|"].contains(word))
+            .skip_while(|word| !["-n", "--namespace"].contains(word))
+            .nth(1)
+    });
+    option.or_else(|| text.contains("openshift-storage").then_some("openshift-storage"))
+}

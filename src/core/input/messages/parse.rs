@@ -1,0 +1,349 @@
+//! Extracts monitors and values from the messages in the table.
+
+use super::names;
+use crate::input::observation::{Fact, Message, Quorum, unnamed};
+use crate::input::status;
+
+/// A line in which the words of a row were found.
+pub(super) struct Hit<'a> {
+    /// The line without its timestamps.
+    pub line: &'a str,
+    pub before: &'a str,
+    pub after: &'a str,
+    pub is_logged: bool,
+}
+
+pub(super) struct Parsed {
+    pub fact: Fact,
+    pub about: About,
+}
+
+pub(super) enum About {
+    /// The monitor that wrote the line. It is followed by the `peers` that the line names.
+    Writer {
+        peers: Vec<String>,
+    },
+    /// The same, but the line is dropped unless it is known to come from a monitor.
+    Daemon,
+    Monitors(Vec<String>),
+}
+
+/// Monitors below this percentage of free space do not start (`mon_data_avail_crit`).
+const CRITICAL_FREE_PERCENT: u32 = 5;
+
+pub(super) fn plain(message: Message, about: About) -> Parsed {
+    Parsed { fact: Fact::Message(message, None), about }
+}
+
+fn valued(message: Message, value: &str, about: About) -> Parsed {
+    Parsed { fact: Fact::Message(message, Some(value.to_owned())), about }
+}
+
+pub(super) const fn writer() -> About {
+    About::Writer { peers: Vec::new() }
+}
+
+fn first_word(text: &str) -> &str {
+    text.split_whitespace().next().unwrap_or_default()
+}
+
+/// The decimal number at the start of `text`.
+fn number(text: &str) -> Option<&str> {
+    let text = text.trim_start();
+    let end = text.find(|c: char| !c.is_ascii_digit() && !".e+-".contains(c)).unwrap_or(text.len());
+    Some(&text[..end]).filter(|number| number.parse::<f64>().is_ok_and(f64::is_finite))
+}
+
+pub(super) fn cluster(_: &Hit<'_>, message: Message) -> Option<Parsed> {
+    Some(plain(message, About::Monitors(Vec::new())))
+}
+
+pub(super) fn next_word(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    Some(valued(message, first_word(hit.after), writer()))
+}
+
+/// `starting mon.a rank -1 at public addrs [v2:127.0.0.1:3300/0,…]`. With a rank, the address is the monmap's.
+pub(super) fn starting(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let address = hit.after.split_once(" rank ")?.1.split(" at bind").next()?;
+    let is_loopback = address.starts_with("-1") && [":127.", " 127.", "[::1]"].iter().any(|ip| address.contains(ip));
+    Some(plain(if is_loopback { Message::Loopback } else { message }, writer()))
+}
+
+/// `Out of memory: Killed process 2342 (ceph-mon)`
+pub(super) fn oom_kill(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    ["Killed process", "Kill process"].iter().any(|words| hit.before.contains(words)).then(|| plain(message, writer()))
+}
+
+/// A line about a systemd unit or a pod, which counts only if that is a monitor's.
+pub(super) fn unit(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    Some(plain(message, About::Monitors(vec![names::in_line(hit.line)?.to_owned()])))
+}
+
+/// `ExecStart=/usr/bin/ceph-mon … (code=exited, status=28)` in the output of `systemctl status`.
+pub(super) fn own_process(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    hit.before.contains("/ceph-mon ").then(|| plain(message, writer()))
+}
+
+/// `Main process exited, code=killed, status=6/ABRT`. Containers report a signal as 128 plus its number.
+pub(super) fn exit_status(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let status = hit.after.split_once("status=").map_or("", |(_, status)| status.split('/').next().unwrap_or(status));
+    let is_signal = !hit.after.starts_with("exited");
+    let message = match (is_signal, status) {
+        (false, "28") => Message::DiskFull,
+        (true, "4" | "6" | "7" | "8" | "11") | (false, "132" | "134" | "135" | "136" | "139") => Message::Crashed,
+        _ => message,
+    };
+    unit(hit, message)
+}
+
+/// `Active: failed (Result: exit-code) since …` in the output of `systemctl status`.
+pub(super) fn unit_state(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    let is_running = match first_word(hit.after) {
+        "active" if hit.after.contains("(running)") => true,
+        "failed" | "inactive" => false,
+        "activating" if hit.after.contains("auto-restart") => false,
+        _ => return None,
+    };
+    Some(Parsed { fact: Fact::Process { is_running }, about: About::Daemon })
+}
+
+/// A killed monitor leaves its socket behind, and one that exits removes it.
+pub(super) fn socket_error(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    let message = match hit.after.split_once("Errno ")?.1.split(']').next()? {
+        "111" => Message::SocketRefused,
+        "2" => Message::SocketMissing,
+        _ => return None,
+    };
+    Some(plain(message, writer()))
+}
+
+/// `monitor data directory at '…' does not exist: have you run 'mkfs'?`, or `is empty`.
+pub(super) fn data_directory(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let is_missing = ["does not exist", "is empty"].iter().any(|words| hit.after.contains(words));
+    is_missing.then(|| plain(message, writer()))
+}
+
+pub(super) fn store_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let message = if hit.after.contains("Permission den") { Message::StoreForbidden } else { message };
+    Some(plain(message, writer()))
+}
+
+/// An OSD's database has relative paths, such as `db/000123.sst`.
+pub(super) fn database_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    (!hit.line.contains(" db/")).then(|| plain(message, About::Daemon))
+}
+
+/// An error of RocksDB or LevelDB about a file in `store.db`, which only monitors have.
+pub(super) fn store_path(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    let says = |words: &[&str]| words.iter().any(|words| hit.line.contains(words));
+    let message = if hit.after.starts_with("/LOCK") && says(&["temporarily unavailable", "already held", "lock hold"]) {
+        Message::StoreLocked
+    } else if says(&["Permission den"]) {
+        Message::StoreForbidden
+    } else if says(&["Input/output error", "Read-only file system"]) {
+        Message::StoreUnreadable
+    } else if says(&["No such file or directory"]) && says(&["IO error", "NotFound"]) {
+        if says(&["MANIFEST", ".sst", ".ldb"]) { Message::StoreCorrupt } else { Message::StoreMissing }
+    } else {
+        return None;
+    };
+    Some(plain(message, writer()))
+}
+
+/// `unable to bind to v2:10.0.0.3:3300/0: (99) Cannot assign requested address`
+pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let message = match hit.after {
+        text if text.contains("(99)") || text.contains("Cannot assign") => Message::AddressMissing,
+        text if text.contains("(98)") || text.contains("already in use") => Message::AddressInUse,
+        _ => message,
+    };
+    let address = status::plain_address(first_word(hit.after).trim_end_matches(':'));
+    let is_monitor_port = address.ends_with(":3300") || address.ends_with(":6789");
+    Some(valued(message, &address, if is_monitor_port { writer() } else { About::Daemon }))
+}
+
+/// A client logs the same function name when the monitors reject its key.
+pub(super) fn auth_rejected(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    (!hit.before.contains("monclient")).then(|| plain(message, About::Daemon))
+}
+
+/// The audit entry for a command on the admin socket. Every monitor logs it, so only the local copy counts.
+pub(super) fn socket_command(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    let command = hit.after.trim_start_matches('\'').strip_prefix("quorum")?.split(": ").next()?;
+    let message = match (command.contains("exit"), command.contains("enter")) {
+        (true, false) => Message::QuorumExit,
+        (false, true) => Message::QuorumEnter,
+        _ => return None,
+    };
+    (hit.before.contains("log_channel(") && hit.after.contains("dispatch")).then(|| plain(message, writer()))
+}
+
+/// `get_health_metrics reporting 2 slow ops, oldest is log(1 entries from seq 9 at 2024-04-06T22:09:51.22+0000)`
+pub(super) fn own_slow_ops(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let since = hit.after.split_once("oldest is log(").and_then(|(_, rest)| rest.split_once(" at ")?.1.split_once(')'));
+    let fact = Fact::Message(message, since.map(|(since, _)| since.to_owned()));
+    hit.before.contains("mon.").then_some(Parsed { fact, about: writer() })
+}
+
+/// `… blocked for 30 sec, mon.a has slow ops`, or `daemons [osd.1,mon.a] have slow ops`.
+pub(super) fn slow_daemons(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let monitors = names::prefixed(hit.after.split(" slow ops").next()?);
+    (!monitors.is_empty()).then(|| plain(message, About::Monitors(monitors)))
+}
+
+/// `… due to mon delay (slow election?) of 64.5 seconds`
+pub(super) fn stall(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let seconds = hit.after.split_once(" of ").and_then(|(_, rest)| number(rest));
+    Some(Parsed { fact: Fact::Message(message, seconds.map(str::to_owned)), about: writer() })
+}
+
+fn with_peer(hit: &Hit<'_>, message: Message, before_number: &str) -> Option<Parsed> {
+    let rank: u8 = first_word(hit.after).parse().ok()?;
+    let seconds = number(hit.after.split_once(before_number)?.1)?;
+    Some(valued(message, seconds, About::Writer { peers: vec![unnamed(rank)] }))
+}
+
+/// `lease_expire from mon.0 ADDRESS is 3.004s seconds in the past`
+pub(super) fn lease_expired(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    with_peer(hit, message, " is ")
+}
+
+/// `message from mon.2 was stamped 7.98s in the future`
+pub(super) fn future_stamp(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let Parsed { fact, about: About::Writer { peers } } = with_peer(hit, message, " was stamped ")? else {
+        return None;
+    };
+    // The cluster log names its author, who need not be the monitor that wrote the file.
+    let about = match names::author(hit.line) {
+        Some(author) => About::Monitors([vec![author], peers].concat()),
+        None if hit.before.contains("log_channel(") || hit.before.starts_with("log ") => About::Writer { peers },
+        None => About::Monitors([vec![String::new()], peers].concat()),
+    };
+    Some(Parsed { fact, about })
+}
+
+/// `clock skew detected on mon.b, mon.c`
+pub(super) fn listed_after(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let words = hit.after.split(';').next()?.split_whitespace();
+    let list: Vec<&str> = words.take_while(|word| word.starts_with("mon.") || *word == "and").collect();
+    Some(plain(message, About::Monitors(names::prefixed(&list.join(" ")))))
+}
+
+/// `mon c is low on …`, `mons a,b are low on …`
+pub(super) fn listed_before(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let mut words = hit.before.split_whitespace().rev().skip(1);
+    let (list, noun) = (words.next()?, words.next()?);
+    (noun.ends_with("mon") || noun.ends_with("mons")).then(|| plain(message, About::Monitors(names::list(list))))
+}
+
+fn last_named(text: &str) -> Option<About> {
+    Some(About::Monitors(vec![names::prefixed(text.rsplit(';').next()?).pop()?]))
+}
+
+/// `mon.c (rank 2) addr … is down (out of quorum)`
+pub(super) fn named_before(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    Some(plain(message, last_named(hit.before)?))
+}
+
+/// `mon.c has 3% avail`
+pub(super) fn free_space(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let (subject, percent) = hit.before.rsplit_once(" has ")?;
+    let is_critical = percent.parse::<u32>().ok()? <= CRITICAL_FREE_PERCENT;
+    Some(valued(if is_critical { Message::DiskCritical } else { message }, percent, last_named(subject)?))
+}
+
+/// `mon.c clock skew 0.2s > max 0.05s`. Logs give a rank instead: `2 clock skew …`, `mon.2 ADDRESS clock skew …`.
+pub(super) fn measured_skew(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let seconds = number(hit.after).filter(|_| hit.after.contains("> max"))?;
+    let subject = hit.before.rsplit([']', ';']).next()?;
+    let subject = if hit.before.contains("addr ") { hit.before } else { subject };
+    let monitor = match (names::prefixed(subject).pop(), subject.split_whitespace().last()) {
+        (_, Some(word)) if word.parse::<u8>().is_ok() => unnamed(word),
+        (Some(name), _) if name.parse::<u8>().is_ok() && !subject.contains("addr ") => unnamed(name),
+        (name, _) => name?,
+    };
+    Some(valued(message, seconds, About::Monitors(vec![monitor])))
+}
+
+/// `1/3 mons down, quorum a,b`; before luminous, `1 mons down, quorum 0,1 a,b`.
+pub(super) fn monitors_down(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    let counts = hit.before.rsplit(|c: char| !c.is_ascii_digit() && c != '/').next()?;
+    let (down, size) = counts.split_once('/').map_or((counts, None), |(down, size)| (down, size.parse().ok()));
+    let members = names::list(hit.after.split_whitespace().nth(usize::from(size.is_none()))?);
+    let counted = down.parse::<usize>().ok()?.checked_add(members.len())?;
+    let ranks = first_word(hit.after).split(',').count();
+    // A truncated list is not a smaller quorum.
+    let is_whole = size.map_or(ranks == members.len(), |size: usize| size == counted);
+    let quorum = Quorum { size: Some(counted), is_from_health: true, ..Quorum::default() };
+    is_whole.then_some(Parsed { fact: Fact::Quorum(quorum), about: About::Monitors(members) })
+}
+
+fn code(text: &str) -> String {
+    text.chars().take_while(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || *c == '_').take(40).collect()
+}
+
+pub(super) fn check(_: &Hit<'_>, code: &str) -> Option<Parsed> {
+    Some(valued(Message::OtherCheck, code, About::Monitors(Vec::new())))
+}
+
+/// The code of a health check that has no row of its own.
+pub(super) fn check_code(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    const KNOWN: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];
+    let code = code(hit.after);
+    let is_check = hit.before.ends_with("] ") && hit.after[code.len()..].starts_with(':')
+        || hit.before.contains("Health check") && hit.before.ends_with('(');
+    check(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN.contains(&code.as_str()))
+}
+
+pub(super) fn cleared(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    Some(valued(message, &code(hit.after), About::Monitors(Vec::new())))
+}
+
+/// Only a quorum can answer `ceph health`. In a log, `HEALTH_OK` ends all earlier checks.
+pub(super) fn health_status(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let status = code(hit.after);
+    let label = hit.before.trim_matches(|c: char| c.is_whitespace() || "\"':`".contains(c));
+    if !hit.is_logged && ["", "health", "status"].contains(&label) && ["OK", "WARN", "ERR"].contains(&status.as_str()) {
+        let quorum = Quorum { is_from_health: true, ..Quorum::default() };
+        return Some(Parsed { fact: Fact::Quorum(quorum), about: About::Monitors(Vec::new()) });
+    }
+    cluster(hit, message).filter(|_| hit.is_logged && status == "OK")
+}
+
+/// `monmap e3: 3 mons at {…}`, which the leader logs after each election.
+pub(super) fn logged_monmap(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    let monmap = status::logged_monmap(hit.line).filter(|_| hit.is_logged)?;
+    Some(Parsed { fact: Fact::Monmap(monmap), about: About::Monitors(Vec::new()) })
+}
+
+/// `marking mon "h" out of quorum`, or `back in quorum`.
+pub(super) fn rook_mark(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let message = match hit.after {
+        text if text.contains("back in quorum") => Message::BackInQuorum,
+        text if text.contains("out of quorum") => message,
+        _ => return None,
+    };
+    Some(valued(message, "", About::Monitors(names::list(first_word(hit.after).trim_matches(['"', '\\'])))))
+}
+
+/// `mon "h" not found in quorum`
+pub(super) fn rook_missing(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let name = hit.before.rsplit_once(" mon ").filter(|(_, name)| !name.contains(' '))?.1.trim_matches(['"', '\\']);
+    Some(plain(message, About::Monitors(names::list(name.trim_start_matches("rook-ceph-mon-")))))
+}
+
+pub(super) fn named_after(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let monitors = names::list(first_word(hit.after).trim_matches(['"', '\\']));
+    (!monitors.is_empty()).then(|| plain(message, About::Monitors(monitors)))
+}
+
+/// `command 'ceph -s' failed: got timeout`
+pub(super) fn proxmox_timeout(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    cluster(hit, message).filter(|_| hit.before.contains("command 'ceph "))
+}
+
+pub(super) fn client_timeout(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let is_alone = !hit.is_logged && hit.before.trim().is_empty() && hit.after.trim().is_empty();
+    let is_client = ["authenticate ", "RADOS "].iter().any(|word| hit.before.ends_with(word));
+    cluster(hit, message).filter(|_| is_alone || is_client)
+}

@@ -1,0 +1,74 @@
+//! Folds repeated observations into one, so that memory does not grow with the length of a log.
+
+use std::collections::BTreeMap;
+
+use crate::input::observation::{Fact, Message, Observation};
+
+/// Damaged logs can name any number of monitors.
+const MAX_ENTRIES: usize = 2_000;
+
+/// Observations with equal keys are repetitions.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    kind: &'static str,
+    message: Option<Message>,
+    detail: String,
+    monitors: Vec<String>,
+}
+
+impl Key {
+    fn of(observation: &Observation) -> Self {
+        let (kind, message, detail) = match &observation.fact {
+            Fact::Message(message @ (Message::Cleared | Message::OtherCheck), code) => {
+                ("", Some(*message), code.clone().unwrap_or_default())
+            }
+            Fact::Message(message @ Message::Unrecognized, _) => {
+                let letters = observation.source.text.chars().filter(|c| !c.is_ascii_hexdigit());
+                ("", Some(*message), letters.take(48).collect())
+            }
+            Fact::Message(message, _) => (observation.source.summary, Some(*message), String::new()),
+            Fact::State(state) => (state.name(), None, String::new()),
+            Fact::Monmap(_) => ("monmap", None, String::new()),
+            Fact::Quorum(_) => ("quorum", None, String::new()),
+            _ => ("other", None, String::new()),
+        };
+        Self { kind, message, detail, monitors: observation.monitors.clone() }
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Tally(BTreeMap<Key, Observation>);
+
+impl Tally {
+    pub fn add(&mut self, mut new: Observation) {
+        let key = Key::of(&new);
+        let is_full = self.0.len() >= MAX_ENTRIES;
+        let Some(old) = self.0.get_mut(&key) else {
+            if !is_full {
+                self.0.insert(key, new);
+            }
+            return;
+        };
+        let is_newer = !old.is_after(&new);
+        // A state has lasted only since the monitor last entered it.
+        if !matches!(new.fact, Fact::State(_)) {
+            // A crash report repeats recent lines with their original times.
+            let is_unique = [Message::Crashed, Message::Started, Message::Terminated].iter().any(|kind| new.is(*kind));
+            let is_copy = is_unique && old.period.zip(new.period).is_some_and(|(old, new)| old.union(new) == old);
+            new.count = if is_copy { old.count.max(new.count) } else { old.count.saturating_add(new.count) };
+            new.period = old.period.into_iter().chain(new.period).reduce(|one, other| one.union(other));
+            (old.count, old.period) = (new.count, new.period);
+        }
+        if is_newer {
+            *old = new;
+        }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub fn drain(&mut self) -> impl Iterator<Item = Observation> + use<> {
+        std::mem::take(&mut self.0).into_values()
+    }
+}

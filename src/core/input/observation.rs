@@ -1,0 +1,291 @@
+//! What the input states: who reported what, when, and on which line of which file.
+
+use super::logs::{Instant, Kind};
+use crate::mon::State;
+use crate::shell::Install;
+
+/// Everything that a diagnosis may rely on.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Evidence {
+    pub(crate) observations: Vec<Observation>,
+    /// File names, indexed by [`Source::file`].
+    pub(crate) files: Vec<String>,
+    /// Whether a file is a systemd journal.
+    pub(crate) has_journal: bool,
+    /// How Ceph appears to be installed.
+    pub install: Install,
+}
+
+impl Evidence {
+    /// Whether the input says nothing about monitors.
+    pub fn is_empty(&self) -> bool {
+        self.observations.is_empty()
+    }
+
+    /// Whether it has a message of Ceph or of a host, with or without a timestamp.
+    pub fn has_log_messages(&self) -> bool {
+        self.observations.iter().any(|it| matches!(it.fact, Fact::Message(..) | Fact::State(_)))
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Observation {
+    pub fact: Fact,
+    /// The monitors that the fact is about. Empty if it concerns the cluster, or if the input does not name them.
+    pub monitors: Vec<String>,
+    pub reporter: Option<String>,
+    /// The last occurrence.
+    pub source: Source,
+    /// `None` for status output and for log lines without a timestamp.
+    pub period: Option<Period>,
+    pub count: u32,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Source {
+    pub file: usize,
+    /// Counted from 1; 0 stands for the whole file.
+    pub line: u64,
+    pub text: String,
+    /// The same with fixed words only, so that it can be published.
+    pub summary: &'static str,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Period {
+    pub first: Instant,
+    pub last: Instant,
+}
+
+impl Period {
+    pub const fn at(instant: Instant) -> Self {
+        Self { first: instant, last: instant }
+    }
+
+    pub fn union(self, other: Self) -> Self {
+        Self { first: self.first.min(other.first), last: self.last.max(other.last) }
+    }
+
+    pub const fn micros(self) -> i64 {
+        self.last.since(self.first)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Fact {
+    /// A complete monmap. A truncated one is never recorded.
+    Monmap(Monmap),
+    /// The monitors formed a quorum. They are listed by rank, or not at all if the output only proves that one exists.
+    Quorum(Quorum),
+    /// The monitor's own answer to `mon_status`.
+    Answer(Answer),
+    /// The monitor's state, as a log line shows it.
+    State(State),
+    /// The period that the monitor's own log covers.
+    Log,
+    /// A list of hosts, services or endpoints has the monitor.
+    Listed,
+    /// A process list or service manager says whether the monitor is running.
+    Process { is_running: bool },
+    /// The monitor was asked for its status, and the output is empty.
+    NoAnswer,
+    /// The reporter's connection tracker says whether the monitor answers its pings.
+    Ping { is_alive: bool, is_firsthand: bool },
+    /// The monitor runs this major release.
+    Release(u8),
+    /// A message of Ceph or of its host, with the amount, address or health code that it gives.
+    Message(Message, Option<String>),
+    /// An election in the logs. The monitors are its quorum, if that is known.
+    Election(Election),
+    /// Something that the timeline of the logs shows.
+    Incident(Kind),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Monmap {
+    pub epoch: Option<u64>,
+    pub fsid: Option<String>,
+    pub members: Vec<Member>,
+    /// Whether the members are known to be in order of rank.
+    pub is_ranked: bool,
+    /// Whether the lowest rank of a quorum is known to lead it.
+    pub is_classic: bool,
+    pub min_release: Option<u8>,
+}
+
+impl Monmap {
+    pub fn member(&self, name: &str) -> Option<&Member> {
+        self.members.iter().find(|member| member.name == name)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Member {
+    pub name: String,
+    /// `IP:PORT`
+    pub address: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Quorum {
+    pub leader: Option<String>,
+    /// The number of monitors in the monmap.
+    pub size: Option<usize>,
+    pub epoch: Option<u64>,
+    pub age_secs: Option<u64>,
+    pub monmap: Option<Monmap>,
+    /// It comes from a health check, which can lag behind the last election.
+    pub is_from_health: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Answer {
+    pub state: State,
+    pub epoch: Option<u64>,
+    /// The monitors that it has reached while probing, including itself.
+    pub reached: Vec<String>,
+    pub monmap: Monmap,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Election {
+    pub leader: Option<String>,
+    pub epoch: Option<u64>,
+    /// It was caused by a start, a command or a change of the monmap.
+    pub is_requested: bool,
+}
+
+/// The meaning of a message. `messages/table.rs` has the words of each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Message {
+    // The process.
+    Started,
+    ServiceStarted,
+    Terminated,
+    Crashed,
+    OutOfMemory,
+    RestartLoop,
+    Exited,
+    SocketRefused,
+    SocketMissing,
+    // The store.
+    DiskFull,
+    StoreMissing,
+    StoreCorrupt,
+    StoreLocked,
+    StoreForbidden,
+    StoreUnreadable,
+    // The address.
+    AddressMissing,
+    AddressInUse,
+    AddressMismatch,
+    BindFailed,
+    NoAddress,
+    BadMonHost,
+    Loopback,
+    // Joining the quorum.
+    Fsid,
+    ForeignFsid,
+    AuthFailed,
+    Removed,
+    Joining,
+    TooOld,
+    UpgradeTooFar,
+    QuorumExit,
+    QuorumEnter,
+    LeaseTimeout,
+    // Delays and clocks.
+    SlowOps,
+    Stalled,
+    LeaseExpired,
+    FutureStamp,
+    // Health checks.
+    ClockSkew,
+    DiskLow,
+    DiskCritical,
+    StoreLarge,
+    Netsplit,
+    OtherCheck,
+    RecentCrash,
+    OutOfQuorum,
+    BackInQuorum,
+    /// The health check with this code, or every check, has cleared.
+    Cleared,
+    // The `ceph` command.
+    ClientTimeout,
+    ClientDenied,
+    /// An error that is not in the table.
+    Unrecognized,
+}
+
+impl Observation {
+    pub fn new(fact: Fact, monitors: Vec<String>, source: Source) -> Self {
+        Self { fact, monitors, reporter: None, source, period: None, count: 1 }
+    }
+
+    pub fn at(&self) -> Option<Instant> {
+        self.period.map(|period| period.last)
+    }
+
+    pub fn is_about(&self, monitor: &str) -> bool {
+        self.monitors.iter().any(|name| name == monitor)
+    }
+
+    pub fn is(&self, message: Message) -> bool {
+        matches!(self.fact, Fact::Message(kind, _) if kind == message)
+    }
+
+    pub fn value(&self) -> Option<&str> {
+        match &self.fact {
+            Fact::Message(_, value) => value.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// Whether it is known to be later than `other`. Files without timestamps have no order among each other.
+    pub fn is_after(&self, other: &Self) -> bool {
+        match (self.at(), other.at()) {
+            (Some(own), Some(its)) if own != its => own > its,
+            _ => self.source.file == other.source.file && self.source.line > other.source.line,
+        }
+    }
+
+    /// Replaces every monitor name, wherever it is stored.
+    pub fn rename(&mut self, rename: &mut impl FnMut(&mut String)) {
+        self.monitors.iter_mut().chain(&mut self.reporter).for_each(&mut *rename);
+        match &mut self.fact {
+            Fact::Quorum(Quorum { leader, .. }) | Fact::Election(Election { leader, .. }) => {
+                leader.iter_mut().for_each(&mut *rename);
+            }
+            Fact::Answer(answer) => answer.reached.iter_mut().for_each(&mut *rename),
+            _ => {}
+        }
+        self.monmap_mut().into_iter().flat_map(|monmap| &mut monmap.members).for_each(|it| rename(&mut it.name));
+    }
+
+    pub fn monmap(&self) -> Option<&Monmap> {
+        match &self.fact {
+            Fact::Monmap(monmap) | Fact::Answer(Answer { monmap, .. }) => Some(monmap),
+            Fact::Quorum(quorum) => quorum.monmap.as_ref(),
+            _ => None,
+        }
+    }
+
+    pub fn monmap_mut(&mut self) -> Option<&mut Monmap> {
+        match &mut self.fact {
+            Fact::Monmap(monmap) | Fact::Answer(Answer { monmap, .. }) => Some(monmap),
+            Fact::Quorum(quorum) => quorum.monmap.as_mut(),
+            _ => None,
+        }
+    }
+}
+
+/// Stands for a monitor whose name is unknown. No real name contains a space.
+pub(crate) fn unnamed(rank: impl std::fmt::Display) -> String {
+    format!("rank {rank}")
+}
+
+/// The rank in a name made by [`unnamed`].
+pub(crate) fn unnamed_rank(name: &str) -> Option<usize> {
+    name.strip_prefix("rank ")?.parse().ok()
+}

@@ -1,0 +1,110 @@
+//! What status output states, as observations. Their sources are filled in later.
+
+use std::net::SocketAddr;
+
+use super::import::ClusterState;
+use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
+use crate::mon::{MonId, Rank};
+use crate::scenario::{Led, Origin, Scenario, Strategy, default_addr};
+
+pub(super) fn observed(fact: Fact, monitors: Vec<String>) -> Observation {
+    Observation::new(fact, monitors, Source::default())
+}
+
+/// Redacted and unassigned addresses are unknown.
+pub(super) fn member(name: &str, address: &str) -> Member {
+    let is_usable = address.parse::<SocketAddr>().is_ok_and(|address| !address.ip().is_unspecified());
+    Member { name: name.to_owned(), address: is_usable.then(|| address.to_owned()) }
+}
+
+impl ClusterState {
+    pub(super) fn monmap(&self) -> Monmap {
+        Monmap {
+            epoch: self.monmap_epoch,
+            fsid: self.fsid.clone(),
+            members: self.mons.iter().map(|mon| member(&mon.name, &mon.addr)).collect(),
+            is_ranked: !self.is_summary,
+            // Releases whose `ceph status` prints the monmap have no other strategy.
+            is_classic: (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic,
+            min_release: u8::try_from(self.min_release).ok().filter(|release| *release > 0),
+        }
+    }
+
+    pub(super) fn facts(&self) -> Vec<Observation> {
+        let Some(ranks) = self.quorum.filter(|ranks| !ranks.is_empty() && !self.no_quorum && !self.is_quorum_assumed)
+        else {
+            return vec![observed(Fact::Monmap(self.monmap()), Vec::new())];
+        };
+        let members = self.mons.iter().enumerate().filter(|(rank, _)| ranks.contains(Rank(*rank as u8)));
+        let quorum = Quorum {
+            leader: Some(self.leader.clone()).filter(|name| !name.is_empty()),
+            size: Some(self.mons.len()),
+            epoch: self.election_epoch,
+            age_secs: self.quorum_age,
+            monmap: Some(self.monmap()),
+            is_from_health: false,
+        };
+        vec![observed(Fact::Quorum(quorum), members.map(|(_, mon)| mon.name.clone()).collect())]
+    }
+}
+
+impl Evidence {
+    /// What a saved scenario still records of the status output that it was imported from.
+    pub fn of_scenario(scenario: &Scenario) -> Self {
+        Self { observations: of_scenario(scenario), ..Self::default() }
+    }
+}
+
+pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
+    let Origin::Ceph { command, down, led } = &scenario.origin else { return Vec::new() };
+    let spec = |id: &MonId| &scenario.monitors[id.index()];
+    let names = |ids: &[MonId]| ids.iter().map(|id| spec(id).name.clone()).collect::<Vec<_>>();
+    // The import fills in missing addresses with the defaults.
+    let is_invented = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
+    let entry = |name: &str, address: &str| member(name, if is_invented(address) { "" } else { address });
+    let ranked: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec(id).seat).collect();
+    let monmap = Monmap {
+        epoch: Some(scenario.monmap_epoch.into()),
+        fsid: scenario.fsid.clone(),
+        members: ranked.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect(),
+        is_ranked: true,
+        is_classic: scenario.strategy == Strategy::Classic && !["ceph status", "Ceph's tools"].contains(command),
+        min_release: scenario.min_release.map(|release| release.0),
+    };
+    let heard: Vec<MonId> = ranked.iter().copied().filter(|id| !down.contains(id)).collect();
+    let mut found = vec![observed(Fact::Monmap(monmap.clone()), Vec::new())];
+    if matches!(led, Led::Mon(_) | Led::Unnamed) {
+        let members: Vec<MonId> =
+            heard.iter().copied().filter(|id| spec(id).state.is_none_or(|it| it.in_quorum())).collect();
+        let quorum = Quorum {
+            leader: if let Led::Mon(id) = led { Some(spec(id).name.clone()) } else { None },
+            size: Some(ranked.len()),
+            epoch: members.first().and_then(|id| spec(id).epoch).map(u64::from),
+            monmap: Some(monmap.clone()),
+            ..Quorum::default()
+        };
+        found.push(observed(Fact::Quorum(quorum), names(&members)));
+    }
+    for mon in &scenario.monitors {
+        found.extend(mon.release.map(|release| observed(Fact::Release(release.0), vec![mon.name.clone()])));
+        let Some(state) = mon.state else { continue };
+        let mut own = monmap.clone();
+        own.epoch = mon.monmap_epoch.map(u64::from).or(own.epoch);
+        own.fsid = mon.fsid.clone().or(own.fsid);
+        if !mon.own_map.is_empty() {
+            own.members = mon.own_map.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect();
+        }
+        if let (Some(address), Some(itself)) = (&mon.public_addr, own.members.iter_mut().find(|it| it.name == mon.name))
+        {
+            *itself = member(&mon.name, address);
+        }
+        // The scenario does not record which of the monitors that answered reached each other.
+        let unasked =
+            heard.iter().map(spec).filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
+        let reached = unasked.chain([mon]).map(|mon| mon.name.clone()).collect();
+        let answer = Answer { state, epoch: mon.epoch.map(u64::from), reached, monmap: own };
+        found.push(observed(Fact::Answer(answer), vec![mon.name.clone()]));
+    }
+    let source = Source { text: (*command).to_owned(), summary: command, ..Source::default() };
+    found.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
+}

@@ -1,0 +1,62 @@
+//! Turns the timeline of the logs into observations.
+
+use super::logs::{Kind, Reason, Run};
+use super::messages::excerpt;
+use super::observation::{Election, Fact, Observation, Period, Source, unnamed};
+
+/// The state of a cluster depends only on its last elections.
+const MAX_ELECTIONS: usize = 200;
+
+pub(super) fn observe(run: &Run) -> Vec<Observation> {
+    let recent = &run.elections[run.elections.len().saturating_sub(MAX_ELECTIONS)..];
+    let elections = recent.iter().map(|election| {
+        let requested = [Reason::Restart, Reason::Monmap, Reason::QuorumExit, Reason::QuorumEnter];
+        let fact = Fact::Election(Election {
+            leader: election.won_by.map(|leader| name(run, leader)),
+            epoch: election.epoch.map(u64::from),
+            is_requested: requested.contains(&election.reason),
+        });
+        let members = names(run, election.quorum.as_deref().unwrap_or_default());
+        let source = source(run, election.lines.last(), "monitor election");
+        let period = Period { first: election.at, last: election.won_at.unwrap_or(election.tried_at) };
+        Observation { period: Some(period), ..Observation::new(fact, members, source) }
+    });
+    elections.chain(incidents(run)).collect()
+}
+
+/// One observation for all incidents of the same kind and monitors.
+fn incidents(run: &Run) -> Vec<Observation> {
+    let mut groups: std::collections::BTreeMap<(Kind, &[usize]), (u32, Period, usize)> = Default::default();
+    for (index, (kind, monitors, when)) in run.incidents().enumerate() {
+        let (count, period, last) = groups.entry((kind, monitors)).or_insert((0, Period::at(when.to), index));
+        (*count, *period, *last) = (*count + 1, period.union(Period::at(when.to)), index);
+    }
+    let observations = groups.into_iter().map(|((kind, monitors), (count, period, last))| {
+        let lines = run.incident(last).map(|incident| incident.lines).unwrap_or_default();
+        let source = source(run, lines.first(), kind.name());
+        Observation {
+            period: Some(period),
+            count,
+            ..Observation::new(Fact::Incident(kind), names(run, monitors), source)
+        }
+    });
+    observations.collect()
+}
+
+/// The timeline calls a monitor by its rank if no line names it.
+pub(super) fn name(run: &Run, monitor: usize) -> String {
+    let name = run.name(monitor);
+    let rank = run.monitors.get(monitor).and_then(|monitor| monitor.rank);
+    rank.filter(|rank| rank.to_string() == name).map_or_else(|| name.to_owned(), unnamed)
+}
+
+fn names(run: &Run, monitors: &[usize]) -> Vec<String> {
+    monitors.iter().filter(|monitor| **monitor < run.monitors.len()).map(|monitor| name(run, *monitor)).collect()
+}
+
+fn source(run: &Run, line: Option<&u32>, summary: &'static str) -> Source {
+    let line = line.map(|line| run.line(*line)).unwrap_or_default();
+    let start = ["[INF] : ", "[INF] ", "[WRN] "].iter().find_map(|level| Some(line.text.find(level)? + level.len()));
+    let start = start.or_else(|| line.text.find(" mon.")).unwrap_or_default();
+    Source { file: line.file, line: line.number, text: excerpt(&line.text[start..]), summary }
+}

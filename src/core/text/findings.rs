@@ -1,0 +1,178 @@
+//! The title and likely cause of each finding. A title is one line, names the monitors, and has no full stop.
+
+use super::Phrase;
+
+phrases! {
+    // Health checks.
+    DiskCritical = "the disk of {mons} is almost full",
+    DiskCriticalPlural = "the disks of {mons} are almost full",
+    DiskCriticalLikely = "The file system that holds the monitor's store has 5% or less free space. Do not restart \
+        the monitor: it would refuse to start.",
+    DiskLow = "{mons} is low on disk space",
+    DiskLowPlural = "{mons} are low on disk space",
+    DiskLowLikely = "The file system that holds the monitor's store is filling up, not the OSDs. At 5% free space or \
+        less, a monitor refuses to start.",
+    DiskLowThreshold = "More than the default threshold of 30% is free, so check the option `mon_data_avail_warn`.",
+    StoreLarge = "the store of {mons} is using a lot of disk space",
+    StoreLargePlural = "the stores of {mons} are using a lot of disk space",
+    StoreLargeLikely = "Monitors keep old maps while placement groups are not clean, or the store needs compaction.",
+    Netsplit = "the network link between {mons} is broken",
+    OtherCheck = "the health check {code} is failing",
+
+    // Clocks.
+    Skew = "the clock of {mons} is {offset}, compared with the leader's",
+    SkewLikely = "Time synchronization (NTP) has failed on its host, or on the leader's.",
+    SkewUnknown = "skewed",
+    SkewBy = "off by {span}",
+    SkewAhead = "{span} ahead",
+    SkewBehind = "{span} behind",
+    SkewBetween = "the clock of {mons} is {span} ahead of that of {peer}",
+    SkewBetweenLikely = "Time synchronization (NTP) has failed on one of the two hosts.",
+    LeaderSkew = "the clock of the leader, {mons}, is probably {offset}",
+    LeaderSkewUnnamed = "the clock of the leader is probably {offset}",
+    LeaderSkewLikely = "Ceph measures skew against the leader. Several peons differ from it, so suspect NTP on \
+        the leader's host.",
+    ExpiredLeases = "leases from {peer} have expired when they reach {mons}: clock skew, or a slow leader",
+    ExpiredLeasesLikely = "Commands sent to that peon can hang, although it is in the quorum.",
+
+    // Failures at startup.
+    Removed = "{mons} was removed from the monmap, and has exited",
+    RemovedLikely = "It was removed with `ceph mon remove` or by a deployment tool. It cannot rejoin with its old \
+        store.",
+    NotAMember = "{mons} is not running, but is not in the monmap either",
+    NotAMemberLikely = "It was removed, has not been added yet, or the service has the wrong name. It does not count \
+        toward the quorum.",
+    DiskFull = "{mons} cannot run because its disk is full",
+    DiskFullLikely = "A monitor needs more than 5% free space on the file system that holds its store.",
+    StoreLocked = "{mons} cannot start because another process has locked its store",
+    StoreForbidden = "{mons} cannot open its store: permission denied",
+    StoreForbiddenLikely = "A tool that was run as root has left files that the daemon's user cannot access, or \
+        SELinux denies access.",
+    StoreCorrupt = "{mons} cannot run because its store is corrupt",
+    StoreCorruptLikely = "A power failure, a full disk or a failing disk has damaged the database.",
+    StoreMissing = "{mons} cannot open its store, which is missing",
+    StoreMissingLikely = "The store was deleted or never created, or its volume is not mounted.",
+    StoreUnreadable = "{mons} cannot open its store",
+    StoreUnreadableLikely = "The store is missing, corrupt or inaccessible. The preceding log line usually says which.",
+    AddressMissing = "{mons} cannot bind to {address}: its host does not have that address",
+    AddressMissingLikely = "The host's address has changed, or its network interface was down when the monitor \
+        started.",
+    AddressInUse = "{mons} cannot bind to its address: another process is using the port",
+    BindFailed = "{mons} cannot bind to its address",
+    BindFailedLikely = "The host does not have the address in the monmap, or another process is using the port.",
+    NoAddress = "{mons} cannot find an address to listen on: check `public_addr` and `public_network`",
+    BadMonHost = "{mons} cannot start because it cannot resolve an address in `mon_host`",
+    UpgradeTooFar = "{mons} cannot start because its store is from a release that is too old",
+    UpgradeTooFarLikely = "An upgrade can skip at most one major release. Upgrade to an intermediate release first.",
+    TooOld = "{mons} is running a release that is too old for the cluster",
+    TooOldLikely = "It was left out of an upgrade, or was installed from an older repository. Upgrade it.",
+
+    // The process.
+    OutOfMemory = "{mons} was killed because it ran out of memory",
+    CrashLoop = "{mons} is in a crash loop: it keeps failing after it starts",
+    CrashLoopPlural = "{mons} are in a crash loop: they keep failing after they start",
+    Crashed = "{mons} crashed",
+    RestartedRepeatedly = "{mons} restarted repeatedly without an orderly stop",
+    Stopped = "{mons} is not running",
+    StoppedPlural = "{mons} are not running",
+    StoppedOrderly = "The monitor was told to stop. That is normal during maintenance.",
+    StoppedAbruptly = "The process was killed or crashed: an orderly stop removes the admin socket.",
+    NoSocket = "{mons} has no admin socket, so it is probably not running",
+    NoSocketNoMember = "{mons} is not in the monmap and has no admin socket: it was possibly removed",
+    NoSocketLikely = "The monitor has exited, or the command was run on another host or with the wrong name.",
+    NoSocketAfterStart = "It exited while starting, with no error in its log. The service's journal may have the \
+        error.",
+    Hung = "{mons} did not answer, and is possibly hung",
+    HungPlural = "{mons} did not answer, and are possibly hung",
+    HungLikely = "The process is paused, or is blocked on its disk. A stopped monitor would give an error instead.",
+    Disagreement = "{mons} is listed in the quorum, but may have just stopped",
+    Absent = "{mons} is out of quorum: it may be down, hung or unreachable",
+    AbsentPlural = "{mons} are out of quorum: they may be down, hung or unreachable",
+    AbsentLastSeen = "It was still {state} at {time}.",
+    Unresponsive = "{mons} does not answer the pings of {peer}: it may be down, hung or unreachable",
+    AbsentUnnamed = "the quorum is missing {count} of the monitors, which the input does not name",
+    Isolated = "{mons} could not reach {peers}, which may be down, hung or cut off by the network",
+    IsolatedElecting = "{mons} could not finish an election with {peers}, which may be down, hung or cut off by the \
+        network",
+    IsolatedLikely = "In its own status, a monitor behind a firewall appears to be the only one running. The others \
+        may have a quorum without it.",
+    ClientTimeout = "a client such as `ceph` got no answer from the monitors",
+    ClientTimeoutLikely = "There is no quorum, or this client cannot reach it.",
+    ClientDenied = "the monitors rejected the key of a client such as `ceph`",
+    ClientDeniedLikely = "The client's keyring is wrong. This does not show a fault of the monitors.",
+
+    // Monitors that are not accepted.
+    WrongFsid = "{mons} has a different fsid from the monitors that it reaches",
+    WrongFsidSuspected = "{mons} is out of quorum, and possibly has a different fsid",
+    WrongFsidLikely = "A store was created for another cluster, or with a wrong `ceph.conf`. A restart does not help.",
+    OwnCluster = "{mons} is running, but leads its own one-member cluster",
+    OwnClusterSuspected = "{mons} is out of quorum, and leads its own one-member cluster unless that output is older",
+    OwnClusterLikely = "Its store was created without the cluster's monmap. Clients that reach it see a separate, \
+        usually empty, cluster.",
+    WrongKey = "{mons} is running but cannot authenticate with the other monitors",
+    WrongKeySuspected = "{mons} is out of quorum, and possibly cannot authenticate with the other monitors",
+    WrongKeyLikely = "Its `mon.` key differs from the others'. Less often, their releases are incompatible.",
+    Loopback = "{mons} is listening on a loopback address such as 127.0.0.1, which other hosts cannot reach",
+    AddressChanged = "{mons} is listening on {own}, but the other monitors expect it at {expected}",
+    AddressMismatch = "the address of {mons} in `ceph.conf` differs from its address in the monmap",
+    NotInMonmap = "{mons} is running, but is no longer in the monmap",
+    Joining = "{mons} has not joined the monmap yet",
+    JoiningLikely = "A new monitor joins by itself once it reaches a quorum. If it does not within a minute, check its \
+        network, fsid and `mon.` key.",
+    Synchronizing = "{mons} is synchronizing its store from another monitor",
+    SynchronizingLikely = "It joins the quorum when the copy is complete. A large store takes minutes.",
+    EndlessSync = "{mons} has been synchronizing its store for {span} without finishing",
+    EndlessSyncLikely = "The store is very large, a disk is slow, or the network drops large packets.",
+    QuorumExit = "{mons} is running, but was taken out of the quorum with `quorum exit`",
+
+    // The network.
+    BrokenLink = "{mons} are running but cannot reach each other: the link between them is broken",
+    BrokenLinkSuspected = "the link between {mons} is possibly broken",
+    BrokenLinkLikely = "A firewall, route or MTU affects only this pair. The other monitors reach both, which causes \
+        repeated elections.",
+    EarlierBrokenLink = "the link between {mons} was broken earlier",
+    Mtu = "{mons} reached the other monitors but cannot finish an election: possibly an MTU mismatch",
+    MtuLikely = "Small packets pass and large ones do not, or the network failed just after the monitor started.",
+    LeftElection = "{mons} is running but takes no part in elections, possibly after `quorum exit`",
+    LeftElectionLikely = "Its election epoch is below the quorum's. If it was not told to leave, it is cut off.",
+    StaleMonmap = "{mons} is out of quorum and has an outdated monmap: epoch {own} instead of {newest}",
+    StaleMonmapLikely = "It has not reached the other monitors since the monmap changed. It may not know their \
+        addresses.",
+    Partition = "{mons} is running but probably cannot reach the quorum: a network partition or an MTU mismatch",
+    PartitionPlural = "{mons} are running but probably cannot reach the quorum: a network partition or an MTU mismatch",
+    PartitionLikely = "Election messages are not getting through.",
+    Unreachable = "{mons} is running but probably cannot reach the quorum: {causes}",
+    UnreachablePlural = "{mons} are running but probably cannot reach the quorum: {causes}",
+    UnreachableCauses = "a blocked port or a network fault",
+    UnreachableOrKeyCauses = "a blocked port, a network fault or a wrong key",
+    UnreachableLikely = "A firewall is blocking port 3300 or 6789, or the network is down.",
+    UnreachableOrKey = "A firewall is blocking port 3300 or 6789, or the network is down. A wrong `mon.` key looks the \
+        same, and shows in the log.",
+    NoLeader = "{mons} are running but have not elected a leader",
+    NoLeaderLikely = "An election takes a few seconds. If it lasts longer, a link is broken, the network drops large \
+        packets (MTU), or a monitor is slow.",
+    NoLeaderProbing = "{mons} are running but probably cannot reach each other",
+    RepeatedElections = "the monitors are holding repeated elections: {count} in a row",
+    RepeatedElectionsLikely = "A link is broken, the network drops large packets (MTU), or a monitor is slow.",
+
+    // Delays, and faults that are over.
+    Slow = "{mons} has slow operations",
+    SlowPlural = "{mons} have slow operations",
+    Stalled = "{mons} stalled for {span}",
+    StalledAndSlow = "{mons} stalled for {span}, and has slow operations",
+    SlowCommit = "{mons} was too slow to commit a write, and its peons timed out",
+    SlowLikely = "Its disk is slow, its host is overloaded, or it was waiting for an election.",
+    Flapping = "{mons} is flapping: it left the quorum {count} times",
+    FlappingRejoined = "{mons} is flapping: it left the quorum {count} times, and came back each time",
+    FlappingLikely = "The monitor restarted, stalled or lost its network. Its own log shows which.",
+    Interruption = "{mons} dropped out of the quorum, and has rejoined",
+    InterruptionKilled = "Its process ended with no log message, as after a kill or a power failure.",
+    InterruptionHung = "Its process hung, and resumed without a restart.",
+    InterruptionCutOff = "It was running, but could not reach the majority.",
+    OtherErrors = "{mons} logged errors that have ended, or that concern another daemon",
+    OtherFsid = "{mons} ignored a monitor that has a different fsid",
+    OtherKey = "authentication failed between {mons} and another daemon or client",
+    Unrecognized = "{mons} logged errors that monscope does not recognize",
+    Maintenance = "{mons} was stopped in an orderly way and has rejoined, which is not a fault",
+    MaintenancePlural = "{mons} were stopped in an orderly way and have rejoined, which is not a fault",
+}

@@ -1,0 +1,138 @@
+//! Simulated runs that the page can replay: starting a missing monitor, and losing a member.
+
+use serde::Serialize;
+
+use super::outside::Outside;
+use crate::diagnosis::prediction::{self, Simulator};
+use crate::diagnosis::wording::names;
+use crate::diagnosis::{Report, Severity};
+use crate::mon::{MonId, Span, Time};
+use crate::scenario::Action;
+use crate::text::{Lang, Phrase};
+
+const MAX_CURES: usize = 3;
+const MAX_LOSSES: usize = 9;
+/// A replay starts this long before its first action.
+const LEAD_IN: Span = Span::from_secs(1);
+
+/// A run to replay.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Show {
+    /// What is done in it.
+    pub label: String,
+    pub scenario: String,
+    /// Where the replay starts.
+    pub at_ms: u64,
+}
+
+/// Monitors whose start would restore the quorum, if they are down.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Cure {
+    pub start: Vec<String>,
+    /// How long it takes until maps can be updated, in the run that `show` replays. `None` if it does not help.
+    pub takes_ms: Option<u64>,
+    pub text: String,
+    pub show: Show,
+    /// The range over several runs.
+    pub takes_range_ms: Option<[u64; 2]>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Loss {
+    pub mon: String,
+    /// The quorum ends without it.
+    pub fatal: bool,
+    /// How long map updates are blocked if it restarts, and if it stays down. `None`: until it is back.
+    pub restart_ms: Option<u64>,
+    pub stop_ms: Option<u64>,
+    pub text: String,
+    pub show: Show,
+    /// The ranges over several runs.
+    pub restart_range_ms: Option<[u64; 2]>,
+    pub stop_range_ms: Option<[u64; 2]>,
+}
+
+pub(super) fn show(
+    simulator: &Simulator<'_>,
+    label: Phrase,
+    monitors: &[MonId],
+    actions: &[(Span, Action)],
+    lang: Lang,
+) -> Show {
+    let monitors: Vec<&str> = monitors.iter().map(|monitor| simulator.name(*monitor)).collect();
+    Show {
+        label: label.with("mons", names(&monitors)).text(lang),
+        scenario: simulator.baseline.document(actions).to_text(),
+        at_ms: simulator.baseline.at().since(Time::ZERO).0.saturating_sub(LEAD_IN.0) / 1_000,
+    }
+}
+
+pub(super) fn cures(
+    simulator: &Simulator<'_>,
+    report: &Report,
+    outside: &[Outside],
+    missing: usize,
+    lang: Lang,
+) -> Vec<Cure> {
+    // A monitor with a full disk or a broken store would only exit again.
+    let can_start = |monitor: &&Outside| {
+        let mut causes = report.findings.iter().filter(|it| it.is_explanation && it.monitors.contains(&monitor.mon));
+        monitor.reason.is_startable() && causes.all(|it| ["stopped", "crashed", "absent", "hung"].contains(&it.cause))
+    };
+    let startable: Vec<MonId> = outside.iter().filter(can_start).filter_map(|it| simulator.id(&it.mon)).collect();
+    let cure = |monitors: &[MonId]| {
+        let actions = prediction::start(monitors);
+        let outage = simulator.outage(&actions);
+        Cure {
+            start: monitors.iter().map(|monitor| simulator.name(*monitor).to_owned()).collect(),
+            takes_ms: outage.map(|outage| outage.ms),
+            takes_range_ms: outage.map(|outage| outage.range_ms),
+            text: simulator.describe_start(monitors, outage.as_ref()).text(lang),
+            show: show(simulator, Phrase::DiagnosisStart, monitors, &actions, lang),
+        }
+    };
+    if missing == 0 { Vec::new() } else { startable.windows(missing).take(MAX_CURES).map(cure).collect() }
+}
+
+pub(super) fn losses(
+    simulator: &Simulator<'_>,
+    report: &Report,
+    leader: Option<&str>,
+    needed: usize,
+    lang: Lang,
+) -> Vec<Loss> {
+    let members = &report.quorum.members;
+    // The simulator has no disks, so it would predict a restart that fails.
+    let is_at_risk = |name: &str| {
+        report
+            .findings
+            .iter()
+            .any(|it| it.severity == Severity::Error && it.monitors.iter().any(|monitor| monitor == name))
+    };
+    let peons = members.iter().map(String::as_str).filter(|member| Some(*member) != leader);
+    let order: Vec<MonId> =
+        peons.chain(leader).filter(|name| !is_at_risk(name)).filter_map(|name| simulator.id(name)).collect();
+    let fatal = members.len() <= needed;
+    let loss = |monitor: &MonId| {
+        let kill = prediction::kill(*monitor);
+        let restart = simulator.outage(&prediction::restart(*monitor));
+        let stop = (!fatal).then(|| simulator.outage(&kill)).flatten();
+        let text = match restart.zip(stop) {
+            Some((restart, stop)) => {
+                Phrase::DiagnosisRestart.with("restart", restart.range()).with("stop", stop.range())
+            }
+            None => Phrase::DiagnosisRestartFatal.into(),
+        };
+        Loss {
+            mon: simulator.name(*monitor).to_owned(),
+            fatal,
+            restart_ms: restart.map(|outage| outage.ms),
+            stop_ms: stop.map(|outage| outage.ms),
+            restart_range_ms: restart.map(|outage| outage.range_ms),
+            stop_range_ms: stop.map(|outage| outage.range_ms),
+            text: text.text(lang),
+            show: show(simulator, Phrase::DiagnosisStop, &[*monitor], &kill, lang),
+        }
+    };
+    order[order.len().saturating_sub(MAX_LOSSES)..].iter().map(loss).collect()
+}
