@@ -1,0 +1,117 @@
+//! Reports as people post them, with invented names, addresses and dates.
+
+use monscope_core::diagnosis::{Method, QuorumState, Report};
+use monscope_core::input::{Instant, Window};
+
+use super::{commands, faults_in, load, pasted, read_in, report};
+
+fn text(report: &Report) -> String {
+    serde_json::to_string(report).expect("JSON")
+}
+
+#[test]
+fn each_case_gets_its_cause_and_next_step() {
+    let cases: [(&str, &[&str], &[&str]); 14] = [
+        ("clock_skew f", &["time-sync-status", "NTP", "kubectl -n rook-ceph"], &[]),
+        ("disk_low dock1,dock2,dock3", &["df -h /var/snap/microceph", "not the OSDs"], &["systemctl"]),
+        ("own_cluster fig", &["systemctl stop ceph-mon@fig", "--mkfs -i fig"], &["not running"]),
+        (
+            "isolated gate1",
+            &["mon.gate2 and mon.gate3", "10.53.4.22 3300", "10.53.4.23 6789", "cephadm enter"],
+            &["--mkfs"],
+        ),
+        ("wrong_key cleo", &["is running", "sha256sum", "releases"], &["not running"]),
+        ("joining second", &["joins by itself", "does not show the quorum"], &["mon add", "leads"]),
+        ("store_missing d", &["recreate", "delete nothing"], &["--replicas=0"]),
+        ("address_missing hut3", &["10.55.8.23", "ip addr", "systemctl reset-failed ceph-mon@hut3"], &[]),
+        ("loopback lab1", &["127.0.0.1", "public_addr", "public_network"], &[]),
+        ("disk_full shed2", &["4%", "df -h", "12:14:22 UTC"], &[]),
+        ("slow otter", &["65 s", "slow operations", "iostat"], &["normal"]),
+        ("absent rank 0", &["mon.q leads, with mon.r", "14:41:40", "leader at 2012-08-02 14:41:03"], &[]),
+        ("flapping h", &["2 times", "came back", "logs deploy/rook-ceph-mon-h"], &[]),
+        ("clock_skew stork", &["0.34 s", "NTP"], &[]),
+    ];
+    let files = load("cases");
+    assert_eq!(files.len(), cases.len());
+    for (file, (finding, present, absent)) in files.into_iter().zip(cases) {
+        let report = report(std::slice::from_ref(&file));
+        let (name, text) = (file.0, text(&report));
+        assert_eq!(faults_in(&report), [finding], "{name}");
+        assert!(report.restart_plan.is_none() && !commands(&report).is_empty(), "{name}");
+        present.iter().for_each(|words| assert!(text.contains(words), "{name} lacks {words}: {text}"));
+        absent.iter().for_each(|words| assert!(!text.contains(words), "{name} has {words}: {text}"));
+    }
+}
+
+#[test]
+fn a_printed_leader_wins_and_an_assumed_one_is_called_assumed() {
+    assert_eq!(report(&load("inputs/status-leader-b.txt")).quorum.leader.as_deref(), Some("b"));
+    let unnamed = report(&pasted("    mon: 3 daemons, quorum a,b,c (age 5m)"));
+    assert!(unnamed.quorum.leader.is_none() && unnamed.notes[0].contains("`classic`"), "{unnamed:?}");
+}
+
+#[test]
+fn the_later_of_two_outputs_counts() {
+    let (good, timeout) = ("$ ceph -s\n    mon: 3 daemons, quorum a,b,c (age 5m)\n", "$ ceph -s\ntimed out\n");
+    assert_eq!(report(&pasted(&[good, timeout].concat())).quorum.state, QuorumState::Unknown);
+    let recovered = report(&pasted(&[timeout, good].concat()));
+    assert_eq!((recovered.quorum.state, recovered.findings.len()), (QuorumState::Shown, 0));
+}
+
+#[test]
+fn a_truncated_list_is_not_a_smaller_quorum() {
+    for text in ["HEALTH_WARN 1/5 mons down, quorum a,b", "HEALTH_WARN 1 mons down, quorum 0,1,2,3 a,b"] {
+        assert_eq!(report(&pasted(text)).quorum.members, [""; 0], "{text}");
+    }
+}
+
+#[test]
+fn a_journal_without_elections_asks_for_the_log_file() {
+    let report = report(&load("inputs/journal-of-packages.log"));
+    assert_eq!(report.quorum.state, QuorumState::Unknown);
+    assert!(report.notes.iter().any(|note| note.contains("/var/log/ceph/ceph-mon.NAME.log")), "{report:?}");
+}
+
+#[test]
+fn logs_that_name_a_fault_get_a_finding() {
+    for (file, finding) in
+        [("mon-down.log", "absent c"), ("netsplit.log", "netsplit a,b"), ("too-old.log", "too_old c")]
+    {
+        assert_eq!(faults_in(&report(&load(&format!("inputs/{file}")))), [finding]);
+    }
+}
+
+#[test]
+fn daily_stops_are_one_finding_with_count_period_and_dates() {
+    let files = load("../logs/inputs/stops-every-day");
+    let report = report(&files);
+    assert_eq!(faults_in(&report), ["flapping e"]);
+    let when = report.findings[0].when.as_ref().expect("dates");
+    assert_eq!((when.count, when.period_ms), (30, Some(86_400_000)));
+    assert!(
+        when.text.starts_with("30 times from 2026-") && when.text.ends_with("UTC, on average every 24 h"),
+        "{when:?}"
+    );
+
+    let mut window = Window::default();
+    window.since = Instant::parse(&when.last[..10], 0);
+    let evidence = read_in(&files, window).evidence;
+    let last_day = monscope_core::diagnosis::diagnose(&evidence, &Default::default());
+    assert_eq!(faults_in(&last_day), ["interruption e"]);
+}
+
+#[test]
+fn the_installation_is_detected() {
+    let status = "\n    mon: 3 daemons, quorum a,b (age 5m), out of quorum: c";
+    for (prompt, method, command) in [
+        ("# ceph -s", Method::Packages, "systemctl status ceph-mon@c"),
+        ("[ceph: root@a /]# ceph -s", Method::Cephadm, "systemctl status ceph-FSID@mon.c"),
+        ("$ kubectl -n storage exec tools -- ceph -s", Method::Rook, "kubectl -n storage get pods -l mon=c"),
+        ("$ oc rsh -n openshift-storage tools ceph -s", Method::Rook, "kubectl -n openshift-storage get pods -l mon=c"),
+        ("$ sudo microceph.ceph -s", Method::MicroCeph, "snap services microceph.mon"),
+        ("root@pve1:~# pveceph status", Method::Proxmox, "systemctl status ceph-mon@c"),
+    ] {
+        let report = report(&pasted(&[prompt, status].concat()));
+        assert!(report.install == method && commands(&report).contains(&command), "{prompt}: {:?}", commands(&report));
+    }
+}

@@ -1,0 +1,108 @@
+//! Faults injected into real monitors (Ceph 16.2.15). Each folder's `truth.json` says what was done.
+
+use monscope_core::diagnosis::{Confidence, QuorumState, Report, Severity};
+use serde_json::Value;
+
+use super::{File, commands, faults_in, load, report};
+
+/// Each folder, its finding with all the evidence, and the other causes that are true of it.
+const FAULTS: [(&str, &str, &[&str]); 21] = [
+    ("healthy", "", &[]),
+    ("changed-address", "address_missing c", &["stopped"]),
+    ("clock-leader-behind", "leader_clock_skew a", &[]),
+    ("clock-peon-ahead", "clock_skew c", &[]),
+    ("clock-slight", "clock_skew c", &[]),
+    ("disk-critical", "disk_critical c", &[]),
+    ("disk-full", "disk_full c", &["stopped"]),
+    ("frozen", "hung a", &[]),
+    ("leader-killed", "stopped a", &[]),
+    ("link-cut", "broken_link a,b", &["repeated_elections"]),
+    ("link-cut-of-five", "broken_link a,e", &["repeated_elections"]),
+    ("majority-killed", "stopped b,c", &["client_timeout"]),
+    ("majority-killed-of-five", "stopped c,d,e", &["client_timeout"]),
+    ("other-fsid", "wrong_fsid c", &["other_errors"]),
+    ("partition", "partition a,b", &[]),
+    ("port-blocked", "unreachable c", &[]),
+    ("quorum-exit", "quorum_exit c", &[]),
+    ("removed", "removed c", &[]),
+    ("wrong-key", "wrong_key c", &["other_errors"]),
+    ("wrong-mtu", "mtu c", &[]),
+    ("wrong-mtu-no-quorum", "mtu b", &["client_timeout"]),
+];
+
+fn recording(name: &str) -> (Vec<File>, Value) {
+    let (truth, files): (Vec<File>, Vec<File>) =
+        load(&format!("faults/{name}")).into_iter().partition(|it| it.0 == "truth.json");
+    (files, serde_json::from_slice(&truth[0].1).expect("JSON"))
+}
+
+fn contains(list: &Value, name: &str) -> bool {
+    list.as_array().expect("a list").iter().any(|item| item == name)
+}
+
+#[test]
+fn every_fault_is_named_first_and_alone() {
+    for (name, expected, _) in FAULTS {
+        let (files, truth) = recording(name);
+        let report = report(&files);
+        assert_eq!(faults_in(&report).join("; "), expected, "{name}");
+        assert_eq!(report.restart_plan.is_some(), name == "healthy", "{name}");
+        let states = truth["states_after_collection"].as_object().expect("states");
+        let leaders: Vec<&String> =
+            states.iter().filter(|(_, state)| *state == "leader").map(|(name, _)| name).collect();
+        match leaders[..] {
+            [leader] => assert_eq!(
+                (report.quorum.state, report.quorum.leader.as_ref()),
+                (QuorumState::Shown, Some(leader)),
+                "{name}"
+            ),
+            _ => assert!(matches!(report.quorum.state, QuorumState::Lost | QuorumState::Unstable), "{name}"),
+        }
+    }
+}
+
+#[test]
+fn the_order_of_the_files_does_not_matter() {
+    for (name, expected, _) in FAULTS {
+        let mut files = recording(name).0;
+        files.reverse();
+        assert_eq!(faults_in(&report(&files)).join("; "), expected, "{name}");
+    }
+}
+
+fn assert_true(report: &Report, truth: &Value, causes: &[&str], context: &str) {
+    for finding in report.findings.iter().filter(|it| it.severity != Severity::Note) {
+        let blames_victims = finding.monitors.iter().all(|name| contains(&truth["victims"], name));
+        if finding.confidence != Confidence::Possible {
+            assert!(causes.contains(&finding.cause), "{context}: {finding:#?}");
+            assert!(blames_victims || finding.cause == "other_errors", "{context}: {finding:#?}");
+        }
+        if finding.cause == "stopped" {
+            assert!(!finding.monitors.iter().any(|name| contains(&truth["running"], name)), "{context}: {finding:#?}");
+        }
+    }
+    let states = truth["states_after_collection"].as_object().expect("states");
+    let leaders = states.values().filter(|state| *state == "leader").count();
+    assert!(report.quorum.state != QuorumState::Lost || leaders != 1, "{context}: {}", report.quorum.text);
+    if report.quorum.state == QuorumState::Shown && truth["fault"] != "link-cut" {
+        let is_member = |name: &String| states[name] == "leader" || states[name] == "peon";
+        assert!(leaders == 1 && report.quorum.members.iter().all(is_member), "{context}: {}", report.quorum.text);
+    }
+    let recreates = commands(report).iter().any(|command| command.contains("--mkfs"));
+    assert!(!recreates || report.quorum.state == QuorumState::Shown, "{context}");
+}
+
+#[test]
+fn no_file_or_pair_of_files_gives_a_false_statement() {
+    for (name, expected, others) in FAULTS {
+        let (files, truth) = recording(name);
+        let causes = [&[expected.split(' ').next().unwrap_or_default()], others].concat();
+        for (index, file) in files.iter().enumerate() {
+            for other in &files[index..] {
+                let context = format!("{name}: {} and {}", file.0, other.0);
+                let subset = if file == other { vec![file.clone()] } else { vec![file.clone(), other.clone()] };
+                assert_true(&report(&subset), &truth, &causes, &context);
+            }
+        }
+    }
+}

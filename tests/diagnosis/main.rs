@@ -1,0 +1,71 @@
+//! The diagnosis of real clusters: recorded faults, posted reports, one fixture for each cause, and the simulator as an
+//! oracle.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod cases;
+mod causes;
+mod faults;
+mod oracle;
+mod safety;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use monscope_core::diagnosis::{Options, Report, Severity, diagnose};
+use monscope_core::input::{Assumed, Input, Reader, Window};
+use monscope_core::text::Lang;
+
+type File = (String, Vec<u8>);
+
+fn path(relative: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/diagnosis").join(relative)
+}
+
+/// A file, or the files in a folder, named without their folder.
+fn load(relative: &str) -> Vec<File> {
+    let path = path(relative);
+    let mut paths: Vec<PathBuf> = match fs::read_dir(&path) {
+        Ok(entries) => entries.map(|entry| entry.expect("a directory entry").path()).collect(),
+        Err(_) => vec![path],
+    };
+    paths.sort();
+    let read = |path: &PathBuf| {
+        let name = path.file_name().expect("a file name").to_string_lossy().into_owned();
+        (name, fs::read(path).unwrap_or_else(|error| panic!("{}: {error}", path.display())))
+    };
+    paths.iter().map(read).collect()
+}
+
+fn read_in(files: &[File], window: Window) -> Input {
+    let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, window);
+    for (name, bytes) in files {
+        reader.begin(name);
+        bytes.chunks(4_099).for_each(|chunk| reader.feed(chunk));
+    }
+    reader.finish()
+}
+
+fn read(files: &[File]) -> Input {
+    read_in(files, Window::default())
+}
+
+fn report(files: &[File]) -> Report {
+    let evidence = read(files).evidence;
+    diagnose(&evidence, &Options::new(&evidence, Lang::En))
+}
+
+fn pasted(text: &str) -> Vec<File> {
+    vec![("paste".to_owned(), text.into())]
+}
+
+/// `wrong_key c`, for each finding that is a fault.
+fn faults_in(report: &Report) -> Vec<String> {
+    let faults = report.findings.iter().filter(|finding| finding.severity != Severity::Note);
+    faults.map(|finding| format!("{} {}", finding.cause, finding.monitors.join(",")).trim().to_owned()).collect()
+}
+
+fn commands(report: &Report) -> Vec<&str> {
+    let plan = report.restart_plan.iter().flat_map(|plan| &plan.steps);
+    let steps = report.findings.iter().flat_map(|finding| &finding.next).chain(&report.next).chain(plan);
+    steps.flat_map(|step| &step.commands).map(String::as_str).collect()
+}
