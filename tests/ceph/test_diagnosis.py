@@ -1,0 +1,127 @@
+"""Injects a fault, checks what `monscope why` reports, and runs the commands that it prints."""
+
+import json
+import os
+import shlex
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import cluster
+import faults
+from shell import Shell, run
+
+# The exit statuses with which the systemctl stand-in and the shell reject a command.
+REJECTED = (64, 126, 127)
+
+
+def collect_evidence(folder: Path) -> None:
+    """Saves what an operator would: each monitor's status and log, and the cluster's status."""
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir()
+    queries = [f"timeout 10 ceph daemon mon.{name} mon_status >mon_status.{name}.txt" for name in cluster.MONITORS]
+    queries.append("timeout 20 ceph --connect-timeout 10 -s >ceph-s.txt")
+    run(f"cd {shlex.quote(str(folder))} || exit; {' '.join(f'{query} 2>&1 &' for query in queries)} wait")
+    for name in cluster.MONITORS:
+        shutil.copy(cluster.log(name), folder)
+
+
+class Diagnosis(cluster.ClusterTest):
+    def diagnose(self, quorum: str) -> list[dict[str, Any]]:
+        """Checks the verdict and the exit status, and returns the findings. `quorum` is empty if there is none."""
+        self.folder = Path(os.environ["EVIDENCE"]) / self._testMethodName.removeprefix("test_")
+        collect_evidence(self.folder)
+        command = [os.environ["MONSCOPE"], "why", "--format", "json", str(self.folder)]
+        why = subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
+        self.folder.with_suffix(".json").write_text(why.stdout)
+        self.assertEqual(why.returncode, 0 if quorum else 1, why.stderr or why.stdout)
+
+        report = json.loads(why.stdout)
+        self.assertEqual(report["quorum"]["state"], "shown" if quorum else "lost", report["quorum"])
+        self.assertEqual(sorted(report["quorum"]["members"]), list(quorum), report["quorum"])
+        return list(report["findings"])
+
+    def assert_causes(self, findings: list[dict[str, Any]], causes: dict[str, str]) -> None:
+        """The errors and warnings name each faulty monitor with its cause, and no other monitor."""
+        problems = [finding for finding in findings if finding["severity"] != "note"]
+        titles = "\n".join(f"{problem['cause']} {problem['monitors']}: {problem['title']}" for problem in problems)
+        reported = {(name, problem["cause"]) for problem in problems for name in problem["monitors"]}
+        self.assertEqual(reported, set(causes.items()), titles)
+
+    def apply_fixes(self, findings: list[dict[str, Any]]) -> None:
+        with self.folder.with_suffix(".commands.txt").open("w") as transcript:
+            for finding in findings:
+                commands = [(step, command) for step in finding["next"] for command in step["commands"]]
+                with Shell() as shell:
+                    for step, command in commands:
+                        result = shell.run(command, check=False)
+                        print(result, file=transcript)
+                        if step["changes_cluster"]:
+                            self.assertEqual(result.status, 0, f"\n{result}")
+                        else:
+                            # A check may fail, as `systemctl status` does for a stopped unit, but it must be valid.
+                            self.assertNotIn(result.status, REJECTED, f"\n{result}")
+                            self.assertNotRegex(result.output, "invalid command|syntax error")
+
+    def check(self, causes: dict[str, str], quorum: str) -> None:
+        findings = self.diagnose(quorum)
+        self.assert_causes(findings, causes)
+        self.apply_fixes(findings)
+        cluster.wait_for_quorum("abc")
+
+    def test_healthy(self) -> None:
+        findings = self.diagnose(quorum="abc")
+        self.assertEqual([finding for finding in findings if finding["severity"] != "note"], [])
+
+    def test_leader_killed(self) -> None:
+        faults.kill_leader()
+        self.check({"a": "stopped"}, quorum="bc")
+
+    def test_majority_killed(self) -> None:
+        faults.kill_majority()
+        self.check({"b": "stopped", "c": "stopped"}, quorum="")
+
+    def test_hung(self) -> None:
+        faults.hang()
+        self.check({"c": "hung"}, quorum="ab")
+
+    def test_hung_and_killed(self) -> None:
+        faults.hang_and_kill()
+        self.check({"b": "stopped", "c": "hung"}, quorum="")
+
+    def test_quorum_exit(self) -> None:
+        faults.exit_quorum()
+        self.check({"c": "quorum_exit"}, quorum="ab")
+
+    def test_wrong_key(self) -> None:
+        faults.change_key()
+        self.check({"c": "wrong_key"}, quorum="ab")
+
+    def test_store_missing(self) -> None:
+        faults.delete_store()
+        self.check({"c": "store_missing"}, quorum="ab")
+
+    def test_store_corrupt(self) -> None:
+        faults.corrupt_store()
+        self.check({"c": "store_corrupt"}, quorum="ab")
+
+    def test_store_owned_by_root(self) -> None:
+        faults.give_store_to_root()
+        self.check({"c": "store_permissions"}, quorum="ab")
+
+    def test_removed(self) -> None:
+        faults.remove_from_monmap()
+        self.check({"c": "removed"}, quorum="ab")
+
+    def test_wrong_fsid(self) -> None:
+        faults.change_fsid()
+        self.check({"c": "wrong_fsid"}, quorum="ab")
+
+    def test_own_cluster(self) -> None:
+        faults.form_own_cluster()
+        self.check({"c": "own_cluster"}, quorum="ab")
+
+    def test_address_changed(self) -> None:
+        faults.change_address()
+        self.check({"c": "address_missing"}, quorum="ab")
