@@ -2,14 +2,14 @@
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 .PHONY: help run serve test setup build dist release try examples fmt lint doc test-core test-long test-wasm \
-	test-sphinx test-released test-page test-page-long test-browsers examples-all branches bench bench-page \
-	bench-smoke shots clean
+	test-sphinx test-released test-page test-page-long test-browsers test-ceph examples-all branches bench \
+	bench-page bench-smoke shots clean
 
 # Every recipe that needs tools starts with this: one place says which they are.
 env := . .ci/env &&
 # What is linted; `tests/e2e/tsconfig.json` says whose types are checked.
 scripts := www .ci benches examples/embed tests/e2e tests/released/run tests/released/rust
-python := www/sphinx/backend.py www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx
+python := www/sphinx/backend.py www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx tests/ceph
 wasm := --package monscope-page --target wasm32-unknown-unknown --features web
 native_benches := --bench core --bench calls --bench logs
 # Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.
@@ -100,6 +100,11 @@ test-page-long: tests/e2e/node_modules/.complete ## its other tests; they use wh
 
 test-browsers: tests/e2e/node_modules/.complete ## the page in Chromium, Firefox and WebKit; needs `make build`
 	$(env) cd tests/e2e && node --test --test-reporter=spec browsers/*.test.mjs
+
+test-ceph: ## the diagnosis and the troubleshooting guides against real Ceph monitors; needs root or sudo
+	@.ci/setup ceph
+	$(env) cargo build --locked -p monscope --no-default-features
+	tests/ceph/run
 
 branches: ## every branch of the specification, and which tests take it
 	$(env) cargo run --locked --quiet --example branches

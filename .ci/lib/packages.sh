@@ -5,6 +5,7 @@
 missing_packages() {
   have cc || printf '%s\n' gcc libc6-dev
   [ -e /etc/ssl/certs/ca-certificates.crt ] || [ ! -e /etc/debian_version ] || echo ca-certificates
+  [ "$purpose" != ceph ] || missing_ceph_packages
   [ "$purpose" = test ] || return 0
   have node || echo nodejs
   have npm || echo npm
@@ -19,6 +20,15 @@ missing_packages() {
   have Xvfb || echo xvfb
 }
 
+# The tests run as root, with the system's PATH.
+missing_ceph_packages() {
+  local entry PATH=/usr/sbin:/usr/bin:/sbin:/bin
+  for entry in ceph-mon:ceph-mon monmaptool:ceph-base ceph:ceph-common python3:python3 ip:iproute2 \
+    nc:netcat-openbsd ping:iputils-ping iostat:sysstat vmstat:procps; do
+    have "${entry%:*}" || echo "${entry#*:}"
+  done
+}
+
 packages_ready() {
   [ -z "$(missing_packages)" ]
 }
@@ -27,7 +37,7 @@ ensure_packages() {
   local missing
   mapfile -t missing < <(missing_packages)
   [ "${#missing[@]}" -eq 0 ] && return
-  apt_install "the page's build and tests use them" "${missing[@]}"
+  apt_install "the build and the tests use them" "${missing[@]}"
   hash -r
   . .ci/env
 }

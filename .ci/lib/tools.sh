@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2154 # `purpose` is the argument of .ci/setup.
 
 tools_ready() {
-  [ "$purpose" != run ] || return 0
+  case $purpose in run | ceph) return 0 ;; esac
   trunk_ready && wasm_bindgen_ready && { [ "$purpose" = serve ] || tools_for_tests_ready; }
 }
 
@@ -44,7 +44,7 @@ sphinx_ready() {
 }
 
 ensure_tools() {
-  [ "$purpose" != run ] || return 0
+  case $purpose in run | ceph) return 0 ;; esac
   wasm_bindgen_ready ||
     cargo_tool wasm-bindgen "$WASM_BINDGEN_VERSION" "it writes the JavaScript around the wasm" \
       wasm-bindgen-cli --no-default-features
