@@ -124,4 +124,9 @@ class Diagnosis(cluster.ClusterTest):
 
     def test_address_changed(self) -> None:
         faults.change_address()
-        self.check({"c": "address_missing"}, quorum="ab")
+        findings = self.diagnose(quorum="ab")
+        self.assert_causes(findings, {"c": "address_missing"})
+        # The fix asks for this in words, because the command depends on the host's network configuration.
+        cluster.add_address(cluster.ADDRESSES["c"])
+        self.apply_fixes(findings)
+        cluster.wait_for_quorum("abc")
