@@ -73,12 +73,18 @@ def quorum_seen_by(name: str) -> str:
 
 
 def mon_status(name: str) -> dict[str, Any]:
-    """Returns {} if the monitor does not answer. Uses the admin socket: `ceph daemon` is too slow for polling."""
+    """Returns {} if the monitor does not answer."""
+    # A starting monitor logs an error for a command that it has not registered yet. That would alter the evidence.
+    return query(name, "mon_status") if "mon_status" in query(name, "help") else {}
+
+
+def query(name: str, command: str) -> dict[str, Any]:
+    """Uses the admin socket directly, because `ceph daemon` is too slow for polling."""
     with socket.socket(socket.AF_UNIX) as connection:
         connection.settimeout(2)
         try:
             connection.connect(f"/run/ceph/ceph-mon.{name}.asok")
-            connection.sendall(b'{"prefix": "mon_status", "format": "json"}\0')
+            connection.sendall(json.dumps({"prefix": command, "format": "json"}).encode() + b"\0")
             with connection.makefile("rb") as reply:
                 return dict(json.loads(reply.read(int.from_bytes(reply.read(4), "big"))))
         except (OSError, ValueError):
