@@ -45,17 +45,17 @@ def change_key() -> None:
 
 def delete_store() -> None:
     restart_after(f"rm -r {cluster.store('c')}")
-    cluster.wait_for_exit("c")
+    wait_for_failed_start("have you run 'mkfs'?")
 
 
 def corrupt_store() -> None:
     restart_after(f"truncate --size 100 {cluster.store('c')}/store.db/*.sst")
-    cluster.wait_for_exit("c")
+    wait_for_failed_start("error opening mon data directory")
 
 
 def give_store_to_root() -> None:
     restart_after(f"chown -R root:root {cluster.store('c')}")
-    cluster.wait_for_exit("c")
+    wait_for_failed_start("error opening mon data directory")
 
 
 def remove_from_monmap() -> None:
@@ -86,6 +86,19 @@ def restart_after(command: str) -> None:
     run(command)
     cluster.start("c")
     cluster.wait_for_quorum("ab")
+
+
+def wait_for_failed_start(error: str) -> None:
+    """ceph-mon sometimes exits before it flushes its log. Starts it again in that case, as systemd would."""
+
+    def is_logged() -> bool:
+        cluster.wait_for_exit("c")
+        if error in cluster.log("c").read_text(errors="replace"):
+            return True
+        cluster.start("c")
+        return False
+
+    cluster.wait_until(is_logged, f"mon.c to log `{error}`")
 
 
 def replace_store(members: str, fsid: str) -> None:
