@@ -1,6 +1,6 @@
 //! Logs that invite a wrong timeline.
 
-use monscope_core::logs::{Assumed, Kind, Reader, Reason, Run};
+use monscope_core::logs::{Assumed, Kind, Reader, Reason, Run, State};
 
 use super::{all, findings, load, read, read_path, remarks, sentences};
 
@@ -32,6 +32,14 @@ fn restarts_after_equal_delays_are_not_skew() {
     let run = input("three-restarts");
     assert_eq!(findings(&run), ["stop a", "restart a"]);
     assert_eq!((run.outage_ms() / 1_000, run.last_quorum().map(|(leader, _)| run.name(leader))), (34, Some("a")));
+}
+
+#[test]
+fn a_restarted_monitor_does_not_resume_its_role() {
+    let stop = "mon.a@0(leader) e1 *** Got Signal Terminated ***";
+    let run = log_of_a(&[(0, CALL), (1, VICTORY), (20, stop), (22, START), (40, CALL), (41, VICTORY)]);
+    let states: Vec<State> = run.states[0].iter().map(|stretch| stretch.state).collect();
+    assert_eq!(states[..5], [State::Electing, State::Leader, State::Down, State::Unknown, State::Electing]);
 }
 
 #[test]

@@ -88,7 +88,7 @@ fn without_process(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<Str
         }
     };
     let mut next = 0;
-    for state in states {
+    for mut state in states {
         let mut from = state.from;
         while let Some((since, until)) = down.get(next).copied().filter(|(since, _)| *since < state.to) {
             push(Stretch { from, to: since.max(from), ..state });
@@ -97,6 +97,10 @@ fn without_process(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<Str
             from = end.max(begin);
             if until > state.to {
                 break;
+            }
+            // A new process is not in the quorum until it has been through an election.
+            if state.from < until && matches!(state.state, State::Leader | State::Peon) {
+                (state.state, state.is) = (State::Unknown, Sure::Unknown);
             }
             next += 1;
         }
