@@ -47,7 +47,7 @@ impl Finding {
         }
         let title = Phrase::ReportSentence.with("text", title);
         match &self.likely {
-            Some(likely) => Phrase::ReportSentences.with("first", title).with("second", likely).text(lang),
+            Some(likely) => Phrase::ReportWithLikely.with("title", title).with("likely", likely).text(lang),
             None => title.text(lang),
         }
     }

@@ -60,6 +60,7 @@ phrases! {
     ReportRange = "{from} to {to} s",
     ReportSentence = "{text}.",
     ReportSentences = "{first} {second}",
+    ReportWithLikely = "{title} Likely explanation: {likely}",
 
     // The last known state of a monitor.
     StatusStopped = "not running",

@@ -42,7 +42,7 @@ phrases! {
     GivenNothing = "this is neither a scenario nor Ceph's output about monitors",
 
     // What was guessed, and what counts. Whole sentences.
-    GivenFrom = "From the output of `{command}`.",
+    GivenFrom = "From the output of {command}.",
     GivenLed = "In your cluster {led} leads, by scores that Ceph didn't print; here {leads} leads.",
     GivenUnplaced = "Monitors that never joined have no address yet: theirs were made up.",
     GivenHidden = "Addresses that can't be read here were made up.",

@@ -151,7 +151,8 @@ impl Recorded {
     }
 
     fn cause(&self, finding: &diagnosis::Finding, lang: Lang) -> Found {
-        let step = finding.next.iter().find_map(|step| Some((&step.text, step.commands.first()?)));
+        let check = finding.next.iter().find(|step| !step.changes_cluster && !step.commands.is_empty());
+        let command = check.map(|step| step.commands.join("; "));
         let proof = |quote: &Quote| Proof {
             file: quote.file.clone(),
             number: quote.line.unwrap_or(1),
@@ -164,8 +165,8 @@ impl Recorded {
                 Confidence::Possible => Known::Unknown,
             },
             text: finding.sentences(lang),
-            next: step.map(|(text, command)| format!("{text} `{command}`")),
-            command: step.map(|(_, command)| command.clone()),
+            next: check.zip(command.as_ref()).map(|(step, command)| format!("{} `{command}`", step.text)),
+            command,
             at_ms: match &finding.when {
                 Some(when) => [when.span.from, when.span.to].map(|at| self.time(at).0.min(self.end.0) / 1_000),
                 None => [self.end.0 / 1_000; 2],
