@@ -7,7 +7,7 @@ use monscope_core::mon::MonId;
 use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::stage::legend::counts;
-use monscope_core::view::verdict::verdict as judge;
+
 use monscope_core::view::wording::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -18,20 +18,21 @@ use super::controls::transport::{Transport, clock_state, use_clock};
 use super::controls::{bar, breakpoints, context_menu, keyboard};
 use super::dialogs::export::Sheet;
 use super::dialogs::share::{EmbedView, ShareView};
-use super::dialogs::tour::Tour;
-use super::dialogs::{help, notifications, paste, share, tour};
+
+use super::dialogs::{help, notifications, share};
 use super::panels;
 use super::panels::Panels;
-use super::panels::filled::Filled;
+
 use super::panels::reference::ReferenceView;
 use super::panels::settings::SettingsView;
-use super::panels::story::Story;
 use super::stage::Stage;
 use super::stage::announcements::AloudLine;
 use super::stage::ring::Ring;
 use super::stage::{legend, prose, verdict};
-use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui};
-use super::timeline::use_strip;
+use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui, View};
+use super::story::{self, Course, Story, TimelineCover};
+use super::timeline::Timeline;
+use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
 
 /// With more monitors than that, a small ring leaves no corner free.
 const MANY: usize = 12;
@@ -68,12 +69,17 @@ pub fn App(props: &AppProps) -> Html {
     let page = PageHandle::new(&opening.run, &ui);
     let root = use_node_ref();
     let tick = use_tick(opening, &root);
-    let (clock, strip) = (use_node_ref(), use_node_ref());
+    let clock = use_node_ref();
+    troubleshoot::use_case(&page, opening.standalone);
     let parts = &page.parts;
     use_clock(&page.run, page.lang, &clock, parts.has(Panel::Transport));
 
     let on_monitor = page.on(|page, id: MonId| {
-        if !page.apply_to_monitor(page.tool, id) {
+        if page.run.question_open() {
+            story::answer_with_monitor(page, id);
+        } else if page.view == View::Troubleshoot {
+            page.dispatch(Change::Select((page.selected != Some(id)).then_some(id)));
+        } else if !page.apply_to_monitor(page.tool, id) {
             page.dispatch(Change::Open(Menu::Monitor(id)));
         }
     });
@@ -104,19 +110,28 @@ pub fn App(props: &AppProps) -> Html {
         event.prevent_default();
         page.dispatch(Change::Dragging(false));
         if let Some(data) = event.data_transfer() {
-            paste::take_dropped(page, &data, event.target_dyn_into());
+            troubleshoot::take(page, &data, event.target_dyn_into());
+        }
+    });
+    let onpaste = page.on(|page, event: Event| {
+        let is_field =
+            event.target_dyn_into::<Element>().is_some_and(|it| it.matches("input, textarea").unwrap_or_default());
+        if let Some(data) = wasm_bindgen::JsCast::dyn_ref::<web_sys::ClipboardEvent>(&event)
+            .and_then(|it| it.clipboard_data())
+            .filter(|_| !is_field)
+        {
+            troubleshoot::take(page, &data, event.target_dyn_into());
         }
     });
     let scene = page.run.scene();
     let Revision { loads, done, shown, .. } = page.run.revision();
-    let verdict = judge(&scene, page.run.now(), page.lang);
+    let verdict = verdict::current(&page);
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
-    use_strip(&page.run, &page.ui, &strip, headline);
+
     let note = prose::note(&page);
     let has_panels = panels::there(&page).next().is_some();
-    let asks = page.run.asks();
-    let tells = asks || panels::story::is_there(&page);
-    let diagnosed = panels::filled::is_diagnosed(&page);
+    let tells = story::is_there(&page);
+    let diagnosed = troubleshoot::is_simulating(&page);
     let note = note.filter(|_| !tells);
     let layout = match (parts.has(Panel::Stage), has_panels) {
         (true, true) => "both",
@@ -127,7 +142,8 @@ pub fn App(props: &AppProps) -> Html {
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root} data-theme={page.theme_name()} data-tab={tab} data-reads={page.reads.to_string()}
-            data-over={page.settings.then_some("settings")} data-tour={page.tour.map(tour::part_at)}
+            data-over={page.settings.then_some("settings")} data-view={format!("{:?}", page.view).to_lowercase()}
+            data-asks={page.run.question_open().then_some("")}
             data-stops={page.stops.then_some("")} data-armed={(page.tool != Tool::Select).then_some("")}
             data-noted={note.is_some().then_some("")} data-many={(scene.monitors.len() > MANY).then_some("")}
             data-layout={layout} data-story={match (tells, diagnosed) {
@@ -139,7 +155,7 @@ pub fn App(props: &AppProps) -> Html {
             data-blank={page.blank.then_some("")}
             data-time={if parts.has(Panel::Timeline) { "strip" } else { "row" }}
             {ontransitionend} {onfocusin} {onfocusout} onkeydown={page.on(keyboard::on_key)} {ondragover}
-            {ondragleave} {ondrop}>
+            {ondragleave} {ondrop} {onpaste}>
             if parts.bar() {
                 { bar::view(&page, opening.standalone) }
             }
@@ -148,7 +164,7 @@ pub fn App(props: &AppProps) -> Html {
                     { verdict::view(&verdict, note.as_deref(), page.lang) }
                     if parts.all() {
                         { legend::view(counts(&scene), &page.ui) }
-                        <div class="corner">{ tour::button(&page) }</div>
+
                     }
                     <Stage ring={opening.ring.clone()} {tick} {on_monitor} {on_link} />
                     { notifications::view(&page) }
@@ -158,16 +174,18 @@ pub fn App(props: &AppProps) -> Html {
                 { notifications::view(&page) }
             }
             <AloudLine {tick} unasked={opening.plays && !opening.standalone} />
-            if let Some(place) = page.tour {
-                <Tour {place} {shown} />
-            }
+
             if parts.all() {
                 <Toolbar {done} />
             }
-            if asks || diagnosed && !tells {
-                <Filled {loads} shown={if asks { shown } else { 0 }} />
+            if page.view == View::Troubleshoot {
+                <div class="column"><Troubleshoot /></div>
+            } else if page.view == View::Lessons {
+                <div class="column"><Course /></div>
             } else if tells {
                 <Story {shown} />
+            } else if diagnosed {
+                <SimulationBanner />
             }
             if has_panels {
                 <Panels {shown} />
@@ -175,12 +193,12 @@ pub fn App(props: &AppProps) -> Html {
             if parts.has(Panel::Transport) || parts.has(Panel::Timeline) {
                 <div class="time" part="time">
                     if parts.has(Panel::Transport) {
-                        <Transport {done} {clock} state={clock_state(&page.run, page.lang)} />
+                        <Transport quiet={tells} {done} {clock} state={clock_state(&page.run, page.lang)} />
                     }
                     if page.stops {
                         { breakpoints::view(&page) }
                     }
-                    <div class="strip" ref={strip}></div>
+                    <Timeline {tick} verdict={headline} cover={html! { <TimelineCover {shown} /> }} />
                 </div>
             }
             if parts.bar() {
@@ -274,7 +292,6 @@ fn use_tick(opening: &Opening, root: &NodeRef) -> u32 {
 
 fn dialog(page: &PageHandle, standalone: bool) -> Html {
     match page.dialog.clone() {
-        Some(Dialog::Paste(text)) => paste::view(page, &text),
         Some(Dialog::Help) => help::view(page, standalone),
         Some(Dialog::Share) => html! { <ShareView {standalone} /> },
         Some(Dialog::Embed) => html! { <EmbedView {standalone} /> },

@@ -14,7 +14,9 @@ mod element;
 mod panels;
 mod stage;
 mod state;
+mod story;
 mod timeline;
+mod troubleshoot;
 mod widgets;
 
 pub use browser::scripts::Kit;

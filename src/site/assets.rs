@@ -11,13 +11,11 @@ use crate::Sources;
 use crate::files::{copy_dir, copy_file, list_files};
 
 /// Their files end up side by side, because the released URLs are flat.
-const FLATTENED_DIRS: [&str; 4] = ["element", "page", "panels", "workers"];
+const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The parts of `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 5] = ["monscope", "controls", "panels", "story", "print"];
-
-/// Each is fetched by the panel of the same name.
-const PANEL_STYLES: [&str; 3] = ["diagnosis", "questions", "recording"];
+const ELEMENT_STYLES: [&str; 9] =
+    ["monscope", "controls", "panels", "layout", "story", "lesson", "recorded", "troubleshoot", "print"];
 
 pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
     let www = sources.page.join("www");
@@ -45,9 +43,7 @@ pub fn add_package_files(sources: &Sources, site: &Path) -> Result<()> {
 fn write_styles(styles: &Path, site: &Path) -> Result<()> {
     let read = |name: &str| fs::read_to_string(styles.join(format!("{name}.css")));
     fs::write(site.join("monscope.css"), ELEMENT_STYLES.into_iter().map(read).collect::<Result<String, _>>()?)?;
-    for name in PANEL_STYLES {
-        fs::write(site.join(format!("{name}.sheet.txt")), read(name)?)?;
-    }
+
     Ok(())
 }
 

@@ -67,21 +67,11 @@ const loadWasm = once(async () => {
     make: (...order) => import("./files.js").then(({ make }) => make(...order)),
     /** @param {Parameters<typeof import("./files.js").open>} order */
     open: (...order) => import("./files.js").then(({ open }) => open(...order)),
-    /** @param {HTMLElement} section @param {boolean} playing @param {number} loads */
-    question: async (section, playing, loads) => {
-      const { fill } = await import("./questions.js");
-      const { host } = /** @type {ShadowRoot} */ (section.getRootNode());
-      // Either may have gone by now.
-      if (runs.has(host)) fill(section, runs.get(host), playing, loads);
-    },
-    /** @param {Parameters<typeof import("./diagnosis.js").fill>} order */
-    diagnose: (...order) => import("./diagnosis.js").then(({ fill }) => fill(...order)),
-  };
+    };
   return { ...api, mount: (host, root, text, shown) => api.attempt(() => mount(host, root, text, kit, shown)) };
 });
 
-/** The run of each element. */
-const runs = new WeakMap();
+
 
 /** Gives an element its style. */
 function dress(element, sheet) {
@@ -208,14 +198,9 @@ class MonScope extends Base {
       if (isOver()) return;
       life.page = mount(this, root, text, poster.stop());
       enlarge(this);
-      const run = life.page.run();
-      runs.set(this, run);
+      
       life.cluster = new Cluster(life.page.run());
-      life.release = () => {
-        release(life.cluster);
-        runs.delete(this);
-        run.free();
-      };
+      life.release = () => release(life.cluster);
       // Once it is drawn.
       requestAnimationFrame(() => requestAnimationFrame(() => poster.leave()));
       [life.address, life.text] = [address, text];
@@ -240,7 +225,7 @@ class MonScope extends Base {
     MonScope.#near.unobserve(this);
     this.#life?.page?.unmount();
     this.#life?.release?.();
-    for (const over of this.shadowRoot.querySelectorAll(".until, .recording")) over.remove();
+    for (const over of this.shadowRoot.querySelectorAll(".until")) over.remove();
     this.#life = undefined;
   }
 

@@ -35,6 +35,7 @@ mod files;
 mod findings;
 pub mod glossary;
 mod lang;
+mod lesson;
 mod logs;
 mod page;
 mod paste;
@@ -43,6 +44,7 @@ mod run;
 mod settings;
 mod steps;
 mod template;
+mod troubleshoot;
 
 #[doc(hidden)]
 pub use catalog::parse_catalog;
@@ -69,6 +71,8 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("cli", cli::ALL),
     ("findings", findings::ALL),
     ("steps", steps::ALL),
+    ("lesson", lesson::ALL),
+    ("troubleshoot", troubleshoot::ALL),
 ];
 
 /// A translatable template. `{name}` is a placeholder; a lone `}` is literal, a `{` never is.

@@ -1,6 +1,7 @@
 //! What yew leaves to us of the browser: events, sizes, icons, the element's scripts.
 
 mod dom;
+mod fetch;
 pub mod icon;
 mod plain;
 pub mod scripts;
@@ -9,5 +10,6 @@ pub use dom::{
     SightWatch, SizeWatch, has_coarse_pointer, into_sight, listen, now_ms, on_scroll, prefers_less_motion, put_at,
     use_element, write_to_clipboard, zoom_of,
 };
+pub use fetch::fetch_text;
 pub use icon::Icon;
 pub use plain::{from_js, to_js};

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::gallery_menu;
 use crate::page::browser::icon;
-use crate::page::dialogs::{export, share, tour};
+use crate::page::dialogs::help::PRESENT_KEY;
+use crate::page::dialogs::{export, share};
 use crate::page::panels::settings;
-use crate::page::panels::story::PRESENT_KEY;
 use crate::page::state::{Change, Dialog, PageHandle, Theme};
 use crate::page::widgets::{icon_button, with_key};
 
@@ -52,7 +52,7 @@ pub fn view(page: &PageHandle, standalone: bool) -> Html {
             { gallery_menu::view(page, &title) }
             { about_run(page) }
             <span class="grow"></span>
-            { tour::button(page) }
+            <button type="button" onclick={page.press(Change::View(crate::page::state::View::Lessons))}>{ "Learn" }</button><button type="button" onclick={page.press(Change::View(crate::page::state::View::Troubleshoot))}>{ "Troubleshoot" }</button>
             <button type="button" class="share" aria-keyshortcuts={PRESENT_KEY}
                 title={with_key(lang, lang.say(Phrase::StoryPresent), PRESENT_KEY)}
                 onclick={page.press(Change::Present(true))}>{ lang.say(Phrase::StoryPresent) }</button>

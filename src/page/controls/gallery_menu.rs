@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::page::browser::icon;
-use crate::page::state::{Change, Dialog, Menu, PageHandle, use_page};
+use crate::page::state::{Change, Menu, PageHandle, use_page};
 use crate::page::widgets::{along, focus, keep_focus, on_leave, siblings, use_borrowed_focus};
 
 /// The button that shows the title of what is on the stage, and opens the gallery.
@@ -100,7 +100,7 @@ fn Gallery(props: &GalleryProps) -> Html {
             <div role="menu" aria-label={page.lang.say(Phrase::PickGallery)}>
                 <div class="all" role="presentation">{ for Group::ALL.into_iter().filter_map(group) }</div>
                 <button type="button" role="menuitem" class="last" tabindex="-1"
-                    onclick={page.press(Change::Dialog(Dialog::Paste(String::new())))}>
+                    onclick={page.press(Change::View(crate::page::state::View::Troubleshoot))}>
                     { page.lang.say(Phrase::PickPaste) }
                 </button>
             </div>

@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 use super::toolbar::{HEAL_KEY, TOOLS, UNDO_KEY};
 use super::transport::{SPEEDS, toggle};
-use crate::page::dialogs::paste::PASTE_KEY;
+use crate::page::dialogs::help::{PASTE_KEY, PRESENT_KEY};
 use crate::page::panels;
-use crate::page::panels::story::PRESENT_KEY;
 use crate::page::stage::legend::FLIGHTS_KEY;
 use crate::page::stage::monitor_at;
-use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool};
+use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
+use crate::page::story;
 
 pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     let key = event.key();
@@ -32,6 +32,10 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     if types && key != "Escape" || in_window || is_of_timeline(&target, &key) {
         return;
     }
+    // Any other key could reveal the answer.
+    if page.run.question_open() && !matches!(key.as_str(), "PageDown" | "PageUp" | "Escape" | "?" | "v" | "V") {
+        return;
+    }
     match key.as_str() {
         // A button that has the focus takes the space bar itself.
         " " if tag == "BUTTON" || tag == "INPUT" => return,
@@ -39,8 +43,8 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         "Home" if tag != "INPUT" => page.run.restart(),
         "." => page.run.step(),
         "," => page.run.step_back(),
-        "PageDown" if page.run.waits_at_notes() => page.run.go_on_with_story(),
-        "PageUp" if page.run.waits_at_notes() => page.run.step_of_story_back(),
+        "PageDown" if page.run.waits_at_notes() => story::next_step(page),
+        "PageUp" if page.run.waits_at_notes() => story::previous_step(page),
         "b" | "B" if page.presents => page.dispatch(Change::Blank(!page.blank)),
         "[" => page.run.bound_section(true),
         "]" => page.run.bound_section(false),
@@ -73,7 +77,7 @@ fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> 
         "M" => page.run.to_mark(!shift),
         PRESENT_KEY => page.dispatch(Change::Present(!page.presents)),
         HEAL_KEY => page.act(Action::Heal(None)),
-        PASTE_KEY => page.dispatch(Change::Dialog(Dialog::Paste(String::new()))),
+        PASTE_KEY => page.dispatch(Change::View(View::Troubleshoot)),
         UNDO_KEY | "U" => page.take_back(),
         FLIGHTS_KEY => page.dispatch(Change::Open(Menu::Flights)),
         _ => {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::breakpoints;
 use crate::page::browser::icon;
-use crate::page::dialogs::tour;
+
 use crate::page::state::{Change, PageHandle};
 
 pub fn view(page: &PageHandle) -> Html {
@@ -35,7 +35,7 @@ pub fn view(page: &PageHandle) -> Html {
             </span>
             <div class="asides">
                 { for section }
-                { tour::way_back(page) }
+
                 if page.run.look(|player| player.has_left()) {
                     <button type="button" class="chip" onclick={page.on(|page, _| page.run.back_to_left())}>
                         { lang.say(Phrase::TimeLeft) }</button>

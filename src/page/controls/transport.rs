@@ -21,6 +21,8 @@ pub struct TransportProps {
     /// Where the time is written: see [`use_clock`].
     pub clock: NodeRef,
     pub state: Option<String>,
+    /// Shows only Play, and a button for the other controls.
+    pub quiet: bool,
 }
 
 #[component]

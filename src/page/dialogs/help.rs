@@ -4,12 +4,14 @@ use monscope_core::text::glossary::TERMS;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::paste::PASTE_KEY;
-use super::{share, tour};
+use super::share;
 use crate::page::panels::PANELS;
-use crate::page::panels::story::PRESENT_KEY;
+
 use crate::page::state::PageHandle;
 use crate::page::widgets::Window;
+
+pub const PRESENT_KEY: &str = "V";
+pub const PASTE_KEY: &str = "O";
 
 const KEYS: [(&str, Phrase); 17] = [
     ("Space", Phrase::HelpPlay),
@@ -47,7 +49,7 @@ pub fn view(page: &PageHandle, standalone: bool) -> Html {
     let children = html! {
         <div class="help">
             <p>
-                { tour::button(page) }
+
                 if standalone {
                     { share::other_language(page) }
                 }

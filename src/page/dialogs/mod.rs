@@ -3,6 +3,5 @@
 pub mod export;
 pub mod help;
 pub mod notifications;
-pub mod paste;
+
 pub mod share;
-pub mod tour;

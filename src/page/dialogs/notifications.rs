@@ -8,13 +8,13 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::browser::{icon, listen, use_element};
-use crate::page::panels::filled::is_diagnosed;
+
 use crate::page::stage::svg::line;
 use crate::page::state::{Change, PageHandle};
 use crate::page::widgets::icon_button;
 
 pub fn view(page: &PageHandle) -> Html {
-    let notice = page.notice.as_ref().filter(|notice| notice.bad || !is_diagnosed(page));
+    let notice = page.notice.as_ref();
     let (bad, close) = (notice.is_some_and(|notice| notice.bad), Change::Say(None));
     html! {
         // The place is there before anything is said: what appears in it is read out.

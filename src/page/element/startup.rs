@@ -20,10 +20,10 @@ use super::events::ElementEvents;
 use super::root::Root;
 use crate::page::app::Opening;
 use crate::page::browser::prefers_less_motion;
-use crate::page::dialogs::paste::opened;
 use crate::page::dialogs::share;
 use crate::page::stage::ring::Ring;
 use crate::page::state::{Change, Notice, Parts, RunHandle, Ui, kept};
+use crate::page::troubleshoot::opened;
 
 pub struct Page {
     opening: Rc<Opening>,

@@ -2,12 +2,12 @@
 //!
 //! A panel is a file with its entry; [`PANELS`] lists them. Tabs, keys, help and the address take it from there.
 
-pub mod filled;
 mod inspect;
 mod log;
+pub mod recorded_log;
 pub mod reference;
 pub mod settings;
-pub mod story;
+
 pub mod what_if;
 pub mod why;
 

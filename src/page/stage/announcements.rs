@@ -46,8 +46,7 @@ impl Reader {
                 let due = acted || now - self.said_ms >= PAUSE_MS;
                 due.then(|| self.aloud.passes(player, &scene, lang))?
             } else {
-                // The tour goes from place to place, and says itself what is to be seen there.
-                let by_hand = (moved || played) && ui.tour.is_none();
+                let by_hand = moved || played;
                 by_hand.then(|| self.aloud.arrives(player, &scene, lang))
             }
         });

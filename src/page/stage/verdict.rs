@@ -32,3 +32,8 @@ pub fn view(v: &Verdict, note: Option<&str>, lang: Lang) -> Html {
         </div>
     }
 }
+
+/// The headline and its details for the current instant.
+pub fn current(page: &crate::page::state::PageHandle) -> Verdict {
+    monscope_core::view::verdict(&page.run.scene(), page.run.now(), page.lang)
+}

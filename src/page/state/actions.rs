@@ -128,3 +128,14 @@ impl PageHandle {
         })
     }
 }
+
+impl PageHandle {
+    /// Opens a scenario that was fetched from `src`, such as a lesson, at its first step.
+    pub fn open_fetched(&self, scenario: Scenario, src: &str) {
+        self.run.set_waits_at_notes(Some(Time::ZERO));
+        self.run.replace(scenario);
+        self.run.set_src(Some(src.into()));
+        self.run.go_to_step(0);
+        self.dispatch(Change::Loaded);
+    }
+}

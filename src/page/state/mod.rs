@@ -1,6 +1,7 @@
 //! The run on display, and what is open, selected or armed around it.
 
 mod actions;
+pub mod case;
 mod run;
 mod ui_state;
 
@@ -11,7 +12,7 @@ use monscope_core::view::wording::{Line, Phrase};
 use yew::prelude::*;
 
 pub use run::{Held, Painting, Revision, RunHandle, kept};
-pub use ui_state::{Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle};
+pub use ui_state::{Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
 
 /// What every part of the page works with: the run, and the state of the page around it.
 #[derive(Clone, PartialEq)]

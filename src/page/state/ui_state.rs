@@ -9,6 +9,19 @@ use monscope_core::sim::EventId;
 use monscope_core::view::wording::{Lang, Line};
 use yew::prelude::*;
 
+use super::case::{CaseChange, CaseState};
+
+/// What the text column shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum View {
+    /// The run's story, lesson or panels.
+    #[default]
+    Run,
+    Lessons,
+    Stories,
+    Troubleshoot,
+}
+
 /// What a click on a monitor or link does.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum Tool {
@@ -45,8 +58,6 @@ pub enum Menu {
 
 #[derive(Clone, PartialEq, Eq)]
 pub enum Dialog {
-    /// To paste or open a document; it holds this text at first.
-    Paste(String),
     Help,
     Share,
     Embed,
@@ -129,8 +140,12 @@ pub struct Ui {
     pub presents_panel: bool,
     /// Nothing is shown, so that everybody looks at whoever speaks.
     pub blank: bool,
-    /// The stop of the tour, while somebody takes it.
-    pub tour: Option<usize>,
+    /// Whether a story shows all tools.
+    pub all_tools: bool,
+    /// Whether a story shows all time controls.
+    pub time_controls: bool,
+    pub view: View,
+    pub case: CaseState,
 }
 
 #[derive(Clone, PartialEq)]
@@ -166,7 +181,10 @@ pub enum Change {
     Explain,
     Present(bool),
     Blank(bool),
-    Tour(Option<usize>),
+    AllTools(bool),
+    TimeControls(bool),
+    View(View),
+    Case(CaseChange),
     Loaded,
 }
 
@@ -230,17 +248,20 @@ impl Reducible for Ui {
             }
             Change::Blank(blank) => ui.blank = blank,
             Change::Escape => ui.escape(),
-            Change::Tour(stop) => {
+            Change::AllTools(shown) => ui.all_tools = shown,
+            Change::TimeControls(shown) => ui.time_controls = shown,
+            Change::View(view) => {
                 ui = Self {
-                    tour: stop,
-                    tool: Tool::Select,
-                    picked: Vec::new(),
+                    view,
                     menu: None,
                     dialog: None,
-                    notice: None,
+                    settings: false,
+                    tool: Tool::Select,
+                    picked: Vec::new(),
                     ..ui
                 }
             }
+            Change::Case(change) => ui.case.apply(change),
             Change::Loaded => {
                 ui = Self {
                     lang: ui.lang,
@@ -251,6 +272,7 @@ impl Reducible for Ui {
                     by_itself: ui.by_itself,
                     explains: ui.explains,
                     presents: ui.presents,
+                    case: ui.case,
                     ..Self::default()
                 }
             }

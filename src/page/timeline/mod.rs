@@ -29,7 +29,7 @@ pub fn begin(element: &Element, run: &RunHandle, ui: &UiHandle) -> Option<Update
 
 /// Keeps the strip in its element up to date, once it is there. `verdict`: what is true at the present instant.
 #[hook]
-pub fn use_strip(run: &RunHandle, ui: &UiHandle, element: &NodeRef, verdict: String) {
+fn use_strip(run: &RunHandle, ui: &UiHandle, element: &NodeRef, verdict: String) {
     let kept = use_mut_ref(|| None::<(Element, Update)>);
     let (run, ui, element) = (run.clone(), ui.clone(), element.clone());
     use_effect(move || {
@@ -46,4 +46,22 @@ pub fn use_strip(run: &RunHandle, ui: &UiHandle, element: &NodeRef, verdict: Str
             update(&ui, &verdict);
         }
     });
+}
+
+#[derive(PartialEq, Properties)]
+pub struct TimelineProps {
+    /// Changes whenever there is something new to draw.
+    pub tick: u32,
+    /// The headline at the current instant, for screen readers.
+    pub verdict: String,
+    /// Drawn over the lanes, from the playhead to their right edge.
+    pub cover: Html,
+}
+
+#[component]
+pub fn Timeline(props: &TimelineProps) -> Html {
+    let page = super::state::use_page();
+    let strip = use_node_ref();
+    use_strip(&page.run, &page.ui, &strip, props.verdict.clone());
+    html! { <div class="strip" ref={strip}></div> }
 }

@@ -92,9 +92,10 @@ fn is_back() -> bool {
 /// this run before the page was loaded.
 pub fn keep(run: &RunHandle, made: bool) -> Option<EventListener> {
     let (window, run, address) = (window()?, run.clone(), address()?);
-    let before = run.own().0;
+    let before = run.look(monscope_core::player::Player::as_made);
     Some(EventListener::new(&window, "pagehide", move |_| {
-        let (scenario, moment, playing) = run.own();
+        let (scenario, moment, playing) =
+            (run.look(monscope_core::player::Player::as_made), run.bound_for(), run.playing());
         let Some(storage) = storage() else { return };
         let made = made || scenario != before;
         // Where there is no room, the page begins as it did the first time.

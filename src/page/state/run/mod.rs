@@ -5,7 +5,7 @@
 
 mod journey;
 pub mod kept;
-mod parked_run;
+
 mod refresh_rate;
 mod replaced;
 mod story;
@@ -63,15 +63,15 @@ struct Inner {
     playing: Cell<bool>,
     /// Does a document wait until somebody plays it?
     waits: Cell<bool>,
-    /// Time stops at each note after this instant, until its reader goes on; `None`: at none.
-    waits_at_notes: Cell<Option<Time>>,
+
     in_sight: Cell<bool>,
     /// How many hold time.
     holds: Cell<u32>,
     revision: Cell<Revision>,
     section: Cell<Option<(Time, Time)>>,
-    /// The run that is put aside while another one is shown.
-    aside: RefCell<Option<parked_run::Aside>>,
+    /// The URL that the scenario was fetched from.
+    src: RefCell<Option<Rc<str>>>,
+    story: story::StoryState,
     /// The runs that made way for another one, the latest last.
     replaced: RefCell<Vec<replaced::Replaced>>,
     /// The way to a moment that takes its time.
@@ -118,11 +118,12 @@ impl RunHandle {
             clock: RefCell::new(Clock::default()),
             playing: Cell::new(false),
             waits: Cell::new(false),
-            waits_at_notes: Cell::new(None),
+
             in_sight: Cell::new(true),
             holds: Cell::new(0),
             revision: Cell::default(),
-            aside: RefCell::new(None),
+            src: RefCell::new(None),
+            story: story::StoryState::default(),
             replaced: RefCell::default(),
             journey: RefCell::new(None),
             making: Cell::new(None),
@@ -227,6 +228,7 @@ impl RunHandle {
 
     pub fn set_playing(&self, playing: bool) {
         self.0.playing.set(playing);
+        self.0.story_playing(playing);
         self.0.last_frame_ms.set(None);
         self.0.show();
         Inner::run(&self.0);
@@ -265,6 +267,9 @@ impl RunHandle {
 
     pub fn act(&self, action: Action) -> Result<(), BadAction> {
         let done = self.hands_on().apply(action);
+        if done.is_ok() {
+            self.story_acted();
+        }
         self.0.acted();
         done.map(|_| ())
     }
@@ -287,7 +292,10 @@ impl RunHandle {
         match () {
             () if looks => {}
             () if travels => self.0.past_changed(),
-            () if acts => self.0.acted(),
+            () if acts => {
+                self.story_acted();
+                self.0.acted();
+            }
             () => self.0.show(),
         }
         Ok(answer)
@@ -299,11 +307,22 @@ impl RunHandle {
         self.0.past_changed();
     }
 
+    /// The URL that the scenario was fetched from, if any.
+    pub fn src(&self) -> Option<Rc<str>> {
+        self.0.src.borrow().clone()
+    }
+
+    /// Call this after [`Self::load`], which clears it.
+    pub fn set_src(&self, src: Option<Rc<str>>) {
+        *self.0.src.borrow_mut() = src;
+    }
+
     /// Puts another scenario on the stage, at its beginning.
     pub fn load(&self, scenario: Scenario) {
         self.0.section.set(section_of(&scenario));
         *self.hands_on() = asking(scenario);
-        self.0.leave_aside();
+        self.0.src.take();
+        self.0.story_loaded();
         self.0.loaded();
     }
 }
@@ -369,6 +388,7 @@ impl Inner {
         *self.scene.borrow_mut() = None;
         self.drawn_version.set(self.player.borrow().version());
         self.count(|revision| revision.shown += 1);
+        self.sync_story();
         // First of all: where the page paints the strip it asks for fonts, and waits for every change before that.
         self.paint(Pace::Countdown);
         if says {
@@ -436,12 +456,9 @@ impl Inner {
         // Frames come in order; a clock that was set back counts as no time.
         let us = (((now_ms - last) * 1000.0) as u64).min(FRAME_MOST_US);
         let in_steps = prefers_less_motion();
-        let notes_after = self.notes_after().filter(|_| self.tells_story());
-        let note;
+        let note = self.next_story_stop();
         {
             let (mut clock, mut player) = (self.clock.borrow_mut(), self.player.borrow_mut());
-            note = notes_after.and_then(|after| player.wait_at_next_note(after));
-            // Who has just come still reads the first one.
             clock.hurries = note.is_some() && player.step_told() > Some(0);
             if !in_steps {
                 clock.play(us, &mut player);
@@ -454,7 +471,7 @@ impl Inner {
             self.playing.set(false);
             return self.show();
         }
-        if let Some((from, to)) = self.section.get()
+        if let Some((from, to)) = self.loop_section()
             && self.player.borrow().now() >= to
         {
             self.player.borrow_mut().seek(from);

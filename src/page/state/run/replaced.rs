@@ -21,16 +21,12 @@ pub(super) struct Replaced {
 impl RunHandle {
     /// Puts another scenario on the stage, at its beginning; the run that was there can be had back.
     pub fn replace(&self, scenario: Scenario) {
-        // During a visit, the run that matters is the one put aside.
-        if !self.0.is_visited() {
-            self.0.let_go();
-            self.0.keep(Replaced {
-                scenario: self.look(Player::as_made),
-                moment: self.bound_for(),
-                section: self.section(),
-                playing: self.playing(),
-            });
-        }
+        self.0.keep(Replaced {
+            scenario: self.look(Player::as_made),
+            moment: self.bound_for(),
+            section: self.section(),
+            playing: self.playing(),
+        });
         self.load(scenario);
     }
 

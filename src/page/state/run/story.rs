@@ -5,10 +5,34 @@ use monscope_core::scenario::{By, Scripted};
 
 use super::{Inner, RunHandle};
 
+#[derive(Default)]
+pub(super) struct StoryState {
+    /// Playback stops at each note after this instant; `None`: at none.
+    waits_at_notes: std::cell::Cell<Option<Time>>,
+}
+
 impl RunHandle {
+    /// Whether a question waits for its answer. The page then hides everything that could give it away.
+    pub fn question_open(&self) -> bool {
+        false
+    }
+
+    /// Whether any question is still unanswered.
+    pub fn has_unanswered(&self) -> bool {
+        false
+    }
+
+    /// Whether the learner is working on a task.
+    pub fn task_open(&self) -> bool {
+        false
+    }
+
+    /// The user or a program has applied an action.
+    pub(super) fn story_acted(&self) {}
+
     /// Lets time stop at each note after this instant, or at none.
     pub fn set_waits_at_notes(&self, after: Option<Time>) {
-        self.0.waits_at_notes.set(after);
+        self.0.story.waits_at_notes.set(after);
     }
 
     pub fn waits_at_notes(&self) -> bool {
@@ -60,12 +84,34 @@ impl RunHandle {
             let first = player.script().iter().find(by_hand);
             (player.begun_anew(false), first.map_or(player.now(), |deed| deed.at))
         });
+        let src = self.src();
         self.replace(story);
+        self.set_src(src);
         self.go_to(left_at);
     }
 }
 
 impl Inner {
+    /// Another scenario was loaded.
+    pub(super) fn story_loaded(&self) {}
+
+    /// Playback is about to start or stop.
+    pub(super) fn story_playing(&self, _playing: bool) {}
+
+    /// The page is about to be redrawn.
+    pub(super) fn sync_story(&self) {}
+
+    /// The section to repeat now.
+    pub(super) fn loop_section(&self) -> Option<(Time, Time)> {
+        self.section.get()
+    }
+
+    /// Where playback has to stop next. Called before each frame.
+    pub(super) fn next_story_stop(&self) -> Option<Time> {
+        let after = self.notes_after().filter(|_| self.tells_story())?;
+        self.player.borrow_mut().wait_at_next_note(after)
+    }
+
     pub(super) fn tells_story(&self) -> bool {
         let player = self.player.borrow();
         let has_steps = player.steps().len() > 1 || self.asks();
@@ -73,7 +119,7 @@ impl Inner {
     }
 
     pub(super) fn notes_after(&self) -> Option<Time> {
-        self.waits_at_notes.get().or_else(|| self.asks().then_some(Time::ZERO))
+        self.story.waits_at_notes.get().or_else(|| self.asks().then_some(Time::ZERO))
     }
 
     fn asks(&self) -> bool {

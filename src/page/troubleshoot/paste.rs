@@ -16,45 +16,6 @@ use crate::page::stage::svg;
 use crate::page::state::{Change, Notice, PageHandle};
 use crate::page::widgets::Window;
 
-pub const PASTE_KEY: &str = "O";
-
-/// The window in which a document is pasted; `text` stands in it at first.
-pub fn view(page: &PageHandle, text: &str) -> Html {
-    let lang = page.lang;
-    let onsubmit = page.on(|page, event: SubmitEvent| {
-        event.prevent_default();
-        let form = event.target_dyn_into::<Element>();
-        let area = form.as_ref().and_then(|form| form.query_selector("textarea").ok()?);
-        if let Some(area) = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()) {
-            take(page, &area.value(), None, form);
-        }
-    });
-    let onchange = page.on(|page, event: Event| {
-        let input = event.target_dyn_into::<HtmlInputElement>();
-        if let Some((files, input)) = input.and_then(|input| Some((input.files()?, input))) {
-            open_files(page, &files, Some(input.into()));
-        }
-    });
-    let line = |line: &Line| html! { <p>{ svg::line(line) }</p> };
-    let children = html! {
-        <form class="paste" {onsubmit}>
-            { line(&Said::from(Phrase::PasteHint).line(lang)) }
-            if let Some(notice) = page.notice.as_ref().filter(|notice| notice.bad) {
-                <div class="wrong" role="alert">{ for notice.lines.iter().map(line) }</div>
-            }
-            <textarea rows="12" spellcheck="false" aria-label={lang.say(Phrase::PasteLabel)}
-                autofocus=true defaultvalue={text.to_owned()} />
-            <div class="row">
-                <label class="line button">{ lang.say(Phrase::PasteFile) }<input type="file" multiple=true
-                    {onchange} /></label>
-                <span class="grow"></span>
-                <button type="submit" class="solid">{ lang.say(Phrase::PasteRun) }</button>
-            </div>
-        </form>
-    };
-    html! { <Window title={lang.say(Phrase::PasteTitle)} keeps=true>{ children }</Window> }
-}
-
 /// Puts a document on the stage; what is there stays when it is a bad one. `at`: where on the page that was wanted.
 /// `file` is where the text came from: the worker needs its name.
 fn take(page: &PageHandle, document: &str, file: Option<Blob>, at: Option<Element>) {

@@ -10,9 +10,6 @@ use crate::page::browser::icon;
 use crate::page::stage::prose;
 use crate::page::state::{Change, PageHandle, use_page};
 
-/// Ring and note fill the page, or no longer.
-pub const PRESENT_KEY: &str = "V";
-
 #[derive(PartialEq, Properties)]
 pub struct StoryProps {
     /// Counts the times that something new is to be seen.
@@ -21,7 +18,7 @@ pub struct StoryProps {
 
 /// Is there a story on the stage, or one that somebody has left?
 pub fn is_there(page: &PageHandle) -> bool {
-    page.run.waits_at_notes() && page.tour.is_none() && page.run.look(|player| player.steps().len() > 1)
+    page.run.asks() || page.run.waits_at_notes() && page.run.look(|player| player.steps().len() > 1)
 }
 
 #[component]
@@ -80,8 +77,7 @@ pub fn Story(_props: &StoryProps) -> Html {
                         { page.lang.say(Phrase::StoryByItself) }</label>
                 </div>
             }
-            // Where else to go, as the page around has it.
-            <slot name="doors"></slot>
+
         </section>
     }
 }
@@ -117,4 +113,33 @@ fn left(page: &PageHandle) -> Html {
             <button type="button" class="line" onclick={back}>{ page.lang.say(Phrase::StoryReturn) }</button>
         </section>
     }
+}
+
+/// The lessons of the course, with the learner's progress.
+#[component]
+pub fn Course() -> Html {
+    Html::default()
+}
+
+/// Hides the timeline from the playhead on while a question is open.
+#[component]
+pub fn TimelineCover(_props: &StoryProps) -> Html {
+    Html::default()
+}
+
+/// Answers the open question with a monitor, if that is one of its answers.
+pub fn answer_with_monitor(_page: &PageHandle, _monitor: monscope_core::mon::MonId) {}
+
+/// Goes to the next step, as a clicker does. At an open question, it reveals the answer.
+pub fn next_step(page: &PageHandle) {
+    page.run.go_on_with_story();
+}
+
+pub fn previous_step(page: &PageHandle) {
+    page.run.step_of_story_back();
+}
+
+/// The URL of the same lesson in the language `tag`, if `src` is a lesson that has one.
+pub async fn translated_src(_src: &str, _tag: &str) -> Option<String> {
+    None
 }

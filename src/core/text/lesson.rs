@@ -1,0 +1,7 @@
+//! Stories, lessons and the course.
+
+use super::Phrase;
+
+phrases! {
+    LessonAll = "All lessons",
+}

@@ -1,0 +1,7 @@
+//! The Troubleshoot page.
+
+use super::Phrase;
+
+phrases! {
+    TroubleshootTitle = "Troubleshoot",
+}
