@@ -14,8 +14,8 @@ use crate::files::{copy_dir, copy_file, list_files};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The parts of `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 9] =
-    ["monscope", "controls", "panels", "layout", "story", "lesson", "recorded", "troubleshoot", "print"];
+const ELEMENT_STYLES: [&str; 10] =
+    ["monscope", "controls", "bar", "panels", "prose", "layout", "lesson", "recorded", "troubleshoot", "print"];
 
 pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
     let www = sources.page.join("www");

@@ -96,7 +96,7 @@ test("what is to be pasted has a preview, and works in another page", () =>
     const expected = [
       `<script type="module" blocking="render" src="${folder}/monscope-element.js"></script>`,
       '<mon-scope scenario="leader-dies" t="9000" show="stage,transport" notes="wait">',
-      `  <img src="${folder}/stills/leader-dies.svg" alt="The leader dies" loading="lazy">`,
+      `  <img src="${folder}/stills/leader-dies.svg" alt="The leader dies" width="100%" loading="lazy">`,
       "</mon-scope>",
       "",
     ];

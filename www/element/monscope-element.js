@@ -63,10 +63,8 @@ const loadWasm = once(async () => {
   const kit = {
     address: (file) => FILES[file] ?? "",
     painter,
-    /** @param {Parameters<typeof import("./files.js").make>} order */
-    make: (...order) => import("./files.js").then(({ make }) => make(...order)),
-    /** @param {Parameters<typeof import("./files.js").open>} order */
-    open: (...order) => import("./files.js").then(({ open }) => open(...order)),
+    /** @param {Parameters<typeof import("./files.js").run>} job */
+    run: (...job) => import("./files.js").then(({ run }) => run(...job)),
     };
   return { ...api, mount: (host, root, text, shown) => api.attempt(() => mount(host, root, text, kit, shown)) };
 });

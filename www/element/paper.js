@@ -1,7 +1,7 @@
 // On paper, an element whose cluster isn't there yet, as nobody has scrolled to it, shows a picture from the film of
 // its run. Of a scenario without a film the text is printed. Clusters that are there print by themselves.
 import { between, clockOf, wanted } from "./poster.js";
-import { titleOf } from "./telling.js";
+import { inlineText, titleOf } from "./telling.js";
 
 /** Asks for a text, and waits for it: a browser that prints waits for nothing else. */
 function read(address) {
@@ -44,14 +44,14 @@ function prepare(host, style) {
   root.adoptedStyleSheets = [...root.adoptedStyleSheets, style];
   const sheet = page.querySelector(".sheet");
   const { slug, at } = wanted(host);
-  const isOwn = host.hasAttribute("src") || (!host.hasAttribute("scenario") && host.textContent.trim() !== "");
+  const isOwn = host.hasAttribute("src") || (!host.hasAttribute("scenario") && inlineText(host).trim() !== "");
   const name = isOwn ? "" : (host.getAttribute("scenario") ?? "leader-dies");
   const film = /^[\w-]+$/.test(name) && read(new URL(`./films/${name}.svg`, import.meta.url));
   if (film) {
     showFilm(sheet, film, at);
     // With another seed, the run isn't that of the film.
     if (!slug) sheet.querySelector("div").remove();
-  } else showText(sheet, host.hasAttribute("src") ? read(host.getAttribute("src")) : host.textContent);
+  } else showText(sheet, host.hasAttribute("src") ? read(host.getAttribute("src")) : inlineText(host));
   return () => {
     page.remove();
     root.adoptedStyleSheets = root.adoptedStyleSheets.filter((one) => one !== style);

@@ -2,13 +2,21 @@
 // cluster goes on where the film is by then. `still --for-page` draws the films; where there is none, monitors look for
 // each other, as every run begins.
 
-/** The parts of the page that have a size before anything is in them: `monscope.css` gives it to them. */
-const OUTLINE = `
-  <div class="stage"><div class="ring"></div><div class="legend"></div></div>
-  <section class="story"><div class="steps-bar"></div><p class="note"></p><div class="go-on"></div></section>
-  <aside></aside><div class="tools"><div class="row"></div></div>
-  <div class="time"><div class="transport"></div><div class="strip"></div></div>`;
+import { inlineText } from "./telling.js";
 
+/** The parts of the page that have a size before anything is in them: the style sheet gives it to them. */
+const OUTLINE = `
+  <section class="story" aria-hidden="true"><p class="note"></p></section>
+  <div class="stage" aria-hidden="true"><div class="ring"></div></div>
+  <aside aria-hidden="true"></aside><div class="tools"></div>
+  <div class="time"><div class="transport"></div><div class="strip"></div></div>
+  <p class="loading" role="status"></p>`;
+const MODES = ["learn", "stories", "sandbox", "troubleshoot"];
+/** The labels of `MODES` and the loading message, which are needed before the wasm has loaded. */
+const LABELS = {
+  en: ["Learn", "Stories", "Sandbox", "Troubleshoot", "Loading…"],
+  zh: ["课程", "故事", "沙盒", "故障排查", "正在加载…"],
+};
 const PANELS = /why|inspect|log|what/;
 
 /**
@@ -20,8 +28,8 @@ export function wanted(host) {
   const standalone = host.hasAttribute("from-address");
   const get = (name) => (standalone ? address.get(name) : host.getAttribute(name));
   const has = (name) => get(name) !== null;
-  const own = has("s") || host.hasAttribute("src") || (!has("scenario") && host.textContent.trim() !== "");
-  const isBare = standalone && !has("scenario") && !has("t") && !own;
+  const own = has("s") || host.hasAttribute("src") || (!has("scenario") && inlineText(host).trim() !== "");
+  const isBare = standalone && !has("scenario") && !has("t") && !own && get("mode") !== "sandbox";
   const waits = get("notes") === "wait";
   const plays = get("autoplay") ?? (standalone && !waits ? "1" : "0");
   // Who comes back finds the run that they left.
@@ -29,13 +37,13 @@ export function wanted(host) {
   const comesBack = standalone && entry && /** @type {PerformanceNavigationTiming} */ (entry).type !== "navigate";
   return {
     // The bare address does without: there, the wasm is worth more.
-    slug: own || has("seed") || comesBack || isBare ? undefined : (get("scenario") ?? "leader-dies"),
-    count: Number(/^monitors +(\d+)/m.exec(own ? host.textContent : "")?.[1] ?? 5),
+    slug: own || has("mode") || has("seed") || comesBack || isBare ? undefined : (get("scenario") ?? "leader-dies"),
+    count: Number(/^monitors +(\d+)/m.exec(own ? inlineText(host) : "")?.[1] ?? 5),
     at: get("t") === null ? undefined : Number(get("t")),
     plays: !/^(0|false|no|off)$/.test(plays) && !has("speed"),
     tells: waits || isBare,
+    hasBar: !has("embed") && (standalone || !has("show")),
     isBare,
-    standalone,
     show: get("show"),
     theme: get("theme"),
   };
@@ -61,6 +69,13 @@ function ringOf(count) {
     <text x="${x}" y="${y + r / 4}" font-size="${r * 0.74}" font-weight="700" text-anchor="middle"
     fill="var(--probing-ink)">${rank}</text>`;
   return `<svg viewBox="0 0 760 456">${probes.join("")}${places.map(disc).join("")}</svg>`;
+}
+
+/** @param {string[]} labels */
+function barOf(labels) {
+  const modes = MODES.map((mode, index) => `<li data-mode="${mode}"><button>${labels[index]}</button></li>`);
+  const brand = '<span class="brand"><span class="button"><svg width="22" height="22"></svg><span>monscope</span></span></span>';
+  return `<div class="bar">${brand}<ul class="modes">${modes.join("")}</ul></div>`;
 }
 
 /** The milliseconds of a film, and those of the run that it shows then. */
@@ -95,6 +110,8 @@ export class Poster {
   /** Lets the film play while it is in sight. */
   #sight = new IntersectionObserver((list) => this.#rest(!list.at(-1).isIntersecting));
   #timer;
+  /** Selects the control that was clicked before it existed. @type {string | undefined} */
+  #clicked;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -117,18 +134,22 @@ export class Poster {
    * @param {string} language
    */
   show(language) {
-    const { at, count, plays, tells, isBare, standalone, show, theme } = this.#wishes;
+    const { at, count, plays, tells, isBare, hasBar, show, theme } = this.#wishes;
     const svg = this.#svg;
     const view = document.createElement("div");
     view.className = "page until";
-    view.setAttribute("aria-hidden", "true");
+    
     const hasPanels = show === null || PANELS.test(show);
-    const bar = standalone && show === null ? '<div class="bar"><b>monscope</b></div>' : "";
+    const bar = hasBar ? barOf(LABELS[language]) : "";
     view.innerHTML = `<section class="monscope">${bar}${OUTLINE}</section>`;
     const { dataset } = /** @type {HTMLElement} */ (view.firstElementChild);
     dataset.layout = hasPanels ? "both" : "stage";
     if (theme) dataset.theme = theme;
-    if (tells) dataset.story = "told";
+    dataset.column = tells ? "story" : "sandbox";
+    if (show !== null && !show.includes("timeline")) dataset.time = "row";
+    view.querySelector(".transport").classList.toggle("quiet", tells);
+    view.querySelector(".time").classList.toggle("folded", tells);
+    view.onclick = (event) => this.#queueClick(event, LABELS[language].at(-1));
     if (!hasPanels) view.querySelector("aside").remove();
     if (!hasPanels) view.querySelector(".tools").remove();
     if (!tells) view.querySelector(".story").remove();
@@ -158,6 +179,23 @@ export class Poster {
     if (next) this.#until = Number(next.dataset.at);
   }
 
+  /**
+   * Remembers a click on a mode or a monitor, and shows that the page is still loading.
+   * @param {MouseEvent} event
+   * @param {string} message
+   */
+  #queueClick({ target, clientX: x, clientY: y }, message) {
+    const mode = /** @type {Element} */ (target).closest("[data-mode]")?.getAttribute("data-mode");
+    const monitor = [...this.#view.querySelectorAll("[data-disc]")].findIndex((disc) => {
+      const { left, right, top, bottom } = disc.getBoundingClientRect();
+      return x >= left && x <= right && y >= top && y <= bottom;
+    });
+    if (mode) this.#clicked = `[data-mode=${mode}] > *`;
+    else if (monitor >= 0) this.#clicked = `[data-mon="${monitor}"] [role=button]`;
+    this.#view.querySelector(".loading").textContent = message;
+    this.#view.toggleAttribute("data-loading", true);
+  }
+
   /** Pauses the film, or lets it go on: at most to the next note. */
   #rest(rests) {
     clearTimeout(this.#timer);
@@ -171,6 +209,8 @@ export class Poster {
   /** Stops the film. Gives the instant of the run that it has come to, in milliseconds; undefined where none plays. */
   stop() {
     this.#sight.disconnect();
+    this.#view.setAttribute("inert", "");
+    this.#view.setAttribute("aria-hidden", "true");
     this.#film?.pauseAnimations();
     if (!this.#clock.length || !this.#wishes.plays) return undefined;
     // Just before a note, where the run itself is to stop.
@@ -195,6 +235,8 @@ export class Poster {
   leave() {
     const view = this.#view;
     if (!view) return;
+    const control = this.#clicked && this.#host.shadowRoot.querySelector(`.root ${this.#clicked}`);
+    control?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, composed: true }));
     const live = this.#host.shadowRoot.querySelectorAll(".mon .halo-ring");
     const discs = this.#film?.querySelectorAll("[data-disc]") ?? [];
     const motion = { duration: 250, easing: "ease-out", fill: /** @type {const} */ ("forwards") };

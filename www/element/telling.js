@@ -16,7 +16,14 @@ export async function textOf(element) {
     // A comment: that there is nothing in it is said where all mistakes are found.
     return (await response.text()) || "#";
   }
-  if (element.hasAttribute("scenario")) return "";
+  return element.hasAttribute("scenario") ? "" : inlineText(element);
+}
+
+/**
+ * The scenario inside an element, without its fallback content.
+ * @param {HTMLElement} element
+ */
+export function inlineText(element) {
   const json = element.querySelector("script[type='application/json']");
   const isAside = (node) => node instanceof Element && node.matches(ASIDE);
   const own = json ? [json] : [...element.childNodes].filter((node) => !isAside(node));

@@ -70,17 +70,6 @@ pub fn listen(element: &Element, types: &[&'static str], act: impl Fn(&Event) + 
     types.iter().map(one).collect()
 }
 
-/// Calls `act` with whatever is scrolled inside an element. (Such an event doesn't bubble, so it is caught on its way
-/// down.)
-pub fn on_scroll(element: &Element, act: impl Fn(&Element) + 'static) -> EventListener {
-    let options = EventListenerOptions::run_in_capture_phase();
-    EventListener::new_with_options(element, "scroll", options, move |event| {
-        if let Some(scrolled) = event.target().and_then(|target| target.dyn_into().ok()) {
-            act(&scrolled);
-        }
-    })
-}
-
 /// Does something with an element when it is there, and again whenever `deps` have changed. What comes of it is kept
 /// until then.
 #[hook]

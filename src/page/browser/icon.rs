@@ -46,7 +46,8 @@ pub const PARTITION: Icon = Icon(
 pub const EXIT: Icon = Icon("M2 7H9M6 4L9 7L6 10M12 2.5V11.5", "");
 pub const HEAL: Icon = Icon("M1.5 7H4.8M9.2 7H12.5M9.2 7A2.2 2.2 0 1 1 4.8 7A2.2 2.2 0 1 1 9.2 7Z", "");
 pub const OPEN: Icon = Icon("M6 3H3V11H11V8M8 2.5H11.5V6M11.5 2.5L6.5 7.5", "");
-pub const SAVE: Icon = Icon("M7 1.5V9M3.8 6L7 9.2L10.2 6M2 12.5H12", "");
+
+pub const MORE: Icon = Icon("", "M2 7A.5 .5 0 1 0 2 6.99ZM6.5 7A.5 .5 0 1 0 6.5 6.99ZM11 7A.5 .5 0 1 0 11 6.99Z");
 pub const TICK: Icon = Icon("M2 7.5L5.5 11L12 3.5", "");
 
 impl Icon {

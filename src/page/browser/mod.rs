@@ -7,8 +7,8 @@ mod plain;
 pub mod scripts;
 
 pub use dom::{
-    SightWatch, SizeWatch, has_coarse_pointer, into_sight, listen, now_ms, on_scroll, prefers_less_motion, put_at,
-    use_element, write_to_clipboard, zoom_of,
+    SightWatch, SizeWatch, has_coarse_pointer, into_sight, listen, now_ms, prefers_less_motion, put_at, use_element,
+    write_to_clipboard, zoom_of,
 };
 pub use fetch::fetch_text;
 pub use icon::Icon;

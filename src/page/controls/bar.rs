@@ -1,16 +1,19 @@
-//! The bar: the name, what is on the stage, the facts of this run, theme and help.
+//! The top bar: the four modes, the current run, sharing, language, theme and help.
 
+use std::rc::Rc;
+
+use monscope_core::scenario::gallery;
 use monscope_core::view::still::{facts, title};
 use monscope_core::view::wording::Phrase;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::gallery_menu;
-use crate::page::browser::icon;
-use crate::page::dialogs::help::PRESENT_KEY;
-use crate::page::dialogs::{export, share};
+use crate::page::browser::{Icon, icon};
+use crate::page::dialogs::share;
+use crate::page::navigation::{self, Mode, SavedRun};
 use crate::page::panels::settings;
-use crate::page::state::{Change, Dialog, PageHandle, Theme};
-use crate::page::widgets::{icon_button, with_key};
+use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page};
+use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_key};
 
 /// The facts as one quiet button that opens the settings of the run, and another run at one press.
 fn about_run(page: &PageHandle) -> Html {
@@ -37,33 +40,99 @@ fn about_run(page: &PageHandle) -> Html {
     }
 }
 
-pub fn view(page: &PageHandle, standalone: bool) -> Html {
+#[derive(PartialEq, Properties)]
+pub struct BarProps {
+    pub standalone: bool,
+    /// Whether a story or lesson is shown, which has its own title.
+    pub quiet: bool,
+    /// The run to offer to a returning visitor.
+    pub last_run: Option<Rc<SavedRun>>,
+    /// Changes when the user acts. The bar does not render again while time merely passes.
+    pub done: u32,
+}
+
+#[component]
+pub fn Bar(props: &BarProps) -> Html {
+    let page = &use_page();
     let lang = page.lang;
-    let title = page.run.look(|player| title(player.scenario(), lang).to_owned());
-    let (theme, theme_icon) = match page.theme {
+    let has_settings = page.view == View::Run && (!props.quiet || page.all_tools);
+    let (theme, theme_icon) = theme(page.theme);
+    let next_theme = page.press(Change::Theme(page.next_theme()));
+    let (help, open_help) = (lang.say(Phrase::PageHelp), page.press(Change::Dialog(Dialog::Help)));
+    let other_tag = lang.say(Phrase::PageSwitchTag);
+    let switch_language = page.on(move |page, _: MouseEvent| {
+        spawn_local(navigation::switch_language(page.clone(), other_tag, share::fragment(page)));
+    });
+    let last_run = props.last_run.clone().map(|saved| {
+        let label = Phrase::NavLastRun.with("title", title(&saved.scenario, lang)).text(lang);
+        (label, page.on(move |page, _: MouseEvent| navigation::restore(page, &saved)))
+    });
+    let home = page.on(|page, ()| gallery::find(gallery::FIRST).into_iter().for_each(|entry| page.tell(entry)));
+    let brand = html! { <>{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></> };
+    html! {
+        <header class="bar" part="bar">
+            <span class="brand">{ link(share::page_url(props.standalone, ""), None, home, brand) }</span>
+            { modes(page, props.standalone) }
+            if page.view == View::Run && !props.quiet {
+                <b class="title">{ page.run.look(|player| title(player.scenario(), lang).to_owned()) }</b>
+            }
+            if has_settings {
+                <span class="wide">{ about_run(page) }</span>
+            }
+            <span class="grow"></span>
+            if let Some((label, onclick)) = last_run.clone() {
+                <button type="button" class="wide last-run" {onclick}><span>{ label }</span></button>
+            }
+            { share::menu(page) }
+            <span class="wide">
+                if props.standalone {
+                    <button type="button" lang={other_tag} onclick={switch_language.clone()}>
+                        { lang.say(Phrase::PageSwitchName) }</button>
+                }
+                { icon_button(theme_icon, lang.say(theme), next_theme.clone()) }
+                <button type="button" class="icon-only" aria-label={help} title={with_key(lang, help, "?")}
+                    aria-keyshortcuts="?" onclick={open_help.clone()}>{ icon::HELP.node() }</button>
+            </span>
+            <MenuButton menu={Menu::More} name={lang.say(Phrase::NavMore)} icon={icon::MORE} class="narrow">
+                { last_run.map(|(label, onclick)| menu_item(&label, onclick)) }
+                if has_settings {
+                    { menu_item(lang.say(Phrase::SetTitle), page.press(Change::Settings(true))) }
+                }
+                if props.standalone {
+                    { menu_item(lang.say(Phrase::PageSwitchName), switch_language) }
+                }
+                { menu_item(lang.say(theme), next_theme) }
+                { menu_item(help, open_help) }
+            </MenuButton>
+        </header>
+    }
+}
+
+fn modes(page: &PageHandle, standalone: bool) -> Html {
+    let current = Mode::of(page);
+    let item = |mode: Mode| {
+        let url = share::page_url(standalone, &format!("mode={}", mode.name()));
+        // Bundlers leave out the standalone page, and the course with it.
+        if mode == Mode::Learn && url.is_none() && !page.run.asks() {
+            return Html::default();
+        }
+        let open = page.on(move |page, ()| mode.open(page));
+        let label = page.lang.say(mode.label()).into();
+        html! { <li data-mode={mode.name()}>{ link(url, (mode == current).then_some("page"), open, label) }</li> }
+    };
+    let items = html! { <ul class="modes">{ for Mode::ALL.map(item) }</ul> };
+    // An element adds no landmark to its host's page.
+    if standalone {
+        html! { <nav aria-label={page.lang.say(Phrase::NavLabel)}>{ items }</nav> }
+    } else {
+        items
+    }
+}
+
+const fn theme(theme: Theme) -> (Phrase, Icon) {
+    match theme {
         Theme::Auto => (Phrase::PageThemeAuto, icon::THEME),
         Theme::Light => (Phrase::PageThemeLight, icon::SUN),
         Theme::Dark => (Phrase::PageThemeDark, icon::MOON),
-    };
-    let help = lang.say(Phrase::PageHelp);
-    html! {
-        <header class="bar" part="bar">
-            <span class="brand">{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></span>
-            { gallery_menu::view(page, &title) }
-            { about_run(page) }
-            <span class="grow"></span>
-            <button type="button" onclick={page.press(Change::View(crate::page::state::View::Lessons))}>{ "Learn" }</button><button type="button" onclick={page.press(Change::View(crate::page::state::View::Troubleshoot))}>{ "Troubleshoot" }</button>
-            <button type="button" class="share" aria-keyshortcuts={PRESENT_KEY}
-                title={with_key(lang, lang.say(Phrase::StoryPresent), PRESENT_KEY)}
-                onclick={page.press(Change::Present(true))}>{ lang.say(Phrase::StoryPresent) }</button>
-            { share::buttons(page) }
-            { export::view(&page.run, &page.ui) }
-            if standalone {
-                { share::other_language(page) }
-            }
-            { icon_button(theme_icon, lang.say(theme), page.press(Change::Theme(page.next_theme()))) }
-            <button type="button" class="icon-only" aria-label={help} title={with_key(lang, help, "?")}
-                aria-keyshortcuts="?" onclick={page.press(Change::Dialog(Dialog::Help))}>{ icon::HELP.node() }</button>
-        </header>
     }
 }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::toolbar::{HEAL_KEY, TOOLS, UNDO_KEY};
 use super::transport::{SPEEDS, toggle};
 use crate::page::dialogs::help::{PASTE_KEY, PRESENT_KEY};
+use crate::page::navigation::Mode;
 use crate::page::panels;
 use crate::page::stage::legend::FLIGHTS_KEY;
 use crate::page::stage::monitor_at;
@@ -32,19 +33,32 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     if types && key != "Escape" || in_window || is_of_timeline(&target, &key) {
         return;
     }
+    let steps = page.view == View::Run && page.run.waits_at_notes();
+    // Where the cluster is hidden or beside the point, keys scroll the text.
+    if matches!(page.view, View::Lessons | View::Stories) || page.view == View::Troubleshoot && !page.case.has_cluster()
+    {
+        match key.as_str() {
+            "?" => page.dispatch(Change::Dialog(Dialog::Help)),
+            "Escape" => page.dispatch(Change::Escape),
+            _ => {}
+        }
+        return;
+    }
     // Any other key could reveal the answer.
-    if page.run.question_open() && !matches!(key.as_str(), "PageDown" | "PageUp" | "Escape" | "?" | "v" | "V") {
+    if page.run.question_open()
+        && !matches!(key.as_str(), "PageDown" | "PageUp" | "Escape" | "?" | "v" | "V" | "o" | "O")
+    {
         return;
     }
     match key.as_str() {
         // A button that has the focus takes the space bar itself.
-        " " if tag == "BUTTON" || tag == "INPUT" => return,
+        " " if matches!(tag.as_str(), "BUTTON" | "INPUT" | "SUMMARY") => return,
         " " => toggle(&page.run),
         "Home" if tag != "INPUT" => page.run.restart(),
         "." => page.run.step(),
         "," => page.run.step_back(),
-        "PageDown" if page.run.waits_at_notes() => story::next_step(page),
-        "PageUp" if page.run.waits_at_notes() => story::previous_step(page),
+        "PageDown" if steps => story::next_step(page),
+        "PageUp" if steps => story::previous_step(page),
         "b" | "B" if page.presents => page.dispatch(Change::Blank(!page.blank)),
         "[" => page.run.bound_section(true),
         "]" => page.run.bound_section(false),
@@ -75,9 +89,11 @@ fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> 
         "N" => page.run.next_of_interest(),
         "B" => page.run.previous_of_interest(),
         "M" => page.run.to_mark(!shift),
+        // The rest act on the simulation, which the report does not show.
+        _ if page.view != View::Run => return false,
         PRESENT_KEY => page.dispatch(Change::Present(!page.presents)),
         HEAL_KEY => page.act(Action::Heal(None)),
-        PASTE_KEY => page.dispatch(Change::View(View::Troubleshoot)),
+        PASTE_KEY => Mode::Troubleshoot.open(page),
         UNDO_KEY | "U" => page.take_back(),
         FLIGHTS_KEY => page.dispatch(Change::Open(Menu::Flights)),
         _ => {

@@ -3,8 +3,9 @@
 pub mod bar;
 pub mod breakpoints;
 pub mod context_menu;
-mod gallery_menu;
+pub mod gallery;
 pub mod keyboard;
+pub mod presenter;
 mod timeline_options;
 pub mod toolbar;
 pub mod transport;

@@ -21,6 +21,8 @@ pub const TOOLS: [(Tool, Icon, Phrase, &str); 7] = [
     (Tool::Exit, icon::EXIT, Phrase::ToolExit, "E"),
 ];
 
+/// The tools that stay in view beside a story.
+const ESSENTIAL: [Tool; 3] = [Tool::Kill, Tool::Partition, Tool::Exit];
 pub const HEAL_KEY: &str = "H";
 pub const UNDO_KEY: &str = "Z";
 
@@ -41,10 +43,12 @@ const fn purpose(tool: Tool) -> Phrase {
 pub struct ToolbarProps {
     /// Counts what somebody did: while time just passes, nothing changes here.
     pub done: u32,
+    /// Beside a story, the less common tools are folded away.
+    pub quiet: bool,
 }
 
 #[component]
-pub fn Toolbar(_props: &ToolbarProps) -> Html {
+pub fn Toolbar(props: &ToolbarProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let undo = undoable(page);
@@ -60,11 +64,16 @@ pub fn Toolbar(_props: &ToolbarProps) -> Html {
     } else {
         tip(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
     };
+    let folded = props.quiet && !page.all_tools;
+    let tools: Vec<_> = TOOLS.iter().filter(|(tool, ..)| !folded || ESSENTIAL.contains(tool)).collect();
+    // The toolbar is one tab stop.
+    let stop = if tools.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
     let on_key = |event: KeyboardEvent| focus(along(&event));
     let tool = |(tool, icon, name, key): &(Tool, Icon, Phrase, &'static str)| {
         let pressed = page.tool == *tool;
         html! {
-            <button type="button" class={pressed.then_some("on")} tabindex={if pressed { "0" } else { "-1" }}
+            <button type="button" key={*key} class={pressed.then_some("on")}
+                tabindex={if *tool == stop { "0" } else { "-1" }}
                 aria-pressed={pressed.to_string()} aria-keyshortcuts={*key}
                 title={tip(lang, *name, key, purpose(*tool))} onclick={page.press(Change::Tool(*tool))}>
                 { icon.node() }{ lang.say(*name) }<kbd aria-hidden="true">{ *key }</kbd>
@@ -72,20 +81,31 @@ pub fn Toolbar(_props: &ToolbarProps) -> Html {
         }
     };
     html! {
-        <div class="tools" part="tools" role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
+        <div class={classes!("tools", folded.then_some("folded"))} part="tools"
+            role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
             { hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
-                { for TOOLS.iter().map(tool) }
-                <button type="button" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
-                    title={tip(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
-                    onclick={page.on(|page, _| page.act(Action::Heal(None)))}>
-                    { icon::HEAL.node() }{ lang.say(Phrase::ToolHeal) }<kbd aria-hidden="true">{ HEAL_KEY }</kbd>
-                </button>
-                <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
-                    aria-label={undo_name} title={undo_tip} disabled={undo.is_none()}
-                    onclick={page.on(|page, _| page.take_back())}>
-                    { icon::UNDO.node() }<span>{ undo_words(shown) }</span>
-                </button>
+                <>{ for tools.into_iter().map(tool) }</>
+                if !folded {
+                    <button type="button" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
+                        title={tip(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
+                        onclick={page.on(|page, _| page.act(Action::Heal(None)))}>
+                        { icon::HEAL.node() }{ lang.say(Phrase::ToolHeal) }<kbd aria-hidden="true">{ HEAL_KEY }</kbd>
+                    </button>
+                }
+                if props.quiet {
+                    <button type="button" class="unfold" tabindex="-1" aria-expanded={page.all_tools.to_string()}
+                        onclick={page.press(Change::AllTools(!page.all_tools))}>
+                        { lang.say(Phrase::ToolMore) }{ icon::DOWN.node() }
+                    </button>
+                }
+                if !folded || shown.is_some() {
+                    <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
+                        aria-label={undo_name} title={undo_tip} disabled={undo.is_none()}
+                        onclick={page.on(|page, _| page.take_back())}>
+                        { icon::UNDO.node() }<span>{ undo_words(shown) }</span>
+                    </button>
+                }
             </div>
         </div>
     }

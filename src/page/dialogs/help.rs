@@ -4,7 +4,6 @@ use monscope_core::text::glossary::TERMS;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::share;
 use crate::page::panels::PANELS;
 
 use crate::page::state::PageHandle;
@@ -42,18 +41,13 @@ const READ: [Phrase; 6] = [
     Phrase::HelpLanes,
 ];
 
-pub fn view(page: &PageHandle, standalone: bool) -> Html {
+pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let panels = PANELS.iter().map(|panel| (panel.key, panel.title));
     let keys = KEYS.into_iter().chain(panels);
     let children = html! {
         <div class="help">
-            <p>
 
-                if standalone {
-                    { share::other_language(page) }
-                }
-            </p>
             <h3>{ lang.say(Phrase::HelpKeys) }</h3>
             <dl>{ for keys.map(|(key, phrase)| html! {
                 <><dt>{ for key.split(' ').map(|key| html! { <kbd>{ key }</kbd> }) }</dt>

@@ -6,6 +6,9 @@ use monscope_core::scenario::{self, DocError, Scenario};
 use monscope_core::text::Lang;
 use web_sys::{HtmlElement, window};
 
+use crate::page::navigation::{Mode, Params, sandbox_scenario};
+use crate::page::state::View;
+
 /// The attribute by which the standalone page hands its own address on.
 const FROM_ADDRESS: &str = "from-address";
 
@@ -30,6 +33,8 @@ pub struct Asked {
     pub problems: Vec<DocError>,
     /// Does the page have the window to itself?
     pub standalone: bool,
+    /// The mode that the URL of the standalone page names.
+    pub mode: Option<Mode>,
 }
 
 impl Asked {
@@ -47,24 +52,41 @@ impl Asked {
         } else {
             of_attributes(host, document)
         };
-        Self { options, problems, standalone }
+        Self { options, problems, standalone, mode: standalone.then(|| Mode::named(&Params::current())).flatten() }
     }
 
     /// Does it play by itself? The standalone page does, an element on somebody's page only when told to, and so does
     /// a story that waits for its reader.
     pub fn plays(&self) -> bool {
-        let by_itself = self.standalone && self.story() != Some(Story::Waits);
+        let by_itself = self.standalone && self.story() != Some(Story::Waits) && self.view() == View::Run;
         self.options.autoplay.unwrap_or(by_itself)
     }
 
     /// Does the run wait at its notes? It does where it is asked to, and at the bare address.
     pub fn story(&self) -> Option<Story> {
         let options = &self.options;
-        let names_run = options.scenario.is_some() || options.text.is_some() || options.at.is_some();
         match options.waits_at_notes {
             Some(waits) => waits.then_some(Story::Waits),
-            None => (self.standalone && !names_run).then_some(Story::Plays),
+            None if !self.standalone || self.names_run() => None,
+            None => match self.mode {
+                None => Some(Story::Plays),
+                Some(Mode::Sandbox) => None,
+                Some(_) => Some(Story::Waits),
+            },
         }
+    }
+
+    pub fn view(&self) -> View {
+        self.mode.map_or(View::Run, Mode::view)
+    }
+
+    /// Whether the URL asks for the sandbox with its default cluster.
+    pub fn is_empty_sandbox(&self) -> bool {
+        self.mode == Some(Mode::Sandbox) && !self.names_run()
+    }
+
+    const fn names_run(&self) -> bool {
+        self.options.scenario.is_some() || self.options.text.is_some() || self.options.at.is_some()
     }
 
     /// Is another cluster asked for than there?
@@ -76,7 +98,7 @@ impl Asked {
         which(self) != which(other)
     }
 
-    pub fn scenario(&self) -> Result<Scenario, DocError> {
+    pub fn scenario(&self, lang: Lang) -> Result<Scenario, DocError> {
         let options = &self.options;
         let mut problems = self.problems.iter();
         let unknown = problems.find(|problem| problem.path == "scenario");
@@ -86,6 +108,7 @@ impl Asked {
         let mut scenario = match (&options.text, options.scenario.and_then(gallery::find)) {
             (Some(text), _) => scenario::read(text)?,
             (None, Some(entry)) => entry.scenario(),
+            (None, None) if self.mode == Some(Mode::Sandbox) => sandbox_scenario(lang),
             (None, None) => gallery::first(),
         };
         if let Some(seed) = options.seed {

@@ -4,7 +4,6 @@ use std::cell::{OnceCell, RefCell};
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
-use gloo_events::EventListener;
 use monscope_core::mon::Time;
 use monscope_core::player::Clock;
 use monscope_core::player::api::calls::{Call, Problem};
@@ -21,8 +20,9 @@ use super::root::Root;
 use crate::page::app::Opening;
 use crate::page::browser::prefers_less_motion;
 use crate::page::dialogs::share;
+use crate::page::navigation::{SANDBOX_START, SavedRun};
 use crate::page::stage::ring::Ring;
-use crate::page::state::{Change, Notice, Parts, RunHandle, Ui, kept};
+use crate::page::state::{Change, Notice, Parts, RunHandle, Ui};
 use crate::page::troubleshoot::opened;
 
 pub struct Page {
@@ -31,7 +31,7 @@ pub struct Page {
     host: HtmlElement,
     asked: RefCell<Asked>,
     events: ElementEvents,
-    _keeper: Option<EventListener>,
+    document: RefCell<String>,
 }
 
 impl Page {
@@ -46,19 +46,23 @@ impl Page {
     ) -> Result<Self, Problem> {
         let address = Asked::of(&host, document);
         let mut asked = address.clone();
-        let back = asked.standalone.then(|| kept::run(&asked.options));
-        let back = back.flatten().map(|run| asked.options = run).is_some();
+        let saved = asked.standalone.then(SavedRun::reloaded).flatten();
+        let (back, view) = (saved.is_some(), saved.as_ref().map_or(asked.view(), SavedRun::view));
+        if let Some(saved) = saved {
+            asked.options = saved.options(&asked.options);
+        }
         let mut ui = Ui {
             lang,
+            view,
             theme: asked.options.theme,
             parts: Parts::of(&asked.options, asked.standalone),
             ..Ui::default()
         };
         let story = asked.story();
         let plays = asked.plays();
-        ui.by_itself = story == Some(Story::Waits) && plays;
+        ui.by_itself = story == Some(Story::Waits) && plays && !back;
         ui.presents = asked.options.presents;
-        let mut scenario = match asked.scenario() {
+        let mut scenario = match asked.scenario(lang) {
             Ok(scenario) => scenario,
             // Of a link, what can be shown is; who writes a document wants to know of a mistake.
             Err(_) if asked.standalone => {
@@ -74,7 +78,9 @@ impl Page {
             // It was said before.
             ui.notice = None;
         }
+        let at = if asked.is_empty_sandbox() { SANDBOX_START } else { at };
         let run = RunHandle::new(scenario);
+        run.set_src(host.get_attribute("src").map(Into::into));
         if let Some(speed) = asked.options.speed_milli {
             run.set_clock(|clock| clock.set_speed_milli(speed));
         }
@@ -110,17 +116,24 @@ impl Page {
             let _ = run.answer(Call::RunUntil(Time::from_ms(at as u64)));
         }
         if asked.standalone {
-            kept::offer(&run);
+            SavedRun::offer_previous(&run);
         }
-        let keeper = asked.standalone.then(|| kept::keep(&run, back));
-        let keeper = keeper.flatten();
-        let opening =
-            Rc::new(Opening { run, ring, ui, plays, standalone: asked.standalone, dispatch: OnceCell::new() });
+        let is_front_page = story == Some(Story::Plays);
+        let last_run = is_front_page.then(SavedRun::last).flatten().map(Rc::new);
+        let (standalone, dispatch) = (asked.standalone, OnceCell::new());
+        let opening = Rc::new(Opening { run, ring, ui, plays, standalone, restored: back, last_run, dispatch });
         let root = Root::take(container, opening.clone()).ok_or_else(|| undrawable(lang))?;
         let ring = opening.ring.clone();
         // After yew's first picture, which is begun in the same way. The browser tells sizes only with its next one.
         spawn_local(async move { ring.measure() });
-        Ok(Self { opening, root, host, asked: RefCell::new(address), events, _keeper: keeper })
+        Ok(Self {
+            opening,
+            root,
+            host,
+            asked: RefCell::new(address),
+            events,
+            document: RefCell::new(document.to_owned()),
+        })
     }
 
     pub fn run(&self) -> &RunHandle {
@@ -137,6 +150,10 @@ impl Page {
 
     /// Follows what the element asks for now; what it asked for before stays as people left it.
     pub fn wish(&self, document: &str) {
+        // The standalone page rewrites its own URL, which is no request to change anything.
+        if self.document.replace(document.to_owned()) == document && self.opening.standalone {
+            return;
+        }
         let asked = Asked::of(&self.host, document);
         let before = self.asked.replace(asked.clone());
         let mut problems = asked.problems.clone();
@@ -144,11 +161,12 @@ impl Page {
         let mut loaded = asked.differs(&before);
         let mut at = Time::ZERO;
         if loaded {
-            match asked.scenario() {
+            match asked.scenario(lang) {
                 Ok(mut scenario) => {
                     let notice;
                     (at, notice) = opened(&mut scenario, lang);
                     run.load(scenario);
+                    run.set_src(self.host.get_attribute("src").map(Into::into));
                     self.dispatch(Change::Loaded);
                     self.dispatch(Change::Say(notice));
                 }

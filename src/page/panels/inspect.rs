@@ -10,7 +10,7 @@ use monscope_core::view::wording::{Lang, Phrase, thousandths};
 use yew::prelude::*;
 
 use super::PanelEntry;
-use super::why::{asked, id_link};
+use super::why::asked;
 use crate::page::browser::write_to_clipboard;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
@@ -218,7 +218,7 @@ fn wire(page: &PageHandle, view: &Inspect) -> Html {
             <li>
                 { svg::glyph(coming.icon, "14") }
                 <span>{ &coming.words }</span>
-                { for coming.branch.map(|branch| id_link(branch, page)) }
+
                 <span class="due">{ &coming.due }</span>
             </li>
         }

@@ -360,7 +360,7 @@ fn log_row(place: usize, line: &LogLine, selected: bool, state: Classes) -> Html
                 <i></i>
             }
             <span class="said">{ svg::line(&line.words) }</span>
-            <code>{ &line.branches }</code>
+
         </li>
     }
 }

@@ -17,9 +17,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::browser::{SizeWatch, on_scroll, use_element};
-use super::state::{Change, PageHandle, use_page};
-use super::widgets::along;
+use super::browser::{SizeWatch, icon, use_element};
+use super::state::{Change, PageHandle, Revision, use_page};
+use super::widgets::{along, icon_button};
 
 /// From this width on, in pixels, two panels stand side by side (the style sheet says the same).
 const WIDE: i32 = 1600;
@@ -54,6 +54,8 @@ pub fn there(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
 pub struct PanelsProps {
     /// Counts the times that something new is to be seen.
     pub shown: u32,
+    /// Beside a story, only the essential tabs are shown.
+    pub quiet: bool,
 }
 
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -65,31 +67,47 @@ enum Room {
 }
 
 #[component]
-pub fn Panels(_props: &PanelsProps) -> Html {
+pub fn Panels(props: &PanelsProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
     let room = use_room(&node);
-    use_reads(&node, page);
-    let mut panels: Vec<&PanelEntry> = there(page).collect();
+
+    let hides_what_if = page.run.has_unanswered() || props.quiet && !page.all_tools && page.tab != what_if::PANEL.id;
+    let mut panels: Vec<&PanelEntry> = there(page).filter(|it| it.id != what_if::PANEL.id || !hides_what_if).collect();
     let Some(first) = panels.first().copied() else {
         return Html::default();
     };
     let open = panels.iter().find(|panel| panel.id == page.tab).copied();
-    if room == Room::Wide && panels.len() > 1 && first.id == why::PANEL.id {
+    if room == Room::Wide && !props.quiet && panels.len() > 1 && first.id == why::PANEL.id {
         panels.remove(0);
         let beside = open.filter(|open| open.id != first.id);
         let log = panels.iter().find(|panel| panel.id == log::PANEL.id);
         let beside = beside.or(log.copied()).unwrap_or(panels[0]);
         return html! {
             <aside ref={node} class="two">
-                <div class="side">{ side(page, &[first], Some(first), false) }</div>
-                <div class="side">{ side(page, &panels, Some(beside), false) }</div>
+                <div class="side">{ side(page, &[first], Some(first), Style::default()) }</div>
+                <div class="side">{ side(page, &panels, Some(beside), Style::default()) }</div>
             </aside>
         };
     }
-    let has_tools = room == Room::Narrow && page.parts.all();
+    let has_tools = room == Room::Narrow && page.parts.all() && !props.quiet;
     let open = open.or((!has_tools || page.tab != TOOLS).then_some(first));
-    html! { <aside ref={node}>{ side(page, &panels, open, has_tools) }</aside> }
+    let style = Style { has_tools, quiet: props.quiet, narrow: room == Room::Narrow };
+    html! { <aside ref={node}>{ side(page, &panels, open, style) }</aside> }
+}
+
+#[derive(Clone, Copy, Default)]
+struct Style {
+    /// The tools are a tab.
+    has_tools: bool,
+    quiet: bool,
+    narrow: bool,
+}
+
+/// Whether the panel beside a story shows more than one sentence.
+pub fn is_expanded(page: &PageHandle) -> bool {
+    let is_other = there(page).any(|panel| panel.id == page.tab && panel.id != why::PANEL.id);
+    is_other || page.explains || page.event.is_some() || !page.parts.has(Panel::Why)
 }
 
 /// Is it the tools that stand under the stage?
@@ -116,32 +134,12 @@ fn use_room(node: &NodeRef) -> Room {
     *room
 }
 
-/// Notes whether somebody reads on in a panel.
-#[hook]
-fn use_reads(node: &NodeRef, page: &PageHandle) {
-    let known = use_mut_ref(|| false);
-    *known.borrow_mut() = page.reads;
-    let dispatch = page.ui.dispatcher();
-    use_element(node, (), move |aside: Element| {
-        on_scroll(&aside, move |panel| {
-            let reads = reads(panel, *known.borrow());
-            if known.replace(reads) != reads {
-                dispatch.dispatch(Change::Reads(reads));
-            }
-        })
-    });
-}
-
-/// Is somebody reading on? The panel grows when the stage makes way, and must have something left to scroll then.
-fn reads(panel: &Element, before: bool) -> bool {
-    const GROWS: i32 = 280;
-    let hidden = panel.scroll_height() - panel.client_height();
-    if before { panel.scroll_top() > 0 } else { panel.scroll_top() > 16 && hidden > GROWS }
-}
-
 /// The tabs, with Why the way to the events beside this one, and the panel that is open; `None`: it is the tools.
-fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, has_tools: bool) -> Html {
+fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, style: Style) -> Html {
+    let Revision { past, shown, .. } = page.run.revision();
+    let is_summary = style.quiet && !is_expanded(page);
     let open_id = open.map_or(TOOLS, |panel| panel.id);
+    let event_buttons = (open_id == why::PANEL.id && !is_summary).then(|| why::beside_buttons(page));
     let tab = |id: &'static str, title: Phrase, key: Option<&'static str>| {
         let on = id == open_id;
         html! {
@@ -164,13 +162,26 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, ha
             <div class="tabs" part="tabs">
                 <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)} onkeydown={Callback::from(on_key)}>
                     { for panels.iter().map(|panel| tab(panel.id, panel.title, Some(panel.key))) }
-                    if has_tools { { tab(TOOLS, Phrase::ToolsTitle, None) } }
+                    if style.has_tools {
+                        { tab(TOOLS, Phrase::ToolsTitle, None) } }
                 </div>
-                if open_id == why::PANEL.id { { why::beside_buttons(page) } }
+                { event_buttons.clone().filter(|_| !style.narrow) }
+                if style.quiet && !is_summary && page.parts.has(Panel::Why) {
+                    <span class="fold">
+                        { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse), page.press(Change::Collapse)) }
+                    </span>
+                }
             </div>
             if let Some(panel) = open {
                 <div class="body" part="panel" role="tabpanel" id={["panel-", panel.id].concat()}
-                    aria-labelledby={["tab-", panel.id].concat()}>{ (panel.view)(page) }</div>
+                    aria-labelledby={["tab-", panel.id].concat()}>
+                    { event_buttons.filter(|_| style.narrow) }
+                    if is_summary {
+                        <why::Summary {past} {shown} />
+                    } else {
+                        { (panel.view)(page) }
+                    }
+                </div>
             }
         </>
     }

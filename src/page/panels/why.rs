@@ -1,8 +1,6 @@
 //! Why: who leads and why; then the selected event, or the latest of interest: what happened, what led to it, what came
 //! of it, and every step of the decision.
 
-use std::cell::Cell;
-
 use monscope_core::mon::{Branch, Time};
 use monscope_core::sim::EventId;
 use monscope_core::view::why::{
@@ -24,9 +22,7 @@ pub const PANEL: PanelEntry = PanelEntry {
     key: "1",
     view: |page| {
         let Revision { explained, past, shown, .. } = page.run.revision();
-        if page.run.tells_story() && !page.explains && page.event.is_none() {
-            return beside_story(page);
-        }
+
         html! { <WhyView {explained} {past} {shown} /> }
     },
 };
@@ -34,11 +30,6 @@ pub const PANEL: PanelEntry = PanelEntry {
 /// Causes shown at first, and how many of the earliest are among them.
 const CAUSES: usize = 8;
 const CAUSES_LAST: usize = 2;
-
-thread_local! {
-    /// Does somebody want to see every step? They find it so wherever they come back to this panel.
-    static EVERY_STEP: Cell<bool> = const { Cell::new(false) };
-}
 
 #[derive(PartialEq, Properties)]
 struct WhyProps {
@@ -86,7 +77,7 @@ fn WhyView(props: &WhyProps) -> Html {
         use_memo(props.past, move |_| run.look(|player| Ahead::of(player, lang)))
     };
     let all_causes = use_state(|| None::<EventId>);
-    let every_open = use_state(|| EVERY_STEP.get());
+
     let way = use_state(Vec::<Followed>::new);
     let Some(told) = &*told else {
         return html! {
@@ -131,19 +122,32 @@ fn WhyView(props: &WhyProps) -> Html {
                 <ol class="chain">{ for effects.iter().map(|effect| cause_line(page, effect, &follow)) }</ol>
             </section>
             <div class="foot">
-                { every_step(told, page, &every_open) }
+                { every_step(told, page) }
                 { stop_button(page, Some(told.event), "stop") }
             </div>
         </div>
     }
 }
 
-/// One sentence beside the note of a story; the rest follows when somebody asks.
-fn beside_story(page: &PageHandle) -> Html {
+#[derive(PartialEq, Properties)]
+pub struct SummaryProps {
+    pub past: u32,
+    pub shown: u32,
+}
+
+/// The panel folded to one sentence, beside a story.
+#[component]
+pub fn Summary(props: &SummaryProps) -> Html {
+    let page = &use_page();
+    let (run, lang) = (page.run.clone(), page.lang);
+    // A forecast would give away the story, so it comes only after the user has acted.
+    let ahead = use_memo(props.past, move |_| {
+        run.look(|player| (player.by_hand() > 0).then(|| Ahead::of(player, lang)).flatten())
+    });
     html! {
-        <div class="panel why">
-            { answered(page, &in_short(page, None)) }
-            <button type="button" class="line" onclick={page.press(Change::Explain)}>
+        <div class="panel why summary">
+            <p class="answer">{ prose::view(page, &in_short(page, ahead.as_ref().as_ref()).sentence) }</p>
+            <button type="button" class="quiet" onclick={page.press(Change::Explain)}>
                 { page.lang.say(Phrase::WhyExplain) }</button>
         </div>
     }
@@ -214,7 +218,7 @@ fn link(branch: Branch, words: Html, class: &'static str, page: &PageHandle) -> 
     }
 }
 
-pub fn id_link(branch: Branch, page: &PageHandle) -> Html {
+fn id_link(branch: Branch, page: &PageHandle) -> Html {
     link(branch, html! { { branch.id() } }, "id", page)
 }
 
@@ -300,15 +304,13 @@ pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static st
 }
 
 /// All that was asked and done, and what changed. Who doesn't look at it does without: it is the longest part of all.
-fn every_step(told: &Why, page: &PageHandle, is_open: &UseStateHandle<bool>) -> Html {
+fn every_step(told: &Why, page: &PageHandle) -> Html {
     if told.steps.is_empty() {
         return Html::default();
     }
-    let setter = is_open.setter();
-    let ontoggle = Callback::from(move |event: Event| {
+    let ontoggle = page.on(|page, event: Event| {
         let list = event.target_dyn_into::<Element>();
-        EVERY_STEP.set(list.is_some_and(|list| list.has_attribute("open")));
-        setter.set(EVERY_STEP.get());
+        page.dispatch(Change::EveryStep(list.is_some_and(|list| list.has_attribute("open"))));
     });
     let line = |step: &StepLine| {
         html! {
@@ -319,9 +321,9 @@ fn every_step(told: &Why, page: &PageHandle, is_open: &UseStateHandle<bool>) -> 
         }
     };
     html! {
-        <details class="all" open={**is_open} {ontoggle}>
+        <details class="all" open={page.every_step} {ontoggle}>
             <summary>{ page.lang.say(Phrase::WhySteps) }<span>{ told.steps.len() }</span></summary>
-            if **is_open {
+            if page.every_step {
                 { for told.lists.iter().map(|list| decision(list, page)) }
                 <ol class="taken">{ for told.steps.iter().map(line) }</ol>
                 { changes(told, page) }
@@ -404,7 +406,7 @@ fn cause_line(page: &PageHandle, cause: &Cause, follow: &Callback<EventId>) -> H
                     }
                 </span>
             </button>
-            { for cause.branch.map(|branch| id_link(branch, page)) }
+
         </li>
     }
 }

@@ -99,6 +99,7 @@ impl PageHandle {
         let begins = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
         self.run.set_waits_at_notes(Some(Time::ZERO));
         self.put(scenario, begins, false);
+        self.dispatch(Change::Collapse);
     }
 
     /// Puts a scenario on the stage, at this instant of it, and plays it.
@@ -127,9 +128,7 @@ impl PageHandle {
             Phrase::BackTo.with("title", title).text(self.lang)
         })
     }
-}
 
-impl PageHandle {
     /// Opens a scenario that was fetched from `src`, such as a lesson, at its first step.
     pub fn open_fetched(&self, scenario: Scenario, src: &str) {
         self.run.set_waits_at_notes(Some(Time::ZERO));
@@ -137,5 +136,6 @@ impl PageHandle {
         self.run.set_src(Some(src.into()));
         self.run.go_to_step(0);
         self.dispatch(Change::Loaded);
+        self.dispatch(Change::Collapse);
     }
 }

@@ -11,7 +11,7 @@ use monscope_core::mon::MonId;
 use monscope_core::view::wording::{Line, Phrase};
 use yew::prelude::*;
 
-pub use run::{Held, Painting, Revision, RunHandle, kept};
+pub use run::{Held, Painting, Revision, RunHandle};
 pub use ui_state::{Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
 
 /// What every part of the page works with: the run, and the state of the page around it.
@@ -61,10 +61,7 @@ impl PageHandle {
 
     /// A monitor's name, without `mon.`.
     pub fn name(&self, mon: MonId) -> String {
-        self.run.look(|player| {
-            let spec = player.scenario().monitors.get(mon.index());
-            spec.map_or_else(|| "?".to_owned(), |spec| spec.name.clone())
-        })
+        self.run.scene().mon(mon).map_or_else(|| "?".to_owned(), |mon| mon.name.clone())
     }
 
     /// The same with it.
@@ -75,7 +72,22 @@ impl PageHandle {
 
     /// The full names of all monitors, in the order of their ids.
     pub fn full_names(&self) -> Vec<String> {
-        let count = self.run.look(|player| player.scenario().monitors.len());
+        let count = self.run.scene().monitors.len();
         (0..count).map(|mon| self.full_name(MonId(mon as u8))).collect()
+    }
+}
+
+pub trait Pending {
+    fn has_duration(&self) -> bool {
+        true
+    }
+    fn is_recorded(&self) -> bool {
+        false
+    }
+    fn step_time(&self) -> Option<monscope_core::mon::Time>;
+}
+impl Pending for RunHandle {
+    fn step_time(&self) -> Option<monscope_core::mon::Time> {
+        Some(self.now())
     }
 }

@@ -51,9 +51,9 @@ pub enum Menu {
     /// For the monitors that are picked, at a point of the stage.
     Several(f32, f32),
     Flights,
-    Picker,
-    /// What can be taken along; `true`: with what the bar has no room for.
-    Export(bool),
+    Share,
+    /// What the bar has no room for on a narrow page.
+    More,
 }
 
 #[derive(Clone, PartialEq, Eq)]
@@ -127,8 +127,7 @@ pub struct Ui {
     pub tab: &'static str,
     /// Whose loss was asked about last.
     pub lost: Vec<MonId>,
-    /// Somebody reads on in the panel: where there is little room, the stage makes way.
-    pub reads: bool,
+
     pub dragging: bool,
     /// Does a story go on by itself, once there was time to read its note?
     pub by_itself: bool,
@@ -142,6 +141,8 @@ pub struct Ui {
     pub blank: bool,
     /// Whether a story shows all tools.
     pub all_tools: bool,
+    /// Whether Why lists every step of a decision.
+    pub every_step: bool,
     /// Whether a story shows all time controls.
     pub time_controls: bool,
     pub view: View,
@@ -172,16 +173,18 @@ pub enum Change {
     Tab(&'static str),
     /// Whose loss is asked about.
     Lost(Vec<MonId>),
-    /// Somebody reads on in the panel, or is back at its top.
-    Reads(bool),
+
     Dragging(bool),
     /// Closes what is open, puts down the tool, selects nothing; one thing at a time.
     Escape,
     ByItself(bool),
     Explain,
+    /// Folds the panel beside a story back to one sentence.
+    Collapse,
     Present(bool),
     Blank(bool),
     AllTools(bool),
+    EveryStep(bool),
     TimeControls(bool),
     View(View),
     Case(CaseChange),
@@ -210,7 +213,7 @@ impl Reducible for Ui {
             Change::SelectEvent(event) => ui.event = event,
             Change::RealTime(real_time) => ui.real_time = real_time,
             Change::Stops(stops) => ui.stops = stops,
-            Change::Settings(settings) => ui.settings = settings,
+            Change::Settings(settings) => (ui.settings, ui.menu) = (settings, None),
             Change::Open(menu) => {
                 if let Menu::Monitor(mon) = menu {
                     ui.selected = Some(mon);
@@ -236,18 +239,22 @@ impl Reducible for Ui {
             Change::Tab(tab) => {
                 ui.tab = tab;
                 ui.presents_panel = ui.presents;
-                ui.reads = false;
             }
             Change::Lost(lost) => ui.lost = lost,
-            Change::Reads(reads) => ui.reads = reads,
+
             Change::Dragging(dragging) => ui.dragging = dragging,
             Change::ByItself(by_itself) => ui.by_itself = by_itself,
             Change::Explain => ui.explains = true,
+            Change::Collapse => (ui.tab, ui.explains, ui.event) = ("", false, None),
             Change::Present(presents) => {
+                if presents {
+                    ui.view = View::Run;
+                }
                 (ui.presents, ui.presents_panel, ui.blank, ui.menu) = (presents, false, false, None);
             }
             Change::Blank(blank) => ui.blank = blank,
             Change::Escape => ui.escape(),
+            Change::EveryStep(shown) => ui.every_step = shown,
             Change::AllTools(shown) => ui.all_tools = shown,
             Change::TimeControls(shown) => ui.time_controls = shown,
             Change::View(view) => {
@@ -271,6 +278,7 @@ impl Reducible for Ui {
                     real_time: ui.real_time,
                     by_itself: ui.by_itself,
                     explains: ui.explains,
+                    every_step: ui.every_step,
                     presents: ui.presents,
                     case: ui.case,
                     ..Self::default()
@@ -309,6 +317,8 @@ impl Ui {
             self.picked.clear();
         } else if self.settings {
             self.settings = false;
+        } else if matches!(self.view, View::Lessons | View::Stories) {
+            self.view = View::Run;
         } else if self.notice.take().is_none() && self.event.take().is_none() && self.selected.take().is_none() {
             // First the panel goes, then all of it.
             self.presents = std::mem::take(&mut self.presents_panel);

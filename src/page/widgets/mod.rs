@@ -5,7 +5,7 @@ mod focus;
 mod popup;
 mod window;
 
-pub use buttons::{choice, icon_button, select, tip, with_key};
+pub use buttons::{choice, icon_button, link, select, tip, with_key};
 pub use focus::{along, focus, keep_focus, siblings, use_borrowed_focus};
-pub use popup::{List, Tip, on_leave, place, put_beside};
+pub use popup::{MenuButton, Tip, menu_item, on_leave, place, put_beside};
 pub use window::Window;

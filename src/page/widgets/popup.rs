@@ -5,8 +5,8 @@ use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use super::focus::{along, focus, keep_focus, use_borrowed_focus};
-use crate::page::browser::{put_at, use_element};
-use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::browser::{Icon, put_at, use_element};
+use crate::page::state::{Change, Menu, PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
 pub struct ListProps {
@@ -26,6 +26,40 @@ pub fn List(props: &ListProps) -> Html {
             { props.children.clone() }
         </div>
     }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct MenuButtonProps {
+    pub menu: Menu,
+    pub name: &'static str,
+    /// Replaces the name on a narrow page.
+    pub icon: Icon,
+    #[prop_or_default]
+    pub class: Classes,
+    pub children: Html,
+}
+
+/// A button of the bar, with its menu.
+#[component]
+pub fn MenuButton(props: &MenuButtonProps) -> Html {
+    let page = &use_page();
+    let (name, open) = (props.name, page.menu == Some(props.menu));
+    let toggle = if open { Change::CloseMenu } else { Change::Open(props.menu) };
+    html! {
+        <div class={classes!("dropdown", props.class.clone())}>
+            <button type="button" aria-haspopup="menu" aria-expanded={open.to_string()} aria-label={name}
+                onclick={page.press(toggle)} onmousedown={open.then(|| Callback::from(keep_focus))}>
+                { props.icon.node() }<span>{ name }</span>
+            </button>
+            if open {
+                <List {name}>{ props.children.clone() }</List>
+            }
+        </div>
+    }
+}
+
+pub fn menu_item(label: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" role="menuitem" tabindex="-1" {onclick}>{ label.to_owned() }</button> }
 }
 
 /// Arrow keys go through a list, Escape closes it. Its keys don't reach the cluster.

@@ -15,7 +15,7 @@ const SPEED: (u64, u64) = (10, 100_000);
 
 const NAMES: &[&str] = &[
     "scenario", "s", "seed", "t", "events", "autoplay", "speed", "show", "panel", "mon", "event", "theme", "lang",
-    "embed", "notes", "present", "src",
+    "embed", "notes", "present", "src", "mode",
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -165,7 +165,8 @@ impl PageOptions {
             "present" => self.presents = flag(name, value)?,
             "notes" => self.waits_at_notes = Some(one_of(name, Phrase::LinkNotes, value, &["wait", "run"])? == 0),
             "theme" => self.theme = Theme::ALL[one_of(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
-            // page.js handles these.
+            // The page reads these itself.
+            "mode" => drop(one_of(name, Phrase::LinkMode, value, &["learn", "stories", "sandbox", "troubleshoot"])?),
             "lang" | "open" => {}
             "show" => return self.set_show(value),
             _ => return Err(unknown(name, Phrase::LinkOption, name, NAMES)),

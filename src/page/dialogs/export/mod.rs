@@ -12,53 +12,13 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::share;
 use crate::page::browser::{prefers_less_motion, write_to_clipboard};
 use crate::page::stage::canvas::{painted, text_scale, theme_of};
-use crate::page::state::{Change, Menu, Notice, PageHandle, RunHandle, UiHandle};
+use crate::page::state::{Change, Notice, RunHandle, UiHandle};
 use crate::page::timeline;
-use crate::page::widgets::{List, keep_focus};
+
 pub use print::Sheet;
 use trace::Made;
-
-pub fn view(run: &RunHandle, ui: &UiHandle) -> Html {
-    let with_more = match ui.menu {
-        Some(Menu::Export(with_more)) => Some(with_more),
-        _ => None,
-    };
-    let open = with_more.is_some();
-    let toggle = {
-        let ui = ui.clone();
-        Callback::from(move |event: MouseEvent| {
-            ui.dispatch(if open {
-                Change::CloseMenu
-            } else {
-                Change::Open(Menu::Export(share::is_out_of_bar(&event)))
-            });
-        })
-    };
-    let name = ui.lang.say(Phrase::ExportTitle);
-    let list = with_more.map(|with_more| {
-        let page = PageHandle::new(run, ui);
-        let children = html! {
-            <>
-                if with_more { { share::items(ui) } }
-                { items(run, ui) }
-                { share::nameless(&page, Some("menuitem"), None) }
-            </>
-        };
-        html! { <List {name}>{ children }</List> }
-    });
-    html! {
-        <div class="export">
-            <button type="button" aria-haspopup="menu" aria-expanded={open.to_string()} aria-label={name} title={name}
-                onclick={toggle} onmousedown={open.then(|| Callback::from(keep_focus))}>
-                { crate::page::browser::icon::SAVE.node() }<span>{ name }</span>
-            </button>
-            { list }
-        </div>
-    }
-}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Deed {
@@ -83,7 +43,7 @@ const DEEDS: [(Deed, Phrase); 8] = [
     (Deed::CopyTrace, Phrase::ExportCopyTrace),
 ];
 
-fn items(run: &RunHandle, ui: &UiHandle) -> Html {
+pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
     let item = |(deed, phrase): &(Deed, Phrase)| {
         let (run, ui, deed) = (run.clone(), ui.clone(), *deed);
         let last = (deed == Deed::CopyScenario).then_some("last");

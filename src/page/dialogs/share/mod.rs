@@ -7,8 +7,8 @@ use std::num::NonZeroU32;
 
 use monscope_core::mon::Time;
 use monscope_core::player::Clock;
+use monscope_core::scenario::Origin;
 use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
-use monscope_core::scenario::{Origin, read};
 use monscope_core::sim::EventId;
 use monscope_core::view::wording::{Line, Phrase, thousandths};
 use wasm_bindgen::JsCast;
@@ -16,93 +16,82 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement, window};
 use yew::prelude::*;
 
+use super::export;
 use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
-use crate::page::panels;
-use crate::page::state::{Change, Dialog, PageHandle, RunHandle, Ui, UiHandle, use_page};
-use crate::page::widgets::Window;
+use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Ui, View, use_page};
+use crate::page::widgets::{MenuButton, Window, menu_item};
+use crate::page::{navigation, panels};
 
 pub use embed::EmbedView;
 
-const DIALOGS: [(Phrase, Dialog); 2] = [(Phrase::ShareTitle, Dialog::Share), (Phrase::EmbedTitle, Dialog::Embed)];
-
-pub fn buttons(page: &PageHandle) -> Html {
-    openers(&page.ui, "share", None)
-}
-
-/// The same as items of a list, where the bar has no room for them.
-pub fn items(ui: &UiHandle) -> Html {
-    let present = {
-        let ui = ui.clone();
-        Callback::from(move |_: MouseEvent| ui.dispatch(Change::Present(true)))
-    };
+/// The Share menu: link, embed, presenter mode and exports.
+pub fn menu(page: &PageHandle) -> Html {
+    let lang = page.lang;
+    let item = |label: Phrase, change: Change| menu_item(lang.say(label), page.press(change));
+    let is_report = page.view == View::Troubleshoot;
+    let has_run = !is_report || page.case.has_cluster();
+    // Of a real cluster, only imported status output has a scenario that stands for it.
+    let has_link = has_page() && (!is_report || !has_run || is_imported(page));
     html! {
-        <>
-            <button type="button" role="menuitem" tabindex="-1" onclick={present}>
-                { ui.lang.say(Phrase::StoryPresent) }</button>
-            { openers(ui, "", Some("menuitem")) }
-        </>
+        <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
+            if page.menu == Some(Menu::Share) {
+                if has_link {
+                    { item(Phrase::ShareLinkItem, Change::Dialog(Dialog::Share)) }
+                }
+                if has_link && has_run {
+                    { item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
+                }
+                if !is_report {
+                    { item(Phrase::StoryPresent, Change::Present(true)) }
+                }
+                if has_run {
+                    <div role="group" aria-label={lang.say(Phrase::ExportTitle)}>
+                        <span aria-hidden="true">{ lang.say(Phrase::ExportTitle) }</span>
+                        { export::items(&page.run, &page.ui) }
+                    </div>
+                }
+                if !is_report {
+                    { nameless(page, Some("menuitem"), None) }
+                }
+            }
+        </MenuButton>
     }
 }
 
-fn openers(ui: &UiHandle, class: &'static str, role: Option<&'static str>) -> Html {
-    let button = |(phrase, dialog): &(Phrase, Dialog)| {
-        let (ui, dialog, words) = (ui.clone(), dialog.clone(), ui.lang.say(*phrase));
-        let onclick = Callback::from(move |_: MouseEvent| ui.dispatch(Change::Dialog(dialog.clone())));
-        html! {
-            <button type="button" {class} {role} tabindex={role.map(|_| "-1")} {onclick}>{ words }</button>
-        }
-    };
-    let shown = DIALOGS.iter().filter(|_| has_page());
-    shown.map(button).collect()
-}
-
-/// The way to the whole page at this moment, where only parts of it are shown.
+/// A link to this moment on the standalone page, for elements that have no bar.
 pub fn way_out(page: &PageHandle) -> Html {
     if page.parts.bar() || !has_page() {
         return Html::default();
     }
     let name = page.lang.say(Phrase::ShareOpen);
-    way(page, "out", name, page.lang.tag(), Some("_blank"), icon::OPEN.node())
-}
-
-/// The way to this moment in another language.
-pub fn other_language(page: &PageHandle) -> Html {
-    let (tag, name) = (page.lang.say(Phrase::PageSwitchTag), page.lang.say(Phrase::PageSwitchName));
-    way(page, "button", name, tag, None, name.into())
-}
-
-/// A link to the standalone page, as all is at this moment; in the language of this tag.
-fn way(
-    page: &PageHandle,
-    class: &'static str,
-    name: &'static str,
-    tag: &'static str,
-    target: Option<&'static str>,
-    inner: Html,
-) -> Html {
-    // The moment is that of the press, whichever button it is; keys only click.
+    // The link is completed when it is pressed, with any mouse button or by key.
     let point = page.on(move |page, event: Event| {
         let options = PageOptions { show: None, ..wishes(page) };
-        let link = event.target_dyn_into::<Element>();
-        if let Some(link) = link.and_then(|link| link.closest("a").ok()?) {
-            let address = [&folder(), "index.html#lang=", tag, "&", &options.to_fragment(None)].concat();
-            // It is a link, which can lead anywhere until it is followed.
-            let _ = link.set_attribute("href", &address);
+        if let Some(link) = event.target_dyn_into::<Element>().and_then(|link| link.closest("a").ok()?) {
+            let url = [&folder(), "index.html#lang=", page.lang.tag(), "&", &options.to_fragment(None)].concat();
+            let _ = link.set_attribute("href", &url);
         }
     });
     html! {
-        <a {class} hreflang={tag} href={[&folder(), "index.html"].concat()} {target} rel="noopener" aria-label={name}
-            title={target.map(|_| name)} onclick={point.reform(|event: MouseEvent| event.into())}
-            onpointerdown={point.reform(|event: PointerEvent| event.into())}>{ inner }</a>
+        <a class="out" href={[&folder(), "index.html"].concat()} target="_blank" rel="noopener" aria-label={name}
+            title={name} onclick={point.reform(|event: MouseEvent| event.into())}
+            onpointerdown={point.reform(|event: PointerEvent| event.into())}>{ icon::OPEN.node() }</a>
     }
 }
 
-/// Has the bar no room for them? `event` is that of another button there.
-pub fn is_out_of_bar(event: &MouseEvent) -> bool {
-    let button = event.target_dyn_into::<Element>();
-    let bar = button.and_then(|button| button.closest(".bar").ok()?);
-    let share = bar.and_then(|bar| bar.query_selector(".share").ok()?);
-    share.is_some_and(|share| share.client_width() == 0)
+/// The fragment of a link to this moment.
+pub fn fragment(page: &PageHandle) -> String {
+    wishes(page).to_fragment(None)
+}
+
+/// The URL of the standalone page with this fragment. `None` if a bundler has left that page out.
+pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
+    let separator = if fragment.is_empty() { "" } else { "#" };
+    (standalone || has_page()).then(|| [&address(standalone), separator, fragment].concat())
+}
+
+fn is_imported(page: &PageHandle) -> bool {
+    page.run.look(|player| matches!(player.scenario().origin, Origin::Ceph { .. }))
 }
 
 /// What a link to this moment says: of a built-in scenario as it is, the name alone.
@@ -257,12 +246,8 @@ pub struct ShareProps {
 }
 
 /// Gives the cluster on the stage neutral names, at this very moment of its run: all that is shared then has no others.
-async fn hide_names(page: PageHandle, then: Option<Dialog>) {
-    let (document, (at, events)) = page.run.look(|player| (player.document().to_text(), player.moment()));
-    let opened = scripts::open(&document.into(), true, None, page.lang).await;
-    let Some(scenario) = opened.and_then(|opened| read(&opened.document()?).ok()) else {
-        return page.notify(true, page.lang.plain(Phrase::ExportFailed));
-    };
+fn hide_names(page: &PageHandle, then: Option<Dialog>) {
+    let (scenario, (at, events)) = page.run.look(|player| (player.document().without_names(), player.moment()));
     page.run.replace(scenario);
     page.run.go_to_moment(at, events);
     page.run.set_playing(false);
@@ -272,12 +257,12 @@ async fn hide_names(page: PageHandle, then: Option<Dialog>) {
 
 /// A button for that, where it is of any use.
 pub fn nameless(page: &PageHandle, role: Option<&'static str>, then: Option<Dialog>) -> Html {
-    if !page.run.look(|player| matches!(player.scenario().origin, Origin::Ceph { .. })) {
+    if !is_imported(page) {
         return Html::default();
     }
     let hide = page.on(move |page, _: MouseEvent| {
         page.dispatch(Change::CloseMenu);
-        spawn_local(hide_names(page.clone(), then.clone()));
+        hide_names(page, then.clone());
     });
     html! {
         <button type="button" {role} tabindex={role.map(|_| "-1")} class={role.is_none().then_some("line")}
@@ -290,19 +275,32 @@ pub fn ShareView(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let loads = page.run.revision().loads;
-    let options = use_memo(loads, |_| wishes(page));
+    let is_cluster = page.view == View::Troubleshoot && page.case.has_cluster();
+    let mode = navigation::mode_of(page.view).filter(|_| !is_cluster);
+    let options = use_memo(loads, |_| match wishes(page) {
+        // Without a position, the link opens the report.
+        PageOptions { text, theme, .. } if is_cluster => PageOptions { text, theme, ..PageOptions::default() },
+        options => options,
+    });
     let link = use_link(&options, props.standalone);
+    let link = mode.and_then(|mode| page_url(props.standalone, &format!("mode={mode}"))).unwrap_or(link);
     let copy = use_copy(page, &link);
     let field = use_node_ref();
     use_element(&field, link.clone(), |field: Element| select(&field));
     let at = thousandths(options.at.unwrap_or(Time::ZERO).0);
     let children = html! {
         <div class="paste">
-            <p>{ Phrase::ShareWhat.with("time", at).text(lang) }</p>
+            if is_cluster {
+                <p>{ lang.say(Phrase::ShareCluster) }</p>
+            } else if mode.is_none() {
+                <p>{ Phrase::ShareWhat.with("time", at).text(lang) }</p>
+            }
             <input type="text" readonly=true autofocus=true aria-label={lang.say(Phrase::ShareLink)} ref={field}
                 value={link} onfocus={Callback::from(on_focus)} />
             { copy }
-            { nameless(page, None, Some(Dialog::Share)) }
+            if mode.is_none() {
+                { nameless(page, None, Some(Dialog::Share)) }
+            }
         </div>
     };
     html! { <Window title={lang.say(Phrase::ShareTitle)} keeps=false>{ children }</Window> }

@@ -4,7 +4,6 @@
 //! something happened, or a countdown moved on.
 
 mod journey;
-pub mod kept;
 
 mod refresh_rate;
 mod replaced;

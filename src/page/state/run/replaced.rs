@@ -1,5 +1,7 @@
 //! Runs that made way for another one: each can be had back.
 
+use std::rc::Rc;
+
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -16,23 +18,19 @@ pub(super) struct Replaced {
     pub(super) moment: (Time, Option<u32>),
     pub(super) section: Option<(Time, Time)>,
     pub(super) playing: bool,
+    pub(super) src: Option<Rc<str>>,
 }
 
 impl RunHandle {
     /// Puts another scenario on the stage, at its beginning; the run that was there can be had back.
     pub fn replace(&self, scenario: Scenario) {
-        self.0.keep(Replaced {
-            scenario: self.look(Player::as_made),
-            moment: self.bound_for(),
-            section: self.section(),
-            playing: self.playing(),
-        });
+        self.keep_current();
         self.load(scenario);
     }
 
     /// Another run can be had back, as if it had been on the stage before.
     pub fn offer(&self, scenario: Scenario, moment: (Time, Option<u32>), playing: bool) {
-        self.0.keep(Replaced { scenario, moment, section: None, playing });
+        self.0.keep(Replaced { scenario, moment, section: None, playing, src: None });
     }
 
     /// Looks at the scenario of the run that [`Self::bring_back`] would bring back; `None`: there is none.
@@ -43,16 +41,37 @@ impl RunHandle {
 
     /// The run before the one on the stage is there again, as it was. False: there was none.
     pub fn bring_back(&self) -> bool {
-        let Some(last) = self.0.replaced.borrow_mut().pop() else {
-            return false;
-        };
+        let last = self.0.replaced.borrow_mut().pop();
+        last.map(|last| self.resume(last)).is_some()
+    }
+
+    /// Swaps the current run for the latest replaced one that matches. Returns whether there was one.
+    pub fn bring_back_latest(&self, matches: impl Fn(&Scenario) -> bool) -> bool {
+        let index = self.0.replaced.borrow().iter().rposition(|run| matches(&run.scenario));
+        let Some(run) = index.map(|index| self.0.replaced.borrow_mut().remove(index)) else { return false };
+        self.keep_current();
+        self.resume(run);
+        true
+    }
+
+    fn keep_current(&self) {
+        self.0.keep(Replaced {
+            scenario: self.look(Player::as_made),
+            moment: self.bound_for(),
+            section: self.section(),
+            playing: self.playing(),
+            src: self.src(),
+        });
+    }
+
+    fn resume(&self, last: Replaced) {
         let (at, events) = last.moment;
         self.load(last.scenario);
+        self.set_src(last.src);
         self.0.section.set(last.section);
         self.ask_from(at);
         self.go_to_moment(at, events);
         self.set_playing(last.playing);
-        true
     }
 }
 

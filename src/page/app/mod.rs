@@ -1,0 +1,308 @@
+//! The page: everything inside one `<mon-scope>`. `www/styles/layout.css` arranges it by the root's data attributes.
+
+mod focus;
+mod transfer;
+
+use std::cell::{Cell, OnceCell};
+use std::rc::Rc;
+
+use monscope_core::mon::{MonId, Time};
+use monscope_core::player::Player;
+use monscope_core::scenario::links::page_options::Panel;
+use monscope_core::view::stage::legend::counts;
+use monscope_core::view::wording::Phrase;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::browser::{SightWatch, icon, prefers_less_motion};
+use super::controls::bar::Bar;
+use super::controls::gallery::Gallery;
+use super::controls::presenter::PresenterHelp;
+use super::controls::toolbar::Toolbar;
+use super::controls::transport::{Transport, clock_state, use_clock};
+use super::controls::{breakpoints, context_menu, keyboard};
+use super::dialogs::export::Sheet;
+use super::dialogs::share::{EmbedView, ShareView};
+use super::dialogs::{help, notifications, share};
+use super::navigation::{SavedRun, mode_of, use_history};
+use super::panels::reference::ReferenceView;
+use super::panels::settings::SettingsView;
+use super::panels::{self, Panels};
+use super::stage::announcements::AloudLine;
+use super::stage::ring::Ring;
+use super::stage::{Stage, legend, prose, verdict};
+use super::state::Pending;
+use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui, View};
+use super::story::{self, Course, Story, TimelineCover};
+use super::timeline::Timeline;
+use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
+
+/// What a page begins with.
+pub struct Opening {
+    pub run: RunHandle,
+    pub ring: Ring,
+    pub ui: Ui,
+    pub plays: bool,
+    /// Does it have the window to itself?
+    pub standalone: bool,
+    /// Whether the run comes from storage rather than from the URL.
+    pub restored: bool,
+    /// The run to offer to a returning visitor.
+    pub last_run: Option<Rc<SavedRun>>,
+    /// The way to change the page's state, once it is there.
+    pub dispatch: OnceCell<UseReducerDispatcher<Ui>>,
+}
+
+impl PartialEq for Opening {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct AppProps {
+    pub opening: Rc<Opening>,
+}
+
+/// What the text column holds. This decides the layout.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Column {
+    /// The panels alone.
+    Sandbox,
+    /// A story or lesson above the panels.
+    Story,
+    /// The label of a simulated fix above the panels.
+    Simulation,
+    Lessons,
+    Stories,
+    /// Troubleshoot, before there is a cluster to draw.
+    Symptoms,
+    Report,
+}
+
+impl Column {
+    fn of(page: &PageHandle) -> Self {
+        match page.view {
+            View::Lessons => Self::Lessons,
+            View::Stories => Self::Stories,
+            View::Troubleshoot if page.case.has_cluster() => Self::Report,
+            View::Troubleshoot => Self::Symptoms,
+            View::Run if story::is_there(page) => Self::Story,
+            View::Run if troubleshoot::is_simulating(page) => Self::Simulation,
+            View::Run => Self::Sandbox,
+        }
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Sandbox => "sandbox",
+            Self::Story => "story",
+            Self::Simulation => "simulation",
+            Self::Lessons | Self::Stories => "list",
+            Self::Symptoms => "symptoms",
+            Self::Report => "report",
+        }
+    }
+
+    fn view(self, shown: u32, standalone: bool) -> Html {
+        match self {
+            Self::Sandbox => Html::default(),
+            Self::Story => html! { <Story {shown} /> },
+            Self::Simulation => html! { <SimulationBanner /> },
+            Self::Lessons => html! { <div key="lessons" class="column"><Course /></div> },
+            Self::Stories => html! { <div key="stories" class="column"><Gallery {standalone} /></div> },
+            Self::Symptoms | Self::Report => html! { <div key="case" class="column"><Troubleshoot /></div> },
+        }
+    }
+}
+
+#[component]
+pub fn App(props: &AppProps) -> Html {
+    let opening = &props.opening;
+    let standalone = opening.standalone;
+    let ui = use_reducer(|| opening.ui.clone());
+    opening.dispatch.get_or_init(|| ui.dispatcher());
+    let page = PageHandle::new(&opening.run, &ui);
+    let (run, parts) = (&page.run, &page.parts);
+    let (root, clock) = (use_node_ref(), use_node_ref());
+    let Revision { loads, done, shown, .. } = run.revision();
+    let column = Column::of(&page);
+    let (is_run, quiet, asks) = (page.view == View::Run, column == Column::Story, run.question_open());
+    let has_panels = is_run && panels::there(&page).next().is_some();
+    let has_time =
+        (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && column != Column::Symptoms && run.has_duration();
+
+    let tick = use_tick(opening, &root);
+    use_clock(run, page.lang, &clock, has_time && parts.has(Panel::Transport));
+    troubleshoot::use_case(&page, standalone);
+    use_history(&page, standalone, opening.restored);
+    transfer::use_paste(&page, &root, standalone);
+    let (onfocusin, onfocusout) =
+        focus::use_kept_focus(&root, (column, asks, page.presents, page.settings, page.blank));
+    let first_load = *use_memo((), |()| loads);
+    let last_run = opening.last_run.clone().filter(|_| loads == first_load && quiet);
+
+    // The style sheet gives the background a transition, because nothing else tells a canvas that colours changed.
+    let ontransitionend = page.on(|page, event: TransitionEvent| {
+        let target = event.target_dyn_into::<Element>();
+        if target.is_some_and(|target| target.matches(".monscope").unwrap_or_default()) {
+            page.dispatch(Change::Colours);
+        }
+    });
+    let verdict = verdict::current(&page);
+    let headline = [verdict.headline.text(), verdict.count.text()].concat();
+    let has_notes = is_run && !quiet && run.look(|player| !player.scenario().notes.is_empty());
+    let note = prose::note(&page).filter(|_| has_notes);
+    let layout = match (parts.has(Panel::Stage), has_panels || !is_run) {
+        (true, true) => "both",
+        (true, false) => "stage",
+        _ => "panels",
+    };
+    let quiet_time = quiet || matches!(column, Column::Lessons | Column::Stories);
+    let is_folded = quiet_time && !page.time_controls && parts.has(Panel::Transport);
+    let flag = |on: bool| on.then_some("");
+    let content = html! {
+        <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
+            ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.name()}
+            data-view={mode_of(page.view).unwrap_or("run")}
+            data-story={quiet.then(|| if run.tells_story() || run.task_open() { "told" } else { "left" })}
+            data-asks={flag(asks)} data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
+            data-tab={if panels::shows_tools(&page) { "tools" } else { "panel" }}
+            data-over={page.settings.then_some("settings")} data-stops={flag(page.stops)}
+            data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)} data-blank={flag(page.blank)}
+            data-presents={page.presents.then_some(if page.presents_panel { "panel" } else { "" })}
+            data-time={if parts.has(Panel::Timeline) { "strip" } else { "row" }}
+            {ontransitionend} {onfocusin} {onfocusout} onkeydown={page.on(keyboard::on_key)}
+            ondragover={page.on(transfer::on_drag_over)} ondragleave={page.on(transfer::on_drag_leave)}
+            ondrop={page.on(transfer::on_drop)}>
+            if parts.bar() {
+                <Bar {standalone} {quiet} {last_run} {done} />
+            }
+            <>{ column.view(shown, standalone) }</>
+            if parts.has(Panel::Stage) {
+                <div class={classes!("stage", (!parts.all()).then_some("beside"))} part="stage">
+                    { verdict::view(&verdict, note.as_deref(), page.lang) }
+                    if parts.all() && is_run {
+                        { legend::view(counts(&run.scene()), &page.ui) }
+                    }
+                    <Stage ring={opening.ring.clone()} {tick} on_monitor={page.on(on_monitor)}
+                        on_link={page.on(on_link)} />
+                    if column == Column::Sandbox && !run.playing() && run.now() == Time::ZERO {
+                        { start_button(&page) }
+                    }
+                    { share::way_out(&page) }
+                </div>
+            }
+            { notifications::view(&page) }
+            <AloudLine {tick} unasked={opening.plays && !standalone} />
+            if parts.all() && is_run {
+                <Toolbar {done} {quiet} />
+            }
+            if has_panels {
+                <Panels {shown} {quiet} />
+            }
+            if has_time {
+                <div class={classes!("time", is_folded.then_some("folded"))} part="time">
+                    if parts.has(Panel::Transport) {
+                        <Transport quiet={quiet_time} {done} {clock}
+                            state={clock_state(run, page.lang)} />
+                    }
+                    if page.stops && is_run {
+                        { breakpoints::view(&page) }
+                    }
+                    <Timeline {tick} verdict={headline} cover={html! { <TimelineCover {shown} /> }} />
+                </div>
+            }
+            if parts.bar() {
+                <SettingsView {loads} by_hand={run.look(Player::by_hand)} />
+            }
+            if page.presents {
+                <PresenterHelp />
+            }
+            { context_menu::view(&page, &opening.ring) }
+            { dialog(&page, standalone) }
+            <Sheet {standalone} />
+            if page.dragging {
+                <div class="drop"><p>{ page.lang.say(Phrase::PasteDrop) }</p></div>
+            }
+        </section>
+    };
+    html! { <ContextProvider<PageHandle> context={page}>{ content }</ContextProvider<PageHandle>> }
+}
+
+fn on_monitor(page: &PageHandle, id: MonId) {
+    match page.view {
+        View::Troubleshoot => page.dispatch(Change::Select(Some(id))),
+        View::Lessons | View::Stories => page.dispatch(Change::View(View::Run)),
+        View::Run if page.run.question_open() && page.tool == Tool::Select => story::answer_with_monitor(page, id),
+        View::Run if page.apply_to_monitor(page.tool, id) => {}
+        View::Run => page.dispatch(Change::Open(Menu::Monitor(id))),
+    }
+}
+
+fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
+    match page.tool {
+        Tool::Cut => page.cut_or_heal(a, b),
+        Tool::Select if page.view == View::Run && !page.run.question_open() => {
+            page.dispatch(Change::Open(Menu::Link(a, b, Some((x, y)))));
+        }
+        _ => {}
+    }
+}
+
+/// Without it, a run that has not started looks like an outage.
+fn start_button(page: &PageHandle) -> Html {
+    html! {
+        <button type="button" class="solid start-run" onclick={page.on(|page, _| page.run.set_playing(true))}>
+            { icon::PLAY.node() }{ page.lang.say(Phrase::PageStart) }
+        </button>
+    }
+}
+
+/// Counts pictures; begins to play, and stops while nobody can see it.
+#[hook]
+fn use_tick(opening: &Opening, root: &NodeRef) -> u32 {
+    let tick = use_state(|| 0_u32);
+    let (run, root) = (opening.run.clone(), root.clone());
+    let (plays, standalone) = (opening.plays, opening.standalone);
+    let setter = tick.setter();
+    let drawn = run.revision();
+    use_effect_with((), move |()| {
+        let count = Cell::new(0_u32);
+        let draw = move || {
+            count.set(count.get().wrapping_add(1));
+            setter.set(count.get());
+        };
+        if run.revision() != drawn {
+            draw();
+        }
+        run.on_change(draw);
+        if standalone && let Some(root) = root.cast::<HtmlElement>() {
+            // The page has the window to itself: its keys work at once.
+            let _can_always_be_focused = root.focus();
+        }
+        if plays && !prefers_less_motion() {
+            run.set_playing(true);
+        }
+        let watched = run.clone();
+        let sight = root
+            .cast::<Element>()
+            .and_then(|root| SightWatch::new(&root, move |in_sight| watched.set_in_sight(in_sight)));
+        move || {
+            run.set_playing(false);
+            run.on_change(|| {});
+            drop(sight);
+        }
+    });
+    *tick
+}
+
+fn dialog(page: &PageHandle, standalone: bool) -> Html {
+    match page.dialog.clone() {
+        Some(Dialog::Help) => help::view(page),
+        Some(Dialog::Share) => html! { <ShareView {standalone} /> },
+        Some(Dialog::Embed) => html! { <EmbedView {standalone} /> },
+        Some(Dialog::Reference(branch)) => html! { <ReferenceView {branch} /> },
+        None => Html::default(),
+    }
+}

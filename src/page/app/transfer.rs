@@ -1,0 +1,51 @@
+//! Drop and paste, anywhere on the page.
+
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::{ClipboardEvent, Element};
+use yew::prelude::*;
+
+use crate::page::browser::use_element;
+use crate::page::state::{Change, PageHandle};
+use crate::page::troubleshoot;
+
+pub fn on_drag_over(page: &PageHandle, event: DragEvent) {
+    event.prevent_default();
+    page.dispatch(Change::Dragging(true));
+}
+
+pub fn on_drag_leave(page: &PageHandle, event: DragEvent) {
+    // It also fires between two parts of the page.
+    if event.related_target().is_none() {
+        page.dispatch(Change::Dragging(false));
+    }
+}
+
+pub fn on_drop(page: &PageHandle, event: DragEvent) {
+    event.prevent_default();
+    page.dispatch(Change::Dragging(false));
+    if let Some(data) = event.data_transfer() {
+        troubleshoot::take(page, &data, event.target_dyn_into());
+    }
+}
+
+/// Listens on the document, because browsers send a paste to the selection or the body rather than to the focus. An
+/// embedded element takes it only while it has the focus.
+#[hook]
+pub fn use_paste(page: &PageHandle, root: &NodeRef, standalone: bool) {
+    let page = page.clone();
+    use_element(root, (), move |root: Element| {
+        let options = EventListenerOptions::enable_prevent_default();
+        Some(EventListener::new_with_options(&root.owner_document()?.into(), "paste", options, move |event| {
+            let Some(data) = event.dyn_ref::<ClipboardEvent>().and_then(ClipboardEvent::clipboard_data) else { return };
+            let has = |selector| root.query_selector(selector).is_ok_and(|found| found.is_some());
+            let has_files = data.files().is_some_and(|files| files.length() > 0);
+            let is_typing = has("textarea:focus, input:is([type=text], [type=search]):focus") && !has_files;
+            let is_active = standalone || root.matches(":focus-within").unwrap_or_default();
+            if is_active && !is_typing && !has("dialog[open]") && !event.default_prevented() {
+                event.prevent_default();
+                troubleshoot::take(&page, &data, Some(root.clone()));
+            }
+        }))
+    });
+}

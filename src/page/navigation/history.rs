@@ -1,0 +1,234 @@
+//! Keeps the browser's history, URL and title in step with the standalone page.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use monscope_core::player::{Clock, Player};
+use monscope_core::scenario::Scenario;
+use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::view::still::title;
+use monscope_core::view::wording::Phrase;
+use wasm_bindgen::JsValue;
+use web_sys::{History, window};
+use yew::prelude::*;
+
+use super::saved::SavedRun;
+use super::url::{Params, location};
+use super::{Mode, is_top_level, mode_of, restore, sandbox_scenario, with_step};
+use crate::page::state::{PageHandle, View};
+
+/// What the user would call another page. Each gets a history entry.
+#[derive(PartialEq)]
+struct Place {
+    view: View,
+    src: Option<Rc<str>>,
+    title: String,
+    mode: Mode,
+}
+
+impl Place {
+    fn of(page: &PageHandle) -> Self {
+        // A list or a report stays the same page when the run beside it changes.
+        let is_run = page.view == View::Run;
+        let title = if is_run { page.run.look(|player| player.scenario().title.clone()) } else { String::new() };
+        Self { view: page.view, src: page.run.src().filter(|_| is_run), title, mode: Mode::of(page) }
+    }
+}
+
+struct Entry {
+    /// The position in the tab's history, which is also the entry's `history.state`.
+    index: u32,
+    place: Place,
+    /// The scenario that the URL opens, if it names one.
+    original: Option<Scenario>,
+    /// Updated after each render: when the page turns out to be elsewhere, the previous run is already gone.
+    run: SavedRun,
+    /// The revision of `run.scenario`, which is too large to copy on each render.
+    revision: Option<(u32, u32)>,
+    step: Option<usize>,
+}
+
+impl Entry {
+    fn new(page: &PageHandle, index: u32, original: Option<Scenario>) -> Self {
+        let run = SavedRun {
+            changed: false,
+            url: String::new(),
+            position: PageOptions::default(),
+            view: page.view,
+            src: None,
+            scenario: Scenario::default(),
+        };
+        let step = page.run.look(Player::step_told);
+        let mut entry = Self { index, place: Place::of(page), original, run, revision: None, step };
+        entry.update(page);
+        entry.run.url = location().unwrap_or_default();
+        if let Some(document) = window().and_then(|window| window.document()) {
+            document.set_title(&page_title(page));
+        }
+        entry
+    }
+
+    fn update(&mut self, page: &PageHandle) {
+        let run = &page.run;
+        let revision = Some((run.revision().loads, run.revision().past));
+        if std::mem::replace(&mut self.revision, revision) != revision {
+            self.run.scenario = run.look(Player::as_made);
+            self.run.changed = self.original.as_ref() != Some(&self.run.scenario);
+        }
+        let (at, events) = run.bound_for();
+        let speed = run.clock().speed_milli();
+        self.run.src = run.src().map(|src| src.to_string());
+        self.run.position = PageOptions {
+            at: Some(at),
+            events,
+            autoplay: Some(run.playing()),
+            speed_milli: (speed != Clock::default().speed_milli()).then_some(speed),
+            waits_at_notes: Some(run.waits_at_notes()),
+            ..PageOptions::default()
+        };
+    }
+
+    /// Puts the current step of a story into the URL.
+    fn track_step(&mut self, page: &PageHandle, history: &History) {
+        let step = page.run.look(Player::step_told);
+        let is_waiting = page.view == View::Run && page.run.tells_story() && !page.run.playing();
+        let is_asked = page.run.question_open();
+        if !is_waiting || self.run.changed || step == self.step && !is_asked {
+            return;
+        }
+        let mut params = Params::current();
+        if ["scenario", "src", "s"].iter().all(|name| params.get(name).is_none()) {
+            // The front page plays to its second step by itself, and should stay fit for a bookmark.
+            if step <= Some(1) && params.get("t").is_none() {
+                return;
+            }
+            params = describe(page).0;
+        }
+        let params = with_step(params, page);
+        self.step = step;
+        if params.text() != self.run.url {
+            // Browsers refuse very frequent updates. The next step tries again.
+            let _ = history.replace_state_with_url(&self.index.into(), "", Some(&params.url()));
+            self.run.url = location().unwrap_or_default();
+        }
+    }
+
+    fn leave(&self) {
+        self.run.save_entry(self.index);
+        // Data from a real cluster does not outlive the tab.
+        if self.run.changed && self.place.view == View::Run && self.place.mode != Mode::Troubleshoot {
+            self.run.save_last();
+        }
+    }
+}
+
+/// The URL parameters for what the page shows, and the scenario that they open. They never contain a document.
+fn describe(page: &PageHandle) -> (Params, Option<Scenario>) {
+    let params = Params::current().presentation();
+    let unchanged = || page.run.look(|player| (player.by_hand() == 0).then(|| player.as_made()));
+    let mode = Mode::of(page);
+    if let Some(name) = mode_of(page.view) {
+        // The run beside a list is worth keeping only if the user has acted on it.
+        return (params.with("mode", name), unchanged().filter(|_| page.view != View::Troubleshoot));
+    }
+    let built_in = page.run.look(|player| player.built_in().filter(|it| it.seed() == player.scenario().seed));
+    let params = match (page.run.src(), built_in) {
+        _ if mode == Mode::Troubleshoot => return (params.with("mode", mode.name()), None),
+        (Some(src), _) => params.with("src", &src),
+        (None, Some(entry)) => params.with("scenario", entry.slug),
+        (None, None) => {
+            let sandbox = Player::new(sandbox_scenario(page.lang)).as_made();
+            return (params.with("mode", Mode::Sandbox.name()), Some(sandbox));
+        }
+    };
+    (if page.run.tells_story() { with_step(params, page) } else { params }, unchanged())
+}
+
+fn page_title(page: &PageHandle) -> String {
+    let lang = page.lang;
+    let run = || page.run.look(|player| title(player.scenario(), lang).to_owned());
+    let topic = match (page.view, Mode::of(page)) {
+        (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
+        (View::Run, _) => run(),
+        (_, mode) => lang.owned(mode.label()),
+    };
+    format!("{topic} · {}", lang.say(Phrase::PageName))
+}
+
+fn history() -> Option<History> {
+    window()?.history().ok().filter(|_| is_top_level())
+}
+
+fn index_of(state: &JsValue) -> Option<u32> {
+    state.as_f64().map(|index| index as u32)
+}
+
+/// `restored`: the run comes from storage rather than from the URL.
+#[hook]
+pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
+    let entry = use_mut_ref(|| None::<Entry>);
+    {
+        let (page, entry) = (page.clone(), entry.clone());
+        use_effect(move || {
+            if let Some(history) = history().filter(|_| standalone) {
+                follow(&page, &history, &mut entry.borrow_mut(), restored);
+            }
+        });
+    }
+    let page = page.clone();
+    use_effect_with((), move |()| {
+        let listeners = window().filter(|_| standalone).map(|window| {
+            let (unloading, current) = (page.clone(), entry.clone());
+            [
+                EventListener::new(&window, "pagehide", move |_| unload(&unloading, &current)),
+                EventListener::new(&window, "popstate", move |_| traverse(&page, &entry)),
+            ]
+        });
+        move || drop(listeners)
+    });
+}
+
+fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, restored: bool) {
+    match current {
+        None => {
+            let index = history.state().ok().as_ref().and_then(index_of).unwrap_or(history.length().unwrap_or(0));
+            let _ = history.replace_state(&index.into(), "");
+            *current = Some(Entry::new(page, index, (!restored).then(|| page.run.look(Player::as_made))));
+        }
+        Some(entry) if entry.place == Place::of(page) => {
+            entry.update(page);
+            entry.track_step(page, history);
+        }
+        Some(entry) => {
+            entry.leave();
+            let ((params, original), index) = (describe(page), entry.index + 1);
+            let _ = history.push_state_with_url(&index.into(), "", Some(&params.url()));
+            *entry = Entry::new(page, index, original);
+        }
+    }
+}
+
+fn unload(page: &PageHandle, current: &RefCell<Option<Entry>>) {
+    if let Some(entry) = &mut *current.borrow_mut() {
+        entry.update(page);
+        entry.leave();
+        entry.run.save_unloaded();
+    }
+}
+
+/// Back or Forward; or the user has edited the fragment, and the entry is new.
+fn traverse(page: &PageHandle, current: &RefCell<Option<Entry>>) {
+    let index = history().and_then(|history| index_of(&history.state().ok()?));
+    let Some((index, saved)) = index.and_then(|index| Some((index, SavedRun::of_entry(index)?))) else {
+        let _ = window().map(|window| window.location().reload());
+        return;
+    };
+    if let Some(mut entry) = current.take() {
+        entry.update(page);
+        entry.leave();
+    }
+    restore(page, &saved);
+    let original = (!saved.changed).then(|| page.run.look(Player::as_made));
+    current.replace(Some(Entry::new(page, index, original)));
+}

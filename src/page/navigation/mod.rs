@@ -1,0 +1,170 @@
+//! The four modes of the page, how to reach them, and their URLs.
+
+mod history;
+mod saved;
+mod url;
+
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::scenario::{Origin, Scenario};
+use monscope_core::view::wording::{Lang, Phrase};
+use wasm_bindgen::JsValue;
+use web_sys::window;
+
+use super::browser::prefers_less_motion;
+use super::state::{Change, PageHandle, Pending, View};
+use super::{story, troubleshoot};
+pub use history::use_history;
+pub use saved::SavedRun;
+pub use url::Params;
+
+/// The sandbox opens after its first election.
+pub const SANDBOX_START: Time = Time::from_ms(9_000);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Mode {
+    Learn,
+    Stories,
+    Sandbox,
+    Troubleshoot,
+}
+
+impl Mode {
+    pub const ALL: [Self; 4] = [Self::Learn, Self::Stories, Self::Sandbox, Self::Troubleshoot];
+
+    pub fn of(page: &PageHandle) -> Self {
+        match page.view {
+            View::Lessons => Self::Learn,
+            View::Stories => Self::Stories,
+            View::Troubleshoot => Self::Troubleshoot,
+            View::Run if page.run.asks() => Self::Learn,
+            View::Run if story::is_there(page) => Self::Stories,
+            View::Run if troubleshoot::is_simulating(page) => Self::Troubleshoot,
+            View::Run => Self::Sandbox,
+        }
+    }
+
+    /// The mode that a URL names. `#open=` is how the CLI hands over files.
+    pub fn named(params: &Params) -> Option<Self> {
+        let name = params.get("mode");
+        let mode = Self::ALL.into_iter().find(|mode| Some(mode.name()) == name.as_deref());
+        mode.or_else(|| params.get("open").map(|_| Self::Troubleshoot))
+    }
+
+    /// The value of `mode` in a URL.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Learn => "learn",
+            Self::Stories => "stories",
+            Self::Sandbox => "sandbox",
+            Self::Troubleshoot => "troubleshoot",
+        }
+    }
+
+    pub const fn label(self) -> Phrase {
+        match self {
+            Self::Learn => Phrase::NavLearn,
+            Self::Stories => Phrase::NavStories,
+            Self::Sandbox => Phrase::NavSandbox,
+            Self::Troubleshoot => Phrase::NavTroubleshoot,
+        }
+    }
+
+    pub const fn view(self) -> View {
+        match self {
+            Self::Learn => View::Lessons,
+            Self::Stories => View::Stories,
+            Self::Sandbox => View::Run,
+            Self::Troubleshoot => View::Troubleshoot,
+        }
+    }
+
+    pub fn open(self, page: &PageHandle) {
+        if self == Self::Sandbox {
+            open_sandbox(page);
+        } else {
+            page.run.set_playing(false);
+        }
+        page.dispatch(Change::View(self.view()));
+    }
+}
+
+fn view_of(params: &Params) -> View {
+    Mode::named(params).map_or(View::Run, Mode::view)
+}
+
+/// The value of `mode` for a view other than the run.
+pub fn mode_of(view: View) -> Option<&'static str> {
+    Mode::ALL.into_iter().find(|mode| view != View::Run && mode.view() == view).map(Mode::name)
+}
+
+pub fn sandbox_scenario(lang: Lang) -> Scenario {
+    Scenario { title: lang.owned(Phrase::NavSandboxTitle), ..Scenario::of(5) }
+}
+
+/// Returns to the user's latest free run, or starts one.
+fn open_sandbox(page: &PageHandle) {
+    if !story::is_there(page) && !troubleshoot::is_simulating(page) {
+        return;
+    }
+    let is_free = |it: &Scenario| it.notes.len() < 2 && it.asks.is_empty() && it.origin == Origin::Written;
+    if page.run.bring_back_latest(is_free) {
+        page.dispatch(Change::Loaded);
+    } else {
+        page.open(sandbox_scenario(page.lang), SANDBOX_START);
+    }
+}
+
+/// Shows a saved run as it was.
+pub fn restore(page: &PageHandle, saved: &SavedRun) {
+    let run = &page.run;
+    let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved.position;
+    // Reloading the same scenario would forget the answers given in a lesson.
+    let is_loaded = run.look(Player::as_made) == saved.scenario;
+    if !is_loaded {
+        run.set_waits_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
+        run.load(saved.scenario.clone());
+        run.set_src(saved.src.as_deref().map(Into::into));
+        page.dispatch(Change::Loaded);
+    }
+    page.dispatch(Change::View(saved.view));
+    if saved.view == View::Run && !(is_loaded && run.is_recorded()) {
+        let at = at.unwrap_or_default();
+        run.ask_from(at);
+        run.go_to_moment(at, events);
+    }
+    run.set_playing(autoplay == Some(true) && !prefers_less_motion());
+}
+
+/// Adds the current step of a story or lesson.
+fn with_step(params: Params, page: &PageHandle) -> Params {
+    let at = page.run.step_time().unwrap_or_default();
+    let position = PageOptions { at: Some(at), waits_at_notes: Some(true), ..PageOptions::default() };
+    position.told().iter().fold(params.without("events"), |params, (name, value)| params.with(name, value))
+}
+
+/// Reloads the page in another language. `link` is the fragment of a link to the current moment.
+pub async fn switch_language(page: PageHandle, tag: &str, link: String) {
+    let presentation = Params::current().presentation();
+    let lesson = match page.run.src() {
+        Some(src) => story::translated_src(&src, tag).await,
+        None => None,
+    };
+    let params = match (Mode::of(&page), page.view, lesson) {
+        (Mode::Learn, View::Run, Some(src)) => with_step(presentation.with("src", &src), &page),
+        (Mode::Learn | Mode::Stories | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
+        // The case is restored from the tab's storage: evidence stays out of the URL.
+        (mode, ..) => presentation.with("mode", mode.name()),
+    };
+    let Some(window) = window() else { return };
+    let url = params.with("lang", tag).url();
+    if window.history().and_then(|it| it.replace_state_with_url(&JsValue::NULL, "", Some(&url))).is_ok() {
+        let _ = window.location().reload();
+    }
+}
+
+/// A frame shares its history with its host, so it must not add entries.
+fn is_top_level() -> bool {
+    window().is_some_and(|window| window.top().ok().flatten().as_ref() == Some(&window))
+}

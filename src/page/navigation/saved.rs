@@ -1,0 +1,143 @@
+//! Runs in the browser's storage: one for each history entry, one for a reload, and the last that the user changed.
+//!
+//! All have the same three parts, separated by line breaks: `+` (changed) or `-`, followed by the URL's parameters;
+//! the position, as the fragment of a link; and the scenario. Storage may be refused or full. The page then opens
+//! whatever its URL names.
+
+use js_sys::Reflect;
+use monscope_core::scenario::links::page_options::{PageOptions, read_url};
+use monscope_core::scenario::{Scenario, read};
+use web_sys::{Storage, window};
+
+use super::url::{Params, location};
+use crate::page::state::{RunHandle, View};
+
+/// In session storage: the run when the page was last unloaded.
+const UNLOADED_KEY: &str = "monscope-run";
+/// In local storage.
+const LAST_KEY: &str = "monscope-last";
+/// Browsers keep about 50 history entries per tab, so older keys can be reused.
+const MAX_ENTRIES: u32 = 64;
+
+#[derive(Clone, PartialEq)]
+pub struct SavedRun {
+    /// Whether the run differs from the one that `url` opens.
+    pub(super) changed: bool,
+    pub(super) url: String,
+    pub(super) position: PageOptions,
+    pub(super) view: View,
+    pub(super) src: Option<String>,
+    pub scenario: Scenario,
+}
+
+impl SavedRun {
+    fn parse(text: &str) -> Option<Self> {
+        let (flag, text) = text.split_at_checked(1)?;
+        let (url, text) = text.split_once('\n')?;
+        let (position, document) = text.split_once('\n')?;
+        let position = position.trim_start_matches('#');
+        let params = Params::parse(&format!("#{position}"));
+        Some(Self {
+            changed: flag == "+",
+            url: url.to_owned(),
+            position: read_url("", position).0,
+            view: super::view_of(&params),
+            src: params.get("src"),
+            scenario: read(document).ok()?,
+        })
+    }
+
+    fn text(&self) -> String {
+        let mut params = Params::parse(&format!("#{}", self.position.to_fragment(None)));
+        for (name, value) in [("mode", super::mode_of(self.view)), ("src", self.src.as_deref())] {
+            params = value.into_iter().fold(params, |params, value| params.with(name, value));
+        }
+        let flag = if self.changed { "+" } else { "-" };
+        format!("{flag}{}\n{}\n{}", self.url, params.text().trim_start_matches('#'), self.scenario.to_text())
+    }
+
+    /// The changed run that this URL showed before a reload, or before the user came back from another site.
+    pub fn reloaded() -> Option<Self> {
+        Self::unloaded().filter(Self::is_reloaded)
+    }
+
+    /// The options that open this run, on a page that looks as `asked` says.
+    pub fn options(&self, asked: &PageOptions) -> PageOptions {
+        let PageOptions { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
+        let text = Some(self.scenario.to_text());
+        let waits_at_notes = waits_at_notes.or(asked.waits_at_notes);
+        PageOptions {
+            scenario: None,
+            seed: None,
+            text,
+            at,
+            events,
+            autoplay,
+            speed_milli,
+            waits_at_notes,
+            ..asked.clone()
+        }
+    }
+
+    pub const fn view(&self) -> View {
+        self.view
+    }
+
+    /// Lets Undo bring back a run that the user changed before opening another URL in this tab.
+    pub fn offer_previous(run: &RunHandle) {
+        if let Some(Self { scenario, position, .. }) = Self::unloaded().filter(|it| it.changed && !it.is_reloaded()) {
+            run.offer(scenario, (position.at.unwrap_or_default(), position.events), position.autoplay == Some(true));
+        }
+    }
+
+    pub fn last() -> Option<Self> {
+        Self::load(window()?.local_storage().ok()?, LAST_KEY)
+    }
+
+    pub(super) fn of_entry(entry: u32) -> Option<Self> {
+        Self::load(session(), &entry_key(entry)).filter(|saved| Some(&saved.url) == location().as_ref())
+    }
+
+    pub(super) fn save_entry(&self, entry: u32) {
+        store(session(), &entry_key(entry), Some(self));
+    }
+
+    pub(super) fn save_unloaded(&self) {
+        store(session(), UNLOADED_KEY, self.changed.then_some(self));
+    }
+
+    pub(super) fn save_last(&self) {
+        store(window().and_then(|window| window.local_storage().ok()?), LAST_KEY, Some(self));
+    }
+
+    fn unloaded() -> Option<Self> {
+        Self::load(session(), UNLOADED_KEY)
+    }
+
+    fn load(storage: Option<Storage>, key: &str) -> Option<Self> {
+        Self::parse(&storage?.get_item(key).ok()??)
+    }
+
+    fn is_reloaded(&self) -> bool {
+        let navigations = window().and_then(|window| Some(window.performance()?.get_entries_by_type("navigation")));
+        let kind = navigations.and_then(|all| Reflect::get(&all.get(0), &"type".into()).ok()?.as_string());
+        matches!(kind.as_deref(), Some("reload" | "back_forward")) && Some(&self.url) == location().as_ref()
+    }
+}
+
+fn entry_key(entry: u32) -> String {
+    format!("{UNLOADED_KEY}-{}", entry % MAX_ENTRIES)
+}
+
+/// Frames get none, because all frames of a tab would share it.
+fn session() -> Option<Storage> {
+    window()?.session_storage().ok()?.filter(|_| super::is_top_level())
+}
+
+fn store(storage: Option<Storage>, key: &str, run: Option<&SavedRun>) {
+    let Some(storage) = storage else { return };
+    // An outdated run must not remain if the new one does not fit.
+    if run.is_none_or(|run| storage.set_item(key, &run.text()).is_err()) {
+        let _ = storage.remove_item(key);
+    }
+}

@@ -1,0 +1,81 @@
+//! The parameters of the standalone page's URL.
+
+use js_sys::{decode_uri_component, encode_uri_component};
+use web_sys::window;
+
+/// Parameters that say how the page looks. They stay when the user opens something else.
+const PRESENTATION: [&str; 6] = ["lang", "theme", "show", "embed", "present", "speed"];
+
+/// The `name=value` pairs of query and fragment, still percent-encoded.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Params {
+    query: Vec<String>,
+    fragment: Vec<String>,
+}
+
+impl Params {
+    pub fn current() -> Self {
+        Self::parse(&location().unwrap_or_default())
+    }
+
+    /// Parses `?query#fragment`; both parts are optional.
+    pub fn parse(text: &str) -> Self {
+        let (query, fragment) = text.split_once('#').unwrap_or((text, ""));
+        let pairs = |part: &str| part.split('&').filter(|pair| !pair.is_empty()).map(str::to_owned).collect();
+        Self { query: pairs(query.trim_start_matches('?')), fragment: pairs(fragment) }
+    }
+
+    pub fn get(&self, name: &str) -> Option<String> {
+        let pair = self.query.iter().chain(&self.fragment).rfind(|pair| name_of(pair) == name)?;
+        decode_uri_component(pair.split_once('=').map_or("", |(_, value)| value)).ok().map(String::from)
+    }
+
+    /// Sets a parameter in the fragment, which is never sent to a server.
+    pub fn with(self, name: &str, value: &str) -> Self {
+        let mut params = self.without(name);
+        let value = String::from(encode_uri_component(value)).replace("%2F", "/");
+        // The document stays last, so that a truncated link loses as little as possible.
+        let position = params.fragment.iter().position(|pair| name_of(pair) == "s");
+        params.fragment.insert(position.unwrap_or(params.fragment.len()), format!("{name}={value}"));
+        params
+    }
+
+    pub fn without(self, name: &str) -> Self {
+        self.filter(|pair| name_of(pair) != name)
+    }
+
+    pub fn presentation(self) -> Self {
+        self.filter(|pair| PRESENTATION.contains(&name_of(pair)) || pair == "autoplay=0")
+    }
+
+    fn filter(mut self, keep: impl Fn(&str) -> bool) -> Self {
+        self.query.retain(|pair| keep(pair));
+        self.fragment.retain(|pair| keep(pair));
+        self
+    }
+
+    /// `?query#fragment`, without the parts that are empty.
+    pub fn text(&self) -> String {
+        let part = |sign: &str, pairs: &[String]| match pairs {
+            [] => String::new(),
+            _ => [sign, &pairs.join("&")].concat(),
+        };
+        part("?", &self.query) + &part("#", &self.fragment)
+    }
+
+    /// The URL of this page with these parameters.
+    pub fn url(&self) -> String {
+        let href = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+        [href.split(['?', '#']).next().unwrap_or_default(), &self.text()].concat()
+    }
+}
+
+fn name_of(pair: &str) -> &str {
+    pair.split_once('=').map_or(pair, |(name, _)| name)
+}
+
+/// The query and fragment of the current URL.
+pub(super) fn location() -> Option<String> {
+    let location = window()?.location();
+    Some(location.search().ok()? + &location.hash().ok()?)
+}
