@@ -1,13 +1,14 @@
 //! The built-in scenarios. Each is a text of its own, with notes that tell what happens and expectations that a test
 //! checks.
 
+mod search;
 mod translation;
 
 pub(crate) use translation::correct_title;
 
 use super::Scenario;
 use crate::mon::{Time, named};
-use crate::text::{Lang, Phrase};
+use crate::text::Phrase;
 
 pub const FIRST: &str = "leader-dies";
 
@@ -66,15 +67,6 @@ impl Entry {
     pub fn title(&self) -> &'static str {
         let line = self.text.lines().next().unwrap_or(self.slug);
         line.strip_prefix("title ").unwrap_or(line)
-    }
-
-    /// Does it speak of all these words: in its title, its line or its notes?
-    pub fn speaks_of(&self, words: &str, lang: Lang) -> bool {
-        let said = self.notes().chain([self.headline(), self.title(), self.line]);
-        let said: Vec<&str> = said.map(|text| lang.told(text)).collect();
-        let said = said.join(" ").to_ascii_lowercase();
-        let mut words = words.split_whitespace();
-        words.all(|word| said.contains(&word.to_ascii_lowercase()))
     }
 
     pub fn scenario(&self) -> Scenario {

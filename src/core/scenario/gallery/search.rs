@@ -1,0 +1,160 @@
+//! Finds built-in scenarios by the words in their texts, and by the terms that operators use.
+
+use super::Entry;
+use crate::text::Lang;
+
+/// Search terms, and the scenarios that are about them. Every term matches in every language of the page.
+///
+/// A query matches the start of a word, so the longest form of a term covers the shorter ones.
+const TOPICS: &[(&str, &[&str])] = &[
+    (
+        "network partitions partitioned partitioning netsplit net split isolated isolation 网络分区 网络隔离",
+        &["even-split", "minority-cut-off", "leader-cut-off", "two-sites", "timer-while-probing"],
+    ),
+    (
+        "netsplit net split partial connectivity firewall unreachable 防火墙 链路故障 网络不通",
+        &["broken-link", "one-way-link", "broken-link-connectivity"],
+    ),
+    ("asymmetric unidirectional 单向 非对称", &["one-way-link"]),
+    (
+        "split brain splitbrain two leaders 脑裂 双主",
+        &["even-split", "leader-cut-off", "broken-link", "two-sites", "two-victories"],
+    ),
+    (
+        "stretched cluster mode tiebreaker arbiter datacenter data center multisite 延伸集群 延伸模式 拉伸 双活 仲裁节点 数据中心",
+        &["two-sites"],
+    ),
+    (
+        "crashes crashed killed failure 崩溃 宕机 挂了",
+        &["leader-dies", "peon-dies", "no-majority", "commit-lost-leader", "stale-deferral"],
+    ),
+    (
+        "failover fail over 故障转移 故障切换 切主",
+        &["leader-dies", "paused-leader", "commit-lost-leader", "leader-cut-off", "two-sites"],
+    ),
+    ("flapping flaps unstable 抖动 震荡 不稳定", &["broken-link", "one-way-link"]),
+    (
+        "repeated endless elections storms loop 选举风暴 反复选举 频繁选举",
+        &["no-majority", "broken-link", "one-way-link", "wrong-mtu"],
+    ),
+    (
+        "leases timeouts mon_lease 租约 超时",
+        &["leader-dies", "peon-dies", "paused-leader", "leader-cut-off", "stale-answers"],
+    ),
+    ("mtu jumbo frames packet loss 巨帧 巨型帧 丢包", &["wrong-mtu"]),
+    ("paxos commits 提交 共识", &["commit-lost-leader", "sync", "wrong-mtu"]),
+    ("no quorum lost loss outage 失去 丢失 法定人数", &["no-majority", "even-split"]),
+    ("hangs hanging hung frozen slow stalls sigstop 卡住 卡死 挂起", &["paused-leader"]),
+    ("synchronizing synchronising synchronization 同步", &["sync"]),
+    ("bootstrap startup 启动", &["cold-start", "new-cluster"]),
+    ("adding monmap 添加 扩容", &["joining"]),
+    ("removing monmap 删除 移除 缩容", &["remove"]),
+    ("maintenance 维护", &["quorum-exit-enter"]),
+    ("upgrade version mismatch 升级 版本", &["too-old"]),
+    ("election_strategy 选举策略", &["broken-link-connectivity", "disallowed-leader", "strategy-mismatch"]),
+];
+
+impl Entry {
+    /// Whether every word of the query is in its name, title, summary, notes or search terms. Case is ignored.
+    pub fn speaks_of(&self, words: &str, lang: Lang) -> bool {
+        let texts = self.notes().chain([self.headline(), self.title(), self.line]).map(|text| lang.told(text));
+        let terms = TOPICS.iter().filter(|(_, slugs)| slugs.contains(&self.slug)).map(|(terms, _)| *terms);
+        let text = texts.chain(terms).chain([self.slug]).collect::<Vec<_>>().join(" ").to_ascii_lowercase();
+        split_query(&words.to_ascii_lowercase()).iter().all(|word| has_word_starting_with(&text, word))
+    }
+}
+
+/// Splits at spaces and separators, and between Latin and Chinese characters, which are often typed without a space.
+fn split_query(query: &str) -> Vec<String> {
+    let parts = query.split(|c: char| c.is_whitespace() || matches!(c, '-' | '_' | '"' | ',' | '，'));
+    let mut words = Vec::new();
+    for part in parts {
+        let chars: Vec<char> = part.chars().collect();
+        words.extend(chars.chunk_by(|a, b| a.is_ascii() == b.is_ascii()).map(String::from_iter));
+    }
+    words
+}
+
+/// "lease" must not find "release". Chinese has no word boundaries, so it matches anywhere.
+fn has_word_starting_with(text: &str, prefix: &str) -> bool {
+    let is_letter = |c: char| c.is_ascii_alphabetic();
+    text.match_indices(prefix).any(|(at, _)| !prefix.starts_with(is_letter) || !text[..at].ends_with(is_letter))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::gallery::{GALLERY, find};
+
+    fn search(query: &str, lang: Lang) -> Vec<&'static str> {
+        GALLERY.iter().filter(|entry| entry.speaks_of(query, lang)).map(|entry| entry.slug).collect()
+    }
+
+    #[track_caller]
+    fn assert_finds(queries: &[&str], expected: &[&str]) {
+        for query in queries {
+            for &lang in Lang::ALL {
+                assert_eq!(search(query, lang), expected, "`{query}` in {lang:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn topics_name_existing_scenarios() {
+        for slug in TOPICS.iter().flat_map(|(_, slugs)| *slugs) {
+            assert!(find(slug).is_some(), "{slug}");
+        }
+    }
+
+    #[test]
+    fn operators_terms_find_the_same_stories_in_every_language() {
+        assert_finds(
+            &["partition", "Network Partitions", "分区", "网络分区"],
+            &["even-split", "minority-cut-off", "leader-cut-off", "two-sites", "timer-while-probing"],
+        );
+        assert_finds(&["stretch", "stretch mode", "stretch_mode", "延伸", "stretch模式"], &["two-sites"]);
+        assert_finds(
+            &["split brain", "split-brain", "\"Split Brain\"", "脑裂"],
+            &["even-split", "leader-cut-off", "broken-link", "two-sites", "two-victories"],
+        );
+        assert_finds(
+            &["crash", "crashed"],
+            &["leader-dies", "peon-dies", "no-majority", "commit-lost-leader", "stale-deferral"],
+        );
+        assert_finds(
+            &["failover", "故障切换"],
+            &["leader-dies", "paused-leader", "commit-lost-leader", "leader-cut-off", "two-sites"],
+        );
+        assert_finds(&["flap", "flapping", "抖动"], &["broken-link", "one-way-link"]);
+        assert_finds(&["election storm", "选举风暴"], &["no-majority", "broken-link", "one-way-link", "wrong-mtu"]);
+        assert_finds(&["MTU", "jumbo frames"], &["wrong-mtu"]);
+        assert_finds(&["Paxos"], &["commit-lost-leader", "sync", "wrong-mtu"]);
+    }
+
+    #[test]
+    fn netsplit_finds_full_and_partial_partitions() {
+        let found = search("netsplit", Lang::En);
+        assert!(["even-split", "broken-link", "two-sites"].iter().all(|slug| found.contains(slug)), "{found:?}");
+        assert!(!found.contains(&"leader-dies"));
+    }
+
+    #[test]
+    fn a_word_matches_only_from_its_start() {
+        for &lang in Lang::ALL {
+            let found = search("lease", lang);
+            assert!(found.contains(&"leader-dies") && found.contains(&"paused-leader"), "{found:?}");
+            assert!(!found.contains(&"too-old"), "its notes only mention a release");
+        }
+    }
+
+    #[test]
+    fn a_scenario_is_found_by_its_name_and_title() {
+        for entry in GALLERY {
+            for &lang in Lang::ALL {
+                for query in [entry.slug, lang.told(entry.headline())] {
+                    assert!(entry.speaks_of(query, lang), "{query}");
+                }
+            }
+        }
+    }
+}
