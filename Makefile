@@ -9,7 +9,7 @@
 env := . .ci/env &&
 # What is linted; `tests/e2e/tsconfig.json` says whose types are checked.
 scripts := www .ci benches examples/embed tests/e2e tests/released/run tests/released/rust
-python := www/sphinx/backend.py www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx tests/ceph
+python := www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx tests/ceph
 wasm := --package monscope-page --target wasm32-unknown-unknown --features web
 native_benches := --bench core --bench calls --bench logs
 # Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.

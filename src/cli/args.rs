@@ -63,11 +63,16 @@ pub(crate) enum Command {
     #[command(after_help = "Examples:\n  monscope list\n  monscope list --lang zh")]
     List,
     /// Write the files needed to embed a cluster in your own pages
-    #[command(after_help = "Examples:\n  monscope embed docs/static")]
+    #[command(after_help = "Examples:
+  monscope embed docs/static
+  monscope embed --sphinx docs/_ext")]
     Embed {
-        /// Where to create the folder monscope-VERSION
+        /// Where to create the folder monscope-VERSION, which is also an npm package
         #[arg(value_hint = ValueHint::DirPath)]
         folder: PathBuf,
+        /// Create the Sphinx extension sphinx_monscope instead
+        #[arg(long)]
+        sphinx: bool,
     },
     /// Print a shell completion script
     #[command(after_help = "Examples:

@@ -62,7 +62,8 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
         Command::Run(args) => return run::execute(&args, lang),
         Command::Picture(args) => return picture::execute(&args, lang),
         Command::List => list::execute(lang)?,
-        Command::Embed { folder } => site::embed::execute(&folder, site)?,
+        Command::Embed { folder, sphinx: false } => site::embed::execute(&folder, site)?,
+        Command::Embed { folder, sphinx: true } => site::sphinx::execute(&folder, site)?,
         Command::WritePreviews { folder } => site::previews::write_all(&folder)?,
         Command::Completions { shell } => completions::execute(shell)?,
     }

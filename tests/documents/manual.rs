@@ -188,7 +188,7 @@ fn command(place: &str, line: &str) {
         ["cargo", "add", package, ..] | ["cargo", "doc", "--package", package, ..] => {
             assert!(source("src/core/Cargo.toml").contains(&format!("name = \"{package}\"")), "{place}: {line}");
         }
-        ["pip", "install", folder] => assert!(is_there(&format!("{folder}/pyproject.toml")), "{place}: {line}"),
+        ["npm", "install", folder] => assert_eq!(folder, concat!("./monscope-", env!("CARGO_PKG_VERSION")), "{place}"),
         ["cargo", "install", .., package] => {
             let manifest = source("src/app/Cargo.toml");
             assert!(manifest.contains(&format!("name = \"{package}\"")), "{place}: {line}");

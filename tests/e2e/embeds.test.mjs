@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { describe, test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
 import { harness } from "./harness.mjs";
 import { printedUrl } from "./wait.mjs";
@@ -228,6 +228,32 @@ describe("embeds", () => {
       } finally {
         lab.kill();
       }
+    }));
+
+  for (const [name, folder] of [["the README's lines", "html"], ["Sphinx", "sphinx"]]) {
+    for (const width of [320, 680]) {
+      test(`opened from disk, a page with ${name} shows a picture that fits ${width} px`, () =>
+        withPage({ viewport: { width, height: 740 } }, async (page) => {
+          await page.page.goto(pathToFileURL(`${made}${folder}/index.html`).href);
+          const picture = page.page.getByRole("img", { name: "The leader dies" });
+          await picture.scrollIntoViewIfNeeded();
+          const isLoaded = () => picture.evaluate((/** @type {HTMLImageElement} */ image) => image.naturalWidth > 0);
+          await page.until(isLoaded, "the picture has loaded");
+          const box = await picture.boundingBox();
+          assert.ok(box.width > 80 && box.x + box.width <= width, JSON.stringify(box));
+          assert.ok(Math.abs(box.width / box.height - 864 / 564) < 0.05, "it keeps its proportions");
+        }));
+    }
+  }
+
+  test("a Sphinx page asks for a web server only when it is opened from disk", () =>
+    withPage({}, async (page) => {
+      const captions = page.page.getByText("needs JavaScript and a web server").filter({ visible: true });
+      await page.page.goto(pathToFileURL(`${made}sphinx/index.html`).href);
+      assert.equal(await captions.count(), 2);
+      await page.page.goto(`${page.origin}/embed/sphinx/`);
+      await expectRuns(page, 2);
+      assert.equal(await captions.count(), 0);
     }));
 
   test("the two lines of the README work when pasted", () =>

@@ -3,6 +3,7 @@
 import io
 import os
 import re
+import shutil
 import tempfile
 import textwrap
 import unittest
@@ -12,8 +13,9 @@ from unittest import mock
 from urllib.parse import unquote
 
 from sphinx.application import Sphinx
-from sphinx.errors import SphinxError
+from sphinx.errors import ConfigError, SphinxError
 from sphinx.util.docutils import docutils_namespace, patch_docutils
+from sphinx_monscope import files
 
 BOTH = """
     Monitors
@@ -36,7 +38,15 @@ echo "<svg xmlns='http://www.w3.org/2000/svg'><title>$*: $(cat)</title></svg>"
 """
 
 
-class Extension(unittest.TestCase):
+#: Stands for `monscope embed FOLDER`: copies the files from beside itself, and counts its runs.
+EMBED = """#!/bin/sh
+echo "$1" >>"$0.log"
+PATH=/usr/bin:/bin
+mkdir -p "$2" && cp -R "$0.files" "$2/monscope-0.1.0"
+"""
+
+
+class Documentation(unittest.TestCase):
     def setUp(self) -> None:
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
@@ -60,6 +70,8 @@ class Extension(unittest.TestCase):
         self.read = app.builder.env.all_docs
         return out
 
+
+class Extension(Documentation):
     def test_every_bad_directive_is_named_and_fails_the_build(self) -> None:
         bad = {
             "one": ("leader-dise", "`leader-dise` is not a built-in scenario; did you mean `leader-dies`?"),
@@ -96,6 +108,16 @@ class Extension(unittest.TestCase):
             self.assertTrue((out / (script[1] or script[2])).exists())
             if other:
                 self.assertNotIn("monscope-element.js", (out / other).read_text())
+
+    def test_the_element_holds_a_picture_and_a_caption_for_pages_opened_from_disk(self) -> None:
+        self.write("index", BOTH)
+        out = self.build("html")
+        built_in, own = re.findall(r"<figure>(.*?)</figure></mon-scope>", (out / "index.html").read_text())
+        self.assertIn('<img src="_images/leader-dies.svg" alt="The leader dies" width="100%"', built_in)
+        self.assertTrue((out / "_images/leader-dies.svg").exists())
+        for figure in (built_in, own):
+            self.assertIn("needs JavaScript and a web server", figure)
+        self.assertIn("Web 服务器", (self.build("html", language="zh_CN") / "index.html").read_text())
 
     def test_a_picture_of_ones_own_is_seen_until_the_cluster_is_there(self) -> None:
         (self.root / "my own.svg").write_text('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>')
@@ -178,6 +200,62 @@ class Extension(unittest.TestCase):
         first = dict(self.read)
         self.build("html")
         self.assertEqual(dict(self.read), first)
+
+
+class WithoutBundledFiles(Documentation):
+    """The package as pip installs it from git. `.ci/try` does the same with the real program."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.program = self.root / "bin/monscope"
+        shutil.copytree(files.BUNDLED, f"{self.program}.files", ignore=shutil.ignore_patterns("*.pdf", "*.wasm"))
+        for patch in (
+            mock.patch.object(files, "BUNDLED", self.root / "missing"),
+            mock.patch.dict(os.environ, {"PATH": str(self.program.parent)}),
+        ):
+            patch.start()
+            self.addCleanup(patch.stop)
+        self.write("index", "Title\n=====\n\n.. monscope:: leader-dies\n")
+
+    def install(self, script: str) -> None:
+        self.program.write_text(script)
+        self.program.chmod(0o755)
+
+    def test_the_files_come_from_the_program_once_for_each_build_of_it(self) -> None:
+        self.install(EMBED)
+        log = self.program.with_suffix(".log")
+        out = self.build("html")
+        self.assertEqual(len(list(out.glob("_static/monscope/*/monscope-element.js"))), 1)
+        self.assertTrue((out / "_images/leader-dies.svg").exists())
+        first = dict(self.read)
+        self.build("html")
+        self.assertEqual((log.read_text(), dict(self.read)), ("embed\n", first))
+
+        self.install(EMBED + "# upgraded\n")
+        (self.root / "bin/monscope.files/stills/leader-dies.txt").write_text("title Upgraded\n")
+        self.assertIn('alt="Upgraded"', (self.build("html") / "index.html").read_text())
+        self.assertEqual(log.read_text(), "embed\nembed\n")
+
+    def test_latex_omits_the_svg_without_a_warning(self) -> None:
+        self.install(EMBED)
+        out = self.build("latex", latex_documents=[("index", "book.tex", "Monitors", "", "manual")])
+        tex = (out / "book.tex").read_text()
+        self.assertIn("at 12s kill 0", tex)
+        self.assertNotIn("sphinxincludegraphics", tex)
+
+    def test_without_the_program_the_error_says_what_to_install(self) -> None:
+        with self.assertRaisesRegex(ConfigError, "`monscope` program, which is not on PATH.*cargo install"):
+            self.build("html")
+
+    def test_a_published_folder_needs_no_program(self) -> None:
+        page = (self.build("html", monscope_url="https://example.org/monscope") / "index.html").read_text()
+        self.assertIn('src="https://example.org/monscope/monscope-element.js"', page)
+
+    def test_a_failure_of_the_program_is_reported_and_not_cached(self) -> None:
+        self.install(EMBED + "echo 'error: disk full' >&2\nexit 2\n")
+        for _ in range(2):
+            with self.assertRaisesRegex(ConfigError, "embed` failed:\nerror: disk full"):
+                self.build("html")
 
 
 if __name__ == "__main__":

@@ -4,7 +4,6 @@
 mod wasm;
 
 use std::env;
-use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
@@ -63,11 +62,17 @@ fn build(_: &Sources, _: &Path, _: &Path) -> Result<String> {
 fn embed(sources: &Sources, site: &Path, optimized: bool) -> Result<String> {
     watch(&sources.page.join("www"));
     add_package_files(sources, site)?;
-    let mut files = String::new();
-    for (name, path) in list_files(site)? {
-        writeln!(files, "({name:?}, include_bytes!({path:?})),")?;
-    }
-    Ok(format!("monscope_cli::Site::embedded(&[\n{files}], {optimized})"))
+    let files = include_files(list_files(site)?);
+    let mut extension = list_files(&sources.page.join("www/sphinx/sphinx_monscope"))?;
+    // Leaves out `dist` and `__pycache__`, which a checkout may have.
+    extension.retain(|(name, _)| name.ends_with(".py") && !name.contains('/'));
+    let extension = include_files(extension);
+    Ok(format!("monscope_cli::Site::embedded({files}, {optimized}).with_sphinx_extension({extension})"))
+}
+
+fn include_files(files: Vec<(String, PathBuf)>) -> String {
+    let rows: Vec<_> = files.iter().map(|(name, path)| format!("({name:?}, include_bytes!({path:?})),\n")).collect();
+    format!("&[\n{}]", rows.concat())
 }
 
 fn omit(fix: &str) -> String {

@@ -16,24 +16,35 @@ use crate::progress::Progress;
 const FOLDER_NAME: &str = concat!("monscope-", env!("CARGO_PKG_VERSION"));
 
 pub(crate) fn execute(parent: &Path, site: Site) -> Result<()> {
-    let files = site.files()?;
     let folder = parent.join(FOLDER_NAME);
+    write_site(&folder, site)?;
+    output::print_line(folder.to_string_lossy())?;
+    output::note("publish this folder next to your pages, and add this to one of them:");
+    let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
+    let _ = writeln!(io::stderr(), "\n{}", snippet(Host::Html, &format!("{FOLDER_NAME}/"), "", &options));
+    note_web_server();
+    Ok(())
+}
+
+pub(super) fn write_site(folder: &Path, site: Site) -> Result<()> {
+    let files = site.files()?;
     for (name, contents) in files {
         output::write_file(&folder.join(name), contents)?;
     }
     let missing = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
-    previews::write(&folder, &missing.collect::<Vec<_>>())?;
-    output::print_line(folder.to_string_lossy())?;
+    previews::write(folder, &missing.collect::<Vec<_>>())?;
     if !site.optimized
-        && let Err(error) = optimize(&folder, files)
+        && let Err(error) = optimize(folder, files)
     {
         output::warn(format!("the page works, but is larger than necessary: cannot run `wasm-opt`: {error}"));
         output::help("install it with `npm install --global binaryen`, then run this command again");
     }
-    output::note("publish this folder next to your pages, and add this to one of them:");
-    let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
-    let _ = write!(io::stderr(), "\n{}", snippet(Host::Html, &format!("{FOLDER_NAME}/"), "", &options));
     Ok(())
+}
+
+pub(super) fn note_web_server() {
+    output::note("your pages need a web server: opened from disk, they show only a picture of the cluster");
+    output::help("to preview them, run `python3 -m http.server --bind 127.0.0.1` in their folder");
 }
 
 fn optimize(folder: &Path, files: Files) -> io::Result<()> {

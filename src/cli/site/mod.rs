@@ -5,6 +5,7 @@ pub(crate) mod open;
 pub(crate) mod previews;
 mod routes;
 mod server;
+pub(crate) mod sphinx;
 
 use crate::error::{Error, Result};
 
@@ -16,6 +17,7 @@ type Files = &'static [(&'static str, &'static [u8])];
 pub struct Site {
     files: std::result::Result<Files, &'static str>,
     optimized: bool,
+    sphinx_extension: Files,
 }
 
 impl Site {
@@ -23,12 +25,17 @@ impl Site {
     ///
     /// Previews of the built-in scenarios that are not among the files are drawn on demand.
     pub const fn embedded(files: &'static [(&'static str, &'static [u8])], optimized: bool) -> Self {
-        Self { files: Ok(files), optimized }
+        Self { files: Ok(files), optimized, sphinx_extension: &[] }
     }
 
     /// Commands that need the page fail with this message. Lines after the first are printed as advice.
     pub const fn omitted(reason_and_fix: &'static str) -> Self {
-        Self { files: Err(reason_and_fix), optimized: false }
+        Self { files: Err(reason_and_fix), optimized: false, sphinx_extension: &[] }
+    }
+
+    /// Adds the Python files that `monscope embed --sphinx` writes.
+    pub const fn with_sphinx_extension(self, files: &'static [(&'static str, &'static [u8])]) -> Self {
+        Self { sphinx_extension: files, ..self }
     }
 
     fn files(self) -> Result<Files> {

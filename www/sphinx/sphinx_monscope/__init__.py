@@ -1,7 +1,8 @@
 """The directive ``monscope``: a cluster of Ceph monitors that elects its leader, in a page made with Sphinx.
 
-In HTML it is the element ``<mon-scope>``, whose files come with this package. Everywhere else, and for readers without
-scripts, it is what the directive's node contains: a still picture, the scenario's text and a link.
+In HTML it is the element ``<mon-scope>``, whose files come with this package or from the ``monscope`` program.
+Everywhere else, and for readers without scripts, it is what the directive's node contains: a still picture, the
+scenario's text and a link.
 """
 
 from __future__ import annotations
@@ -10,35 +11,27 @@ import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from sphinx.errors import ConfigError
-
-from . import film, problems
+from . import files, film, problems
 from .directive import Monscope, monscope
-from .page import PAGE, PLACE, element_address, is_page, leave_html, version, visit_book, visit_html, visit_text
+from .page import element_address, is_page, leave_html, static_path, visit_book, visit_html, visit_text
 
 if TYPE_CHECKING:
     from sphinx.application import Sphinx
 
-MISSING = (
-    "sphinx_monscope was installed without the page's files. Run `make dist` in monscope's repository and install it "
-    "again, or set monscope_url to the address of a monscope folder."
-)
-
 
 def copy_page(app: Sphinx) -> None:
     """Puts the page's files beside the documentation."""
-    if not is_page(app.builder) or app.config.monscope_url:
-        return
-    if not version():
-        raise ConfigError(MISSING)
-    place = Path(app.outdir) / "_static" / PLACE
-    shutil.copytree(PAGE, place, ignore=shutil.ignore_patterns("stills"), dirs_exist_ok=True)
+    source = files.folder(app.config)
+    if source and is_page(app.builder) and not app.config.monscope_url:
+        place = Path(app.outdir) / "_static" / static_path(app.config)
+        shutil.copytree(source, place, ignore=shutil.ignore_patterns("stills"), dirs_exist_ok=True)
 
 
 def load_element(app: Sphinx, _page: str, _template: str, context: dict[str, Any], _doctree: Any) -> None:
     """Only pages that have a cluster load it."""
     if is_page(app.builder) and "<mon-scope" in context.get("body", ""):
-        app.add_js_file(element_address(app.config), type="module")
+        # Without `blocking`, the fallback picture would flash before the element is defined.
+        app.add_js_file(element_address(app.config), type="module", blocking="render")
 
 
 def setup(app: Sphinx) -> dict[str, Any]:
@@ -50,5 +43,7 @@ def setup(app: Sphinx) -> dict[str, Any]:
     app.connect("builder-inited", copy_page)
     app.connect("html-page-context", load_element)
     app.connect("doctree-resolved", film.leave_out)
+    files.setup(app)
     problems.setup(app)
-    return {"version": version(), "env_version": 1, "parallel_read_safe": True, "parallel_write_safe": True}
+    version = files.extension_version()
+    return {"version": version, "env_version": 2, "parallel_read_safe": True, "parallel_write_safe": True}

@@ -12,14 +12,15 @@ from docutils import nodes
 from docutils.parsers.rst import directives
 from sphinx.util.docutils import SphinxDirective
 
-from . import film, problems
+from . import files, film, problems
 from .options import ATTRIBUTES, one_of
-from .page import STILLS, public_address, wishes
+from .page import public_address, wishes
 
 
 class monscope(nodes.General, nodes.Element):  # noqa: N801 (docutils calls visitors by this name)
     """A cluster. ``attributes`` are the element's, ``scenario`` is its text, the children are for those without it;
-    with ``has_poster`` the picture among them is seen until the cluster is there."""
+    with ``has_poster`` the picture among them is seen until the cluster is there; with ``is_drawn`` that picture is
+    monscope's and not the author's."""
 
 
 #: Options that the element doesn't have.
@@ -62,14 +63,15 @@ class Monscope(SphinxDirective):
         text = scenario = "\n".join(self.content)
         picture = self.options.get("picture")
         if self.arguments:
-            attributes["scenario"] = name = built_in(self.arguments[0])
-            text, still = of_built_in(name, Path(self.env.doc2path(self.env.docname)).parent)
+            attributes["scenario"] = name = self.arguments[0]
+            text, still = built_in(name, files.folder(self.config), Path(self.env.doc2path(self.env.docname)).parent)
             picture = picture or still
         elif not picture and "seed" not in attributes:
             # With another seed it would be another run.
             picture = film.draw(self.env, text, attributes.get("theme", "auto"), self.get_location())
         has_poster = bool(picture) and ("picture" in self.options or not self.arguments)
         node = monscope(attributes=attributes, scenario=scenario, has_poster=has_poster)
+        node["is_drawn"] = not self.options.get("picture")
         node["classes"] = directives.class_option(self.options.get("class") or "monscope")
         self.set_source_info(node)
         if self.options.get("name"):
@@ -81,18 +83,17 @@ class Monscope(SphinxDirective):
         return node
 
 
-def built_in(name: str) -> str:
-    """The name of a built-in scenario. Without the page's files nobody knows which there are."""
-    known = tuple(sorted(path.stem for path in STILLS.glob("*.txt")))
-    return one_of("a built-in scenario", name, known) if known else name
+def built_in(name: str, folder: Path | None, here: Path) -> tuple[str, str]:
+    """The text of a built-in scenario, and a pattern for its pictures that is relative to ``here``.
 
-
-def of_built_in(name: str, here: Path) -> tuple[str, str]:
-    """Its text, and its picture as a document in that folder names it: of the kind that the output can show."""
-    text = STILLS / f"{name}.txt"
-    if not text.exists():
+    Without the page's files both are empty, and the name cannot be checked.
+    """
+    if not folder:
         return "", ""
-    return text.read_text(encoding="utf-8"), os.path.relpath(STILLS / f"{name}.*", here).replace(os.sep, "/")
+    stills = folder / "stills"
+    one_of("a built-in scenario", name, tuple(sorted(path.stem for path in stills.glob("*.txt"))))
+    text = (stills / f"{name}.txt").read_text(encoding="utf-8")
+    return text, os.path.relpath(stills / f"{name}.*", here).replace(os.sep, "/")
 
 
 #: A title in quotes, or the rest of its line up to a comment: that begins after a blank, and `Rack #4` has none.

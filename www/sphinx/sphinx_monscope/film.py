@@ -43,8 +43,11 @@ def draw(env: BuildEnvironment, scenario: str, theme: str, location: Any) -> str
 
 
 def leave_out(app: Sphinx, doctree: nodes.document, _name: str) -> None:
-    """Paper and plain text can't show them."""
-    if "image/svg+xml" not in app.builder.supported_image_types:
-        for image in list(doctree.findall(nodes.image)):
-            if image["uri"].endswith(SUFFIX):
-                image.parent.remove(image)
+    """Drops monscope's own pictures if they exist only as SVG and the output cannot show that, as in LaTeX."""
+    if "image/svg+xml" in app.builder.supported_image_types:
+        return
+    for image in list(doctree.findall(nodes.image)):
+        # The pattern for a built-in scenario also matches its text.
+        is_svg_only = all(path.endswith((".svg", ".txt")) for path in image["candidates"].values())
+        if image.parent.get("is_drawn") and is_svg_only:
+            image.parent.remove(image)

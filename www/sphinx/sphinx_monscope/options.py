@@ -53,7 +53,7 @@ ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "speed": lambda value: _number(value, "0.01", "100", "a number from 0.01 to 100, with at most three decimals"),
     "show": _parts,
     "theme": lambda value: one_of("a theme", value, THEMES),
-    "lang": lambda value: one_of("a language", value, ("en",)),
+    "lang": lambda value: one_of("a language", value, ("en", "zh")),
     "embed": _flag,
     "notes": lambda value: one_of("a way to show notes", value, ("wait", "run")),
     "present": _flag,

@@ -35,7 +35,9 @@ pub fn snippet(into: Host, folder: &str, link: &str, options: &PageOptions) -> S
         let entry = options.scenario.and_then(gallery::find);
         entry.map_or_else(String::new, |entry| {
             let (address, title) = ([folder, "stills/", entry.slug, ".svg"].concat(), correct_title(entry.title()));
-            ["\n  <img src=\"", &escape(&address), "\" alt=\"", &escape(title), "\" loading=\"lazy\">\n"].concat()
+            let (address, title) = (escape(&address), escape(title));
+            // An attribute, because a strict security policy blocks inline styles.
+            format!("\n  <img src=\"{address}\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
         })
     };
     const END: &str = "</mon-scope>\n";
@@ -104,7 +106,8 @@ mod tests {
         let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
         let html = "<script type=\"module\" blocking=\"render\" src=\"monscope-0.1.0/monscope-element.js\"></script>\n\
                     <mon-scope scenario=\"leader-dies\" autoplay>\n  \
-                    <img src=\"monscope-0.1.0/stills/leader-dies.svg\" alt=\"The leader dies\" loading=\"lazy\">\n\
+                    <img src=\"monscope-0.1.0/stills/leader-dies.svg\" alt=\"The leader dies\" \
+                    width=\"100%\" loading=\"lazy\">\n\
                     </mon-scope>\n";
         let lines = |into| snippet(into, "monscope-0.1.0/", "index.html#t=5&embed", &options);
         assert_eq!(lines(Host::Html), html);

@@ -1,0 +1,41 @@
+//! `monscope embed --sphinx`: writes the Sphinx extension, with the site inside it.
+
+use std::io::{self, Write};
+use std::path::{self, Path};
+
+use super::{Site, embed};
+use crate::error::Result;
+use crate::output;
+
+const PACKAGE_NAME: &str = "sphinx_monscope";
+
+pub(crate) fn execute(parent: &Path, site: Site) -> Result<()> {
+    let package = parent.join(PACKAGE_NAME);
+    embed::write_site(&package.join("dist"), site)?;
+    for (name, contents) in site.sphinx_extension {
+        output::write_file(&package.join(name), contents)?;
+    }
+    // Most Python projects ignore every folder named `dist`.
+    output::write_file(&package.join(".gitignore"), "!dist/\n__pycache__/\n")?;
+    output::print_line(package.to_string_lossy())?;
+
+    output::note("add these lines to conf.py, then write `.. monscope:: leader-dies` in a document:");
+    // A JSON string is also a Python string.
+    let import_path = output::escape(&serde_json::Value::from(import_path(parent)).to_string());
+    let _ = writeln!(
+        io::stderr(),
+        "\nimport os, sys\n\
+         sys.path.insert(0, os.path.abspath({import_path}))\n\
+         extensions = [\"{PACKAGE_NAME}\"]  # or add it to your list\n"
+    );
+    embed::note_web_server();
+    Ok(())
+}
+
+/// The folder as `conf.py` should name it: relative if a `conf.py` is in it or above it, and absolute otherwise.
+fn import_path(folder: &Path) -> String {
+    let folder = path::absolute(folder).unwrap_or_else(|_| folder.to_owned());
+    let project = folder.ancestors().find(|dir| dir.join("conf.py").is_file());
+    let path = project.and_then(|project| folder.strip_prefix(project).ok()).unwrap_or(&folder);
+    if path.as_os_str().is_empty() { ".".to_owned() } else { path.to_string_lossy().into_owned() }
+}

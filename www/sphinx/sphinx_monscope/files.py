@@ -1,0 +1,98 @@
+"""Finds the page's files: in this package if it has them, otherwise by running ``monscope embed``."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+from hashlib import sha256
+from importlib import metadata
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from sphinx.errors import ConfigError
+from sphinx.util import logging
+
+if TYPE_CHECKING:
+    from sphinx.application import Sphinx
+    from sphinx.config import Config
+
+logger = logging.getLogger(__name__)
+
+#: Written by `make dist` and by `monscope embed --sphinx`. A package installed from git does not have it.
+BUNDLED = Path(__file__).parent / "dist"
+
+#: An internal setting that holds the folder, so that Sphinx reads all documents again when it changes.
+SETTING = "monscope_located_folder"
+
+MISSING = (
+    "sphinx_monscope needs the `monscope` program, which is not on PATH. Install it with "
+    "`cargo install --git <URL of monscope's repository> monscope`, or set monscope_url in conf.py to the URL of a "
+    "published monscope folder."
+)
+
+
+def folder(config: Config) -> Path | None:
+    """The folder with the page's files. It can be missing only if ``monscope_url`` is set."""
+    return Path(config[SETTING]) if config[SETTING] else None
+
+
+def version(config: Config) -> str:
+    """The version of the page's files; empty if they are missing."""
+    found = folder(config)
+    return read_version(found) if found else ""
+
+
+def read_version(page: Path) -> str:
+    return str(json.loads((page / "package.json").read_text(encoding="utf-8"))["version"])
+
+
+def extension_version() -> str:
+    """The version for Sphinx's ``needs_extensions``, which is checked before the files are located."""
+    if (BUNDLED / "package.json").exists():
+        return read_version(BUNDLED)
+    try:
+        return metadata.version("sphinx-monscope")
+    except metadata.PackageNotFoundError:
+        return "unknown version"
+
+
+def locate(app: Sphinx, config: Config) -> None:
+    if (BUNDLED / "package.json").exists():
+        config[SETTING] = str(BUNDLED)
+        return
+    try:
+        config[SETTING] = str(extract(Path(app.doctreedir) / "monscope"))
+    except ConfigError as error:
+        if not config.monscope_url:
+            raise
+        logger.info("monscope: built-in scenarios will have no pictures: %s", error)
+
+
+def extract(cache: Path) -> Path:
+    """Runs ``monscope embed`` once for each build of the program, and returns the folder that it wrote."""
+    program = shutil.which("monscope")
+    if not program:
+        raise ConfigError(MISSING)
+    # Builds from different commits can have the same version.
+    target = cache / sha256(Path(program).read_bytes()).hexdigest()[:16]
+    if target.exists():
+        return target
+    logger.info("monscope: writing the page's files with %s", program)
+    shutil.rmtree(cache, ignore_errors=True)
+    try:
+        subprocess.run([program, "embed", str(cache)], stdin=subprocess.DEVNULL, capture_output=True, check=True)
+    except subprocess.CalledProcessError as error:
+        raise ConfigError(f"`{program} embed` failed:\n{error.stderr.decode(errors='replace').strip()}") from error
+    except OSError as error:
+        raise ConfigError(f"cannot run `{program}`: {error}") from error
+    manifest = next(cache.glob("monscope-*/package.json"), None)
+    if not manifest:
+        raise ConfigError(f"`{program} embed` did not write the page's files; install monscope again")
+    # Renamed last, so that an interrupted run is not mistaken for a complete one.
+    return manifest.parent.rename(target)
+
+
+def setup(app: Sphinx) -> None:
+    app.add_config_value(SETTING, "", "env", [str])
+    app.connect("config-inited", locate)
