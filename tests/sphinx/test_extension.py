@@ -7,6 +7,7 @@ import shutil
 import tempfile
 import textwrap
 import unittest
+import zipfile
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -51,6 +52,7 @@ class Documentation(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.root = Path(folder.name)
+        self.doctrees = self.root / "_build/doctrees"
         (self.root / "conf.py").write_text("extensions = ['sphinx_monscope']\n")
 
     def write(self, name: str, text: str) -> None:
@@ -63,7 +65,7 @@ class Documentation(unittest.TestCase):
         self.complaints = io.StringIO()
         settings = {"html_baseurl": "https://docs.example.org/", "exclude_patterns": ["_build"], **settings}
         with patch_docutils(str(self.root)), docutils_namespace():
-            app = Sphinx(self.root, self.root, out, self.root / "_build/doctrees", builder, settings,
+            app = Sphinx(self.root, self.root, out, self.doctrees, builder, settings,
                          status=None, warning=self.complaints, parallel=2)
             app.build()
         self.assertEqual(self.complaints.getvalue(), "")
@@ -242,6 +244,13 @@ class WithoutBundledFiles(Documentation):
         tex = (out / "book.tex").read_text()
         self.assertIn("at 12s kill 0", tex)
         self.assertNotIn("sphinxincludegraphics", tex)
+
+    def test_the_cached_files_stay_out_of_an_epub(self) -> None:
+        self.install(EMBED)
+        self.doctrees = self.root / "_build/epub/.doctrees"
+        out = self.build("epub", version="1", epub_copyright="Nobody", suppress_warnings=["epub.unknown_project_files"])
+        with zipfile.ZipFile(next(out.glob("*.epub"))) as book:
+            self.assertEqual([name for name in book.namelist() if name.endswith(".svg")], ["_images/leader-dies.svg"])
 
     def test_without_the_program_the_error_says_what_to_install(self) -> None:
         with self.assertRaisesRegex(ConfigError, "`monscope` program, which is not on PATH.*cargo install"):

@@ -62,11 +62,17 @@ def locate(app: Sphinx, config: Config) -> None:
         config[SETTING] = str(BUNDLED)
         return
     try:
-        config[SETTING] = str(extract(Path(app.doctreedir) / "monscope"))
+        found = extract(Path(app.doctreedir) / "monscope")
     except ConfigError as error:
         if not config.monscope_url:
             raise
         logger.info("monscope: built-in scenarios will have no pictures: %s", error)
+        return
+    config[SETTING] = str(found)
+    # By default the doctrees are inside the output folder, all of which goes into an EPUB.
+    if found.is_relative_to(app.outdir):
+        names = sorted(path.relative_to(app.outdir).as_posix() for path in found.rglob("*"))
+        config["epub_exclude_files"] = [*config.epub_exclude_files, *names]
 
 
 def extract(cache: Path) -> Path:
