@@ -30,7 +30,10 @@ const IN_PAGE: Arrows = &[
     ("stage", &["browser", "state", "widgets"]),
     ("timeline", &["browser", "stage", "state", "widgets"]),
     ("panels", &["browser", "stage", "state", "widgets"]),
-    ("dialogs", &["browser", "panels", "stage", "state", "timeline", "widgets"]),
+    ("story", &["browser", "stage", "state", "widgets"]),
+    ("troubleshoot", &["browser", "panels", "stage", "state", "widgets"]),
+    ("navigation", &["browser", "state", "story", "troubleshoot"]),
+    ("dialogs", &["browser", "navigation", "panels", "stage", "state", "timeline", "widgets"]),
 ];
 
 const WEB_CRATES: &[&str] = &["gloo", "js-sys", "serde-wasm-bindgen", "wasm-bindgen", "web-sys", "yew"];

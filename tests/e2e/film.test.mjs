@@ -152,3 +152,23 @@ test("with load=click, a picture is all until somebody wants more", async () => 
   assert.equal(await start.count(), 0);
   await page.close();
 });
+
+for (const [name, target, result] of [
+  ["a mode", (page) => page.getByRole("button", { name: "Stories" }), (page) => page.getByRole("searchbox")],
+  [
+    "a monitor",
+    (page) => page.locator(".until [data-disc]").nth(2),
+    (page) => page.getByRole("menu", { name: "Actions on mon.c" }),
+  ],
+]) {
+  test(`a click on ${name} before the wasm arrives shows that it is loading, and then takes effect`, async () => {
+    for (const address of ["/docs/monscope/", "/docs/monscope/?scenario=leader-dies"]) {
+      const { page, come } = await slowly(address);
+      await target(page).click({ force: true });
+      await page.getByRole("status").filter({ hasText: "Loading…" }).waitFor();
+      come();
+      await result(page).waitFor();
+      await page.close();
+    }
+  });
+}

@@ -1,15 +1,15 @@
-// The gallery: a list of stories to look through, by search, by keys, and on a telephone.
+// The list of stories: its pictures, its search, its keys, and small screens.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 
 const withPage = harness();
+const story = (page, title) => page.region.getByRole("region", { name: "Story" }).getByText(title, { exact: true });
 
 test("the gallery opens at once, and then gets its pictures", () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0");
-    const gallery = await page.gallery();
-    const stories = gallery.getByRole("menuitemradio");
+    const stories = (await page.gallery()).getByRole("link");
     const pictures = stories.locator("svg circle:first-of-type");
     const count = await stories.count();
     assert.ok(count >= 30, `${count}`);
@@ -17,26 +17,42 @@ test("the gallery opens at once, and then gets its pictures", () =>
     page.assertNoComplaints();
   }));
 
-test("who types finds stories by the words of their notes, and opens the first by Enter", () =>
+test("typing searches the stories and their notes, and Enter opens the first", () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0");
     const gallery = await page.gallery();
     const { keyboard } = page.page;
-    const stories = gallery.getByRole("menuitemradio");
+    const stories = gallery.getByRole("link");
     await keyboard.type("leftover");
     await page.until(async () => (await stories.count()) === 1, "what the list itself says is found, too");
     for (let i = 0; i < "leftover".length; i += 1) await keyboard.press("Backspace");
     await keyboard.type("mtu");
     await page.until(async () => (await stories.count()) === 1, "one story is left");
     await keyboard.press("ArrowDown");
+    await stories.and(page.region.locator(":focus")).waitFor();
     await keyboard.press("ArrowUp");
     await keyboard.type(" nonsense");
     await page.region.getByText("No story mentions this.").waitFor();
     for (let i = 0; i < " nonsense".length; i += 1) await keyboard.press("Backspace");
     await keyboard.press("Enter");
-    await page.region.getByRole("button", { name: "A wrong MTU" }).first().waitFor();
+    await story(page, "A wrong MTU").waitFor();
     await gallery.waitFor({ state: "hidden" });
     page.assertNoComplaints();
+  }));
+
+test("the search knows the terms that operators use", () =>
+  withPage({}, async (page) => {
+    await page.open("?autoplay=0");
+    const gallery = await page.gallery();
+    for (const [term, found] of [
+      ["partition", "A minority is cut off"],
+      ["stretch", "A third site decides"],
+      ["split brain", "Two against two"],
+    ]) {
+      await gallery.getByRole("searchbox").fill(term);
+      await gallery.getByRole("link", { name: found }).waitFor();
+      assert.equal(await gallery.getByRole("link", { name: "A single monitor" }).count(), 0);
+    }
   }));
 
 for (const viewport of [
@@ -48,16 +64,16 @@ for (const viewport of [
     withPage({ clock: "manual", viewport, hasTouch: viewport.width < 800 }, async (page) => {
       await page.open("?autoplay=0");
       const gallery = await page.gallery();
-      const last = gallery.getByRole("menuitemradio").last();
+      const last = gallery.getByRole("link").last();
       const inside = async (locator) => {
         const { x, y, width, height } = await locator.boundingBox();
         return x >= 0 && y >= 0 && x + width <= viewport.width && y + height <= viewport.height;
       };
-      assert.ok(await inside(gallery.getByRole("menuitem", { name: "Paste or open" })), "always in sight");
       await last.scrollIntoViewIfNeeded();
       assert.ok(await inside(last));
+      assert.ok(await inside(gallery.getByRole("searchbox")), "the search stays in view");
       await last.click();
-      await page.region.getByTitle("Scenario").filter({ hasText: "A timer outlives its election" }).waitFor();
+      await story(page, "A timer outlives its election").waitFor();
       page.assertNoComplaints();
     }));
 }

@@ -44,7 +44,7 @@ test("a message is dropped by keyboard, and undo puts it back", () =>
     await keys.press("ArrowDown");
     await keys.press("Enter");
     await menu("Actions on propose 5 from mon.c to mon.e").waitFor();
-    await page.region.getByText(/^Arrives in \d+ ms: .+\.PROPOSE-/).waitFor();
+    await page.region.getByText(/^Arrives in \d+ ms: .+\.$/).waitFor();
     await keys.press("Enter");
     await undo("drop propose #2 c → e").waitFor();
     assert.equal((await flights()).length, before.length - 1);

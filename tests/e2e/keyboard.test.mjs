@@ -99,9 +99,9 @@ test("what is closed gives the focus back to who had it", () =>
     await monitor.press("?");
     await help.getByRole("button", { name: "Close" }).press("Enter");
     await back("mon.b");
-    await (await page.gallery()).getByRole("menuitem", { name: "Paste or open" }).press("Enter");
-    await page.region.getByRole("dialog", { name: "Your own cluster" }).press("Escape");
-    await back("The leader dies");
+    await page.button("Share").press("Enter");
+    await page.region.getByRole("menuitem", { name: "Link" }).press("Escape");
+    await back("Share");
   }));
 
 test("a dialog reopens right after Escape, before the browser's close event arrives", () =>

@@ -22,7 +22,7 @@ test("the address asks for Chinese, and all around the cluster is", () =>
   }));
 
 test("a browser in Chinese gets Chinese; one press leads to English and back, and the run stays", () =>
-  withPage({ locale: "zh-CN", viewport: { width: 1440, height: 900 } }, async (page) => {
+  withPage({ locale: "zh-CN", viewport: { width: 1366, height: 768 } }, async (page) => {
     await page.page.goto(`${page.origin}/docs/monscope/?scenario=leader-dies&t=9000&autoplay=0`);
     const region = chinese(page);
     const run = () =>
@@ -32,11 +32,11 @@ test("a browser in Chinese gets Chinese; one press leads to English and back, an
       });
     await region.getByRole("button", { name: /^mon\.c/ }).press("k");
     const before = await run();
-    await region.getByRole("link", { name: "English" }).click();
-    await page.region.getByRole("link", { name: "中文" }).waitFor();
+    await region.getByRole("button", { name: "English" }).click();
+    await page.button("中文").waitFor();
     assert.deepEqual(await run(), before);
-    await page.region.getByRole("link", { name: "中文" }).click();
-    await region.getByRole("link", { name: "English" }).waitFor();
+    await page.button("中文").click();
+    await region.getByRole("button", { name: "English" }).waitFor();
     assert.deepEqual(await run(), before);
     page.assertNoComplaints();
   }));
@@ -47,12 +47,10 @@ test("what is wrong with a document is said in Chinese", () =>
     const region = chinese(page);
     await region.getByRole("alert").filter({ hasText: "你是不是想写 `kill`？" }).waitFor();
     // What people paste is read by another wasm.
-    await region.getByTitle("场景").first().click();
-    await region.getByRole("menuitem", { name: "粘贴或打开" }).click();
-    const dialog = region.getByRole("dialog");
-    await dialog.getByRole("textbox", { name: "文档" }).fill("HEALTH_WARN 1/3 mons down, quorum a,b");
-    await dialog.getByRole("button", { name: "运行" }).click();
-    await dialog.getByRole("alert").filter({ hasText: "`ceph quorum_status -f json` 的输出" }).waitFor();
+    await region.getByRole("link", { name: "故障排查" }).click();
+    await region.getByRole("textbox", { name: "文档" }).fill("HEALTH_WARN 1/3 mons down, quorum a,b");
+    await region.getByRole("button", { name: "诊断", exact: true }).click();
+    await region.getByRole("alert").filter({ hasText: "`ceph quorum_status -f json` 的输出" }).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -83,10 +81,9 @@ test("the front page is Chinese, and so are the built-in stories; their document
     await page.page.goto(`${page.origin}/docs/monscope/`);
     const region = chinese(page);
     await region.getByText("Ceph 把数据存在很多台机器上。").first().waitFor();
-    await page.page.getByRole("link", { name: "13 节课入门" }).waitFor();
-    await region.getByTitle("场景").first().click();
+    await region.getByRole("link", { name: "故事" }).click();
     await region.getByRole("searchbox").fill("宕机 peon");
-    await region.getByRole("menuitemradio", { name: "peon 宕机" }).click();
+    await region.getByRole("link", { name: "peon 宕机" }).click();
     const { title, notes } = await page.page.evaluate(() => {
       const { cluster } = /** @type {any} */ (document.querySelector("mon-scope"));
       return cluster.scenario();
@@ -96,17 +93,16 @@ test("the front page is Chinese, and so are the built-in stories; their document
     page.assertNoComplaints();
   }));
 
-test("a telephone finds the other language in the help window, and a lesson stays that lesson", () =>
+test("a phone has the other language in its menu, and a lesson stays that lesson", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open("?src=course/02-count-the-seats/lesson.en.txt");
     await page.button("Continue").click();
     await page.region.getByRole("heading", { name: "How many leaders will there be?" }).waitFor();
-    await page.button("Help").click();
-    await page.region.getByRole("link", { name: "中文" }).click();
+    await page.pressInBar("中文");
     const region = chinese(page);
     await region.getByRole("heading", { name: "会有几个 leader？" }).waitFor();
-    await region.getByRole("button", { name: "帮助" }).click();
-    await region.getByRole("link", { name: "English" }).click();
+    await region.getByRole("button", { name: "更多", exact: true }).click();
+    await region.getByRole("menuitem", { name: "English" }).click();
     await page.region.getByRole("heading", { name: "How many leaders will there be?" }).waitFor();
     page.assertNoComplaints();
   }));
@@ -141,16 +137,16 @@ test("a film that stands for a Chinese cluster moves, and says nothing in Englis
 const TEXTS = {
   en: {
     region: "Monitor cluster", leads: "mon.b leads in epoch 6", why: "Why", typo: "did you mean `kill`?",
-    branch: "Reads its election epoch from the disk.", reference: "in the reference",
-    export: "Export", animation: "Moving picture of the run (SVG)", title: "The leader dies", open: "Open a file",
+    branch: "Reads its election epoch from the disk.", reference: "in the reference", steps: "Every step",
+    export: "Share", animation: "Moving picture of the run (SVG)", title: "The leader dies", open: "Open a file",
     diagnosis: "Diagnosis", guide: "Too few monitors are left", advice: "A quorum needs more than half of those in",
     logs: "Your logs", summary: /^5 elections in 65 s\.$/, recorded: /^mon\.c leads/, question: "Choose an answer.",
     failure: "monscope could not start:", copy: "Copy",
   },
   zh: {
     region: "monitor 集群", leads: "mon.b 是 epoch 6 的 leader", why: "为什么", typo: "你是不是想写 `kill`？",
-    branch: "从磁盘读出选举 epoch。", reference: "在参考中查看",
-    export: "导出", animation: "运行过程的动画（SVG）", title: "leader 宕机", open: "打开文件",
+    branch: "从磁盘读出选举 epoch。", reference: "在参考中查看", steps: "所有步骤",
+    export: "分享", animation: "运行过程的动画（SVG）", title: "leader 宕机", open: "打开文件",
     diagnosis: "诊断", guide: "存活的 monitor 太少", advice: "先查清每个失联的 monitor",
     logs: "你的日志", summary: /^65 [^。]*选举。$/, recorded: /^mon\.c 是/, question: "选一个答案。",
     failure: "monscope 无法启动：", copy: "复制",
@@ -184,7 +180,7 @@ const FULL = 'scenario="leader-dies" t="30000"';
 
 async function openFiles(element, texts, files) {
   await element.getByRole("region", { name: texts.region, exact: true }).press("o");
-  await element.getByRole("dialog").getByLabel(texts.open).setInputFiles(files);
+  await element.getByLabel(texts.open).setInputFiles(files);
 }
 
 for (const order of [["zh", "en"], ["en", "zh"]]) {
@@ -192,6 +188,7 @@ for (const order of [["zh", "en"], ["en", "zh"]]) {
     inBothLanguages(FULL, "", async (element, texts) => {
       await element.getByRole("heading", { name: texts.leads }).waitFor();
       await element.getByRole("tab", { name: texts.why }).click();
+      await element.getByText(texts.steps).click();
       await element.getByRole("button", { name: texts.reference }).first().click();
       await element.getByRole("dialog").getByText(texts.branch).first().waitFor();
       await element.page().keyboard.press("Escape");

@@ -201,10 +201,30 @@ export class MonscopePage {
     return this.region.getByRole("tabpanel", { name });
   }
 
-  /** The list of scenarios, opened. */
+  /** A link of the top bar: Learn, Stories, Sandbox or Troubleshoot. */
+  mode(name) {
+    return this.region.getByRole("link", { name, exact: true });
+  }
+
+  /** The list of stories, opened. */
   async gallery() {
-    await this.region.getByTitle("Scenario").click();
-    return this.region.getByRole("menu", { name: "Gallery" });
+    await this.mode("Stories").click();
+    const gallery = this.region.getByRole("region", { name: "Stories" });
+    await gallery.waitFor();
+    return gallery;
+  }
+
+  /** Chooses an item of the Share menu. */
+  async share(name) {
+    await this.button("Share").click();
+    await this.region.getByRole("menuitem", { name, exact: true }).click();
+  }
+
+  /** Presses a button of the top bar, which a narrow page keeps in its More menu. */
+  async pressInBar(name) {
+    if (await this.button(name).isVisible()) return this.button(name).click();
+    await this.button("More").click();
+    return this.region.getByRole("menuitem", { name }).click();
   }
 
   /** A tool; where there is little room, its row is brought forward first. */
@@ -233,17 +253,7 @@ export class MonscopePage {
     await this.region.getByRole("checkbox", { name: "slow down while messages fly" }).uncheck();
   }
 
-  /** Runs the text through the paste dialog, and returns its diagnosis. */
-  async diagnose(text) {
-    await this.open("?autoplay=0&scenario=cold-start");
-    await (await this.gallery()).getByRole("menuitem", { name: "Paste or open" }).press("Enter");
-    const dialog = this.region.getByRole("dialog");
-    await dialog.getByRole("textbox", { name: "Document" }).fill(text);
-    await dialog.getByRole("button", { name: "Run it" }).press("Enter");
-    const diagnosis = this.region.getByRole("region", { name: "Diagnosis" });
-    await diagnosis.getByRole("heading", { level: 2 }).waitFor();
-    return diagnosis;
-  }
+  
 
   /** Drops a file of that text on the page. */
   async drop(text, name = "dropped.json") {

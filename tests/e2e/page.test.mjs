@@ -9,7 +9,7 @@ test("the page loads without a complaint and without asking any other host", () 
   withPage({}, async (page) => {
     await page.open();
     assert.equal(await page.region.count(), 1);
-    assert.equal(await page.page.title(), "monscope");
+    assert.equal(await page.page.title(), "The leader dies · monscope");
     page.assertNoComplaints();
   }));
 

@@ -85,9 +85,12 @@ async function reachable(page) {
     await tab.press("Enter");
     for (const name of await pressable(page.region)) all.add(name);
   }
-  await page.button("Export").click();
-  for (const name of await pressable(page.region)) all.add(name);
-  await page.page.keyboard.press("Escape");
+  for (const menu of ["Share", "More"]) {
+    if (!(await page.button(menu).isVisible())) continue;
+    await page.button(menu).click();
+    for (const name of await pressable(page.region)) all.add(name);
+    await page.page.keyboard.press("Escape");
+  }
   return all;
 }
 

@@ -90,7 +90,7 @@ test("a dropped cluster is there again after a reload, though the address names 
     await page.monitor("g").waitFor();
     await page.page.reload();
     await page.monitor("g").waitFor();
-    await page.region.getByTitle("Scenario").filter({ hasText: "Mine" }).waitFor();
+    await page.region.getByText("Mine", { exact: true }).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -156,7 +156,7 @@ test("the trace of a long run is written while the page goes on, or given up", (
     await clock(page, "3600.000 s");
     await page.page.evaluate(slowDownJobs);
     const choose = async () => {
-      await page.button("Export").click();
+      await page.button("Share").click();
       await page.region.getByRole("menuitem", { name: "Trace up to now" }).click();
       await page.region.getByRole("progressbar").filter({ hasText: "Writing the trace" }).waitFor();
     };
@@ -184,7 +184,7 @@ test("a run that makes way for another one comes back", () =>
     await page.page.keyboard.press("n");
     const time = await page.region.locator(".clock").textContent();
     const gallery = await page.gallery();
-    await gallery.getByRole("menuitemradio", { name: "Cold start" }).click();
+    await gallery.getByRole("link", { name: "Cold start" }).click();
     await page.drop("title Mine\nmonitors 7\n");
     await page.monitor("g").waitFor();
     await page.button("Undo: back to “Cold start”").click();

@@ -8,7 +8,7 @@ const withPage = harness();
 
 /** The link in the window `Share`, once the browser has compressed its document. */
 async function share(page) {
-  await page.button("Share").click();
+  await page.share("Link");
   const field = page.region.getByRole("textbox", { name: "Link to this moment" });
   await page.until(async () => /\bs=eJ|scenario=/.test(await field.inputValue()), "the link is compressed");
   return field.inputValue();
@@ -89,7 +89,7 @@ test("what is to be pasted has a preview, and works in another page", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&t=9000&autoplay=0");
     await page.page.evaluate(() => document.addEventListener("monscope-ready", () => (document.title = "two")));
-    await page.button("Embed").click();
+    await page.share("Embed");
     const lines = page.region.getByRole("textbox", { name: "Code to paste" });
     const html = await lines.inputValue();
     const folder = `${page.origin}/docs/monscope`;
@@ -103,7 +103,7 @@ test("what is to be pasted has a preview, and works in another page", () =>
     assert.equal(html, expected.join("\n"));
     const preview = page.region.getByRole("group", { name: "Preview" });
     await preview.getByRole("heading", { level: 1 }).filter({ hasText: "mon.a leads" }).waitFor();
-    assert.equal(await page.page.title(), "monscope", "nobody around hears of the preview");
+    assert.equal(await page.page.title(), "The leader dies · monscope", "nobody around hears of the preview");
     await page.button("Sphinx").click();
     const options = ["   :t: 9000", "   :show: stage,transport", "   :notes: wait"];
     assert.equal(await lines.inputValue(), [".. monscope:: leader-dies", ...options, ""].join("\n"));
@@ -126,11 +126,11 @@ test("what is to be pasted has a preview, and works in another page", () =>
     }
   }));
 
-test("on a phone both are in the list of what can be taken along", () =>
+test("a phone has the same Share menu", () =>
   withPage({ viewport: { width: 360, height: 740 }, hasTouch: true }, async (page) => {
     await page.open("?scenario=leader-dies&t=1000&autoplay=0");
-    await page.button("Export").tap();
-    await page.region.getByRole("menuitem", { name: "Share" }).tap();
+    await page.button("Share").tap();
+    await page.region.getByRole("menuitem", { name: "Link" }).tap();
     await page.region.getByRole("textbox", { name: "Link to this moment" }).waitFor();
     assert.equal(await page.overhang(), 0);
   }));

@@ -35,12 +35,7 @@ export function lessonOf({ region }) {
   return { story, button, heading, goOn: button("Continue") };
 }
 
-/** Opens one of the windows for sharing: by its button, or where there is no room for it by the list. */
-async function shared(page, name) {
-  if (await page.button(name).count()) return page.button(name).click();
-  await page.button("Export").click();
-  return page.region.getByRole("menuitem", { name, exact: true }).click();
-}
+
 
 /**
  * Each state: its name; what is new on the page then (`part`, a selector; without one, all of it); the address it
@@ -132,7 +127,7 @@ export const STATES = [
     name: "the settings of the run",
     part: ".settings",
     enter: async (page) => {
-      await page.region.getByRole("button", { name: "5 monitors" }).press("Enter");
+      await page.pressInBar(/^Settings of this run/);
       await page.region.getByRole("region", { name: "Settings" }).waitFor();
     },
   },
@@ -149,7 +144,7 @@ export const STATES = [
     name: "the settings of the run, one of them wrong",
     part: ".settings",
     enter: async (page) => {
-      await page.region.getByRole("button", { name: /^Settings of this run/ }).click();
+      await page.pressInBar(/^Settings of this run/);
       const panel = page.region.getByRole("region", { name: "Settings of this run" });
       for (const group of ["Pings and scores", "Founding and joining", "No effect here"]) {
         await panel.getByText(group).click();
@@ -158,19 +153,24 @@ export const STATES = [
       await panel.getByText("Lossless sessions never lose a message.").waitFor();
     },
   },
-  { name: "the gallery", part: ".picker", enter: (page) => page.gallery() },
+  { name: "the gallery", part: ".gallery", enter: (page) => page.gallery() },
+  { name: "the Share menu", part: ".menu", enter: (page) => page.button("Share").click() },
+  { name: "a link to this moment", part: "dialog", enter: (page) => page.share("Link") },
+  { name: "the front page", search: "?autoplay=0", enter: (page) => page.button("Continue").waitFor() },
   {
-    name: "a document to paste",
-    part: "dialog",
-    enter: async (page) => (await page.gallery()).getByRole("menuitem", { name: "Paste or open" }).click(),
+    name: "a story with all tools and time controls",
+    search: "?scenario=leader-dies&notes=wait&t=22500",
+    enter: async (page) => {
+      for (const name of ["More tools", "Time controls", "What led to this"]) await page.button(name).click();
+    },
   },
-  { name: "what can be taken along", part: ".export", enter: (page) => page.button("Export").click() },
-  { name: "a link to this moment", part: "dialog", enter: (page) => shared(page, "Share") },
+  { name: "presenter mode", search: "?scenario=leader-dies&notes=wait&t=22500&present", enter: () => {} },
+  { name: "a run that has not started", search: "?scenario=cold-start&autoplay=0", part: ".stage", enter: () => {} },
   {
     name: "what to paste into a page of one's own",
     part: "dialog",
     enter: async (page) => {
-      await shared(page, "Embed");
+      await page.share("Embed");
       await page.region.getByRole("group", { name: "Preview" }).getByRole("heading", { level: 1 }).waitFor();
     },
   },
@@ -180,12 +180,13 @@ export const STATES = [
     search: "?scenario=leader-dies&notes=wait",
     enter: (page) => page.region.getByRole("button", { name: /^leader: / }).first().focus(),
   },
-  { name: "the tour", part: ".tour", enter: (page) => page.button("What am I looking at?").click() },
-  { name: "the keys", part: "dialog", enter: (page) => page.button("Help").click() },
+  
+  { name: "the keys", part: "dialog", enter: (page) => page.pressInBar("Help") },
   {
     name: "the reference",
     part: "dialog",
     enter: async (page) => {
+      await (await page.panel("Why")).getByText("Every step").click();
       const ids = (await page.panel("Why")).getByRole("button", { name: "in the reference" });
       await ids.first().press("Enter");
     },

@@ -132,7 +132,12 @@ test("the log is filtered by kind, monitor and branch", () =>
     await log.getByRole("searchbox", { name: "branch" }).fill("propose-7");
     const said = await lines(page).allInnerTexts();
     assert.ok(said.length > 0);
-    for (const line of said.filter((text) => !/you:|script:/.test(text))) assert.match(line, /PROPOSE-7/);
+    const decisions = said.filter((text) => !/you:|script:/.test(text));
+    assert.ok(decisions.length > 0);
+    await lines(page).filter({ hasNotText: /you:|script:/ }).first().click();
+    await tab(page, "Why").click();
+    assert.ok((await rows(page, "HANDLE-PROPOSE")).some((row) => row.includes("PROPOSE-7")));
+    for (const line of decisions) assert.match(line, /propose/);
     page.assertNoComplaints();
   }));
 

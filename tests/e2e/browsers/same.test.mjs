@@ -150,6 +150,7 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       await find("mon.d, rank 3, down");
       const before = await page.ask(look);
       await press("Share");
+      await press("Link", "[role=menuitem]");
       await find("", "dialog input");
       const readLink = () =>
         document.querySelector("mon-scope").shadowRoot.querySelector("dialog").querySelector("input").value;

@@ -1,0 +1,132 @@
+// Stories and lessons are quiet, and nothing moves while they play. Embeds fit their column.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+import { LESSON } from "./states.mjs";
+
+const withPage = harness();
+const LAPTOP = { width: 1366, height: 768 };
+const STORY = "?scenario=leader-dies&notes=wait&t=22500";
+const MAX_CONTROLS = 28;
+
+/** The names of the visible controls, without monitors, step dots and glossary terms. */
+const controls = (page) =>
+  page.region.evaluate((region) =>
+    [...region.querySelectorAll("a[href], button, input, select, summary, [role=button], [role=slider]")]
+      .filter((control) => control.checkVisibility({ visibilityProperty: true }) && !control.closest(".mon, .term"))
+      .map((control) => control.ariaLabel ?? control.textContent.trim())
+      .filter((name) => !/^Step \d+ of/.test(name)));
+
+async function assertInView(page, locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  const viewport = page.page.viewportSize();
+  assert.ok(x >= 0 && y >= 0 && x + width <= viewport.width && y + height <= viewport.height, `${locator}`);
+}
+
+const discs = (page) =>
+  page.region.locator(".halo-ring").evaluateAll((all) => all.map((disc) => disc.getBoundingClientRect().toJSON()));
+
+for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
+  test(`${name} shows few controls, a large note and one sentence of Why`, () =>
+    withPage({ viewport: LAPTOP }, async (page) => {
+      await page.open(search);
+      const names = await controls(page);
+      assert.ok(names.length <= MAX_CONTROLS, names.join(" | "));
+      const tab = (label) => page.region.getByRole("tab", { name: label });
+      const buttons = ["Kill", "Partition", "Quorum exit", "Play", "Continue"].map((label) => page.button(label));
+      const timeline = page.region.getByRole("slider", { name: "Timeline" });
+      for (const control of [...buttons, ...["Why", "Inspect", "Log"].map(tab), timeline]) {
+        await assertInView(page, control);
+      }
+      assert.equal(await tab("Why").getAttribute("aria-selected"), "true");
+      const why = page.region.getByRole("tabpanel").getByRole("paragraph");
+      assert.equal(await why.count(), 1);
+      await assertInView(page, why);
+      const size = await page.region.locator(".story .note").evaluate((note) => getComputedStyle(note).fontSize);
+      assert.ok(parseFloat(size) >= 22, size);
+      await page.button("More tools").click();
+      await page.button("Cut link").waitFor();
+      await page.button("Time controls").click();
+      await page.region.getByRole("slider", { name: "Speed" }).waitFor();
+      page.assertNoComplaints();
+    }));
+}
+
+test("an expanded panel gets 300 px, and moves neither the cluster nor Continue", () =>
+  withPage({ viewport: LAPTOP }, async (page) => {
+    await page.open(STORY);
+    const positions = async () => [await discs(page), await page.button("Continue").boundingBox()];
+    const before = await positions();
+    const panel = page.region.getByRole("tabpanel");
+    for (const expand of [() => page.button("What led to this").click(), () => page.panel("Log")]) {
+      await expand();
+      await page.settle();
+      assert.ok((await panel.boundingBox()).height >= 300);
+      await assertInView(page, panel);
+      assert.deepEqual(await positions(), before);
+    }
+    await page.button("Collapse the panel").click();
+    await page.button("What led to this").waitFor();
+  }));
+
+for (const viewport of [LAPTOP, { width: 360, height: 740 }, { width: 740, height: 360 }]) {
+  test(`at ${viewport.width} × ${viewport.height} the cluster and Continue stay in place from step to step`, () =>
+    withPage({ viewport }, async (page) => {
+      await page.open("?scenario=leader-dies&notes=wait");
+      const positions = async () => [await discs(page), await page.button("Continue").boundingBox()];
+      const first = await positions();
+      for (const label of ["Continue", "Kill", "Play"]) await assertInView(page, page.button(label));
+      const dots = await page.region.getByRole("button", { name: /^Step \d+ of/ }).all();
+      assert.ok(dots.length > 5);
+      for (const dot of dots.slice(1, -1)) {
+        await dot.click();
+        await page.settle();
+        assert.deepEqual(await positions(), first);
+      }
+    }));
+}
+
+test("branch ids appear only under Every step", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=leader-dies&seed=21&t=19470&autoplay=0");
+    const branchId = /\b[A-Z]{3,}-[A-Z\d]/;
+    for (const name of ["Inspect", "Log", "Why"]) {
+      assert.doesNotMatch(await (await page.panel(name)).innerText(), branchId, name);
+    }
+    await page.region.getByText("Every step").click();
+    await page.region.getByRole("tabpanel").getByText(branchId).first().waitFor();
+  }));
+
+async function embed(page, attributes) {
+  await page.openFixture("host.html");
+  const html = `<mon-scope scenario="leader-dies" ${attributes}></mon-scope>`;
+  await page.page.evaluate((markup) => (document.body.innerHTML = markup), html);
+  await page.ready();
+}
+
+test("in a column of 320 px all five tabs are visible, and cluster and tabs stay put", () =>
+  withPage({ viewport: { width: 336, height: 940 } }, async (page) => {
+    await embed(page, "");
+    const tabs = await page.region.getByRole("tab").all();
+    assert.equal(tabs.length, 5);
+    for (const tab of tabs) await assertInView(page, tab);
+    const positions = async () => [await discs(page), await tabs[0].boundingBox()];
+    const first = await positions();
+    for (const at of [6_000, 12_500, 19_400, 23_000, 26_000, 41_000]) {
+      await page.page.evaluate((ms) => document.querySelector("mon-scope").cluster.seek(ms), at);
+      await page.settle();
+      assert.deepEqual(await positions(), first, `${at} ms`);
+    }
+  }));
+
+test("an embed without autoplay offers Start on the cluster, and raises no alarm", () =>
+  withPage({ viewport: { width: 696, height: 940 } }, async (page) => {
+    await embed(page, "");
+    assert.equal(await page.verdict.locator(".c-fault").count(), 0);
+    const [ring, start] = [await page.region.locator(".ring").boundingBox(), await page.button("Start").boundingBox()];
+    assert.ok(start.y > ring.y && start.y + start.height < ring.y + ring.height);
+    await page.button("Start").click();
+    await page.until(async () => (await page.now()) > 0, "it plays");
+    await page.button("Start").waitFor({ state: "detached" });
+    page.assertNoComplaints();
+  }));

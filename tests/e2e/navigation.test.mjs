@@ -1,0 +1,198 @@
+// The standalone page behaves like a web page: URLs, titles, Back, Forward and reload.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+import { monStat } from "./states.mjs";
+
+const withPage = harness();
+
+const hasTitle = (page, title) =>
+  page.page.waitForFunction((expected) => document.title === expected, `${title} · monscope`);
+const fragment = (page) => new URL(page.page.url()).hash;
+const step = (page, number) => page.region.getByRole("button", { name: new RegExp(`^Step ${number} of`) });
+const isAtStep = (page, number) => step(page, number).and(page.region.locator("[aria-current]")).waitFor();
+const isInMode = (page, name) => page.mode(name).and(page.region.locator("[aria-current=page]")).waitFor();
+const hasFocus = (page) => page.region.evaluate((region) => region.matches(":focus-within"));
+
+async function reload(page) {
+  await page.page.reload();
+  await page.ready();
+}
+
+test("each mode has a URL and a title, and Back and Forward go through them", () =>
+  withPage({}, async (page) => {
+    await page.open("?autoplay=0");
+    await hasTitle(page, "The leader dies");
+    const modes = [
+      ["Learn", "Learn", "#mode=learn"],
+      ["Stories", "Stories", "#mode=stories"],
+      ["Sandbox", "Five monitors", "#mode=sandbox"],
+      ["Troubleshoot", "Troubleshoot", "#mode=troubleshoot"],
+    ];
+    for (const [mode, title, hash] of modes) {
+      await page.mode(mode).click();
+      await hasTitle(page, title);
+      assert.equal(fragment(page), hash);
+    }
+    for (const [mode, title] of modes.slice(0, -1).reverse()) {
+      await page.page.goBack();
+      await hasTitle(page, title);
+      await isInMode(page, mode);
+    }
+    await page.page.goBack();
+    await page.button("Continue").waitFor();
+    await page.page.goForward();
+    await isInMode(page, "Learn");
+    for (const [mode, title, hash] of modes) {
+      await page.page.goto("about:blank");
+      await page.open(hash);
+      await hasTitle(page, title);
+      await isInMode(page, mode);
+    }
+    page.assertNoComplaints();
+  }));
+
+test("reload, Back and Forward return to the same step of a story", () =>
+  withPage({}, async (page) => {
+    await page.open("?autoplay=0&theme=dark");
+    await step(page, 4).click();
+    await isAtStep(page, 4);
+    assert.match(page.page.url(), /theme=dark#scenario=leader-dies&t=\d+&notes=wait$/);
+    await reload(page);
+    await isAtStep(page, 4);
+    await (await page.gallery()).getByRole("link", { name: "A peon dies" }).click();
+    await hasTitle(page, "A peon dies");
+    await step(page, 2).click();
+    await isAtStep(page, 2);
+    await reload(page);
+    await page.page.goBack();
+    await hasTitle(page, "Stories");
+    await page.page.goBack();
+    await hasTitle(page, "The leader dies");
+    await isAtStep(page, 4);
+    await page.page.evaluate(() => history.go(2));
+    await hasTitle(page, "A peon dies");
+    await isAtStep(page, 2);
+    page.assertNoComplaints();
+  }));
+
+test("a lesson has its own URL, and reloads at its open question", () =>
+  withPage({}, async (page) => {
+    await page.open("?speed=100#mode=learn");
+    await page.region.getByRole("link", { name: "The leader dies" }).click();
+    await page.button("Continue").click();
+    const question = page.region.getByRole("heading", { name: "When do the others notice?" });
+    await question.waitFor();
+    await page.until(() => /src=.*03-the-leader-dies\/lesson\.en\.txt&t=12000/.test(fragment(page)), "the URL follows");
+    await reload(page);
+    await question.waitFor();
+    await page.mode("Sandbox").click();
+    await question.waitFor({ state: "detached" });
+    await page.page.goBack();
+    await question.waitFor();
+    await isInMode(page, "Learn");
+    page.assertNoComplaints();
+  }));
+
+test("the sandbox keeps the user's run through other modes, Back and reload", () =>
+  withPage({}, async (page) => {
+    await page.open("?autoplay=0#mode=sandbox");
+    await page.monitor("c").press("k");
+    await page.expectMonitor("c", "down");
+    await (await page.gallery()).getByRole("link", { name: "Cold start" }).click();
+    await page.mode("Sandbox").click();
+    await hasTitle(page, "Five monitors");
+    await page.expectMonitor("c", "down");
+    await reload(page);
+    await page.page.evaluate(() => history.go(-3));
+    await page.button("Undo: kill mon.c").waitFor();
+    await page.page.goto("about:blank");
+    await page.open();
+    await page.button("Your last run: Five monitors").click();
+    await page.expectMonitor("c", "down");
+    page.assertNoComplaints();
+  }));
+
+test("pasted evidence reaches neither the URL nor local storage, until the user shares it", () =>
+  withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+    await page.open("?autoplay=0");
+    await page.page.evaluate((text) => navigator.clipboard.writeText(text), monStat("0,1 a,b"));
+    await page.page.keyboard.press("Control+v");
+    const report = page.region.getByRole("region", { name: "Diagnosis" });
+    await report.getByRole("heading", { name: /^No quorum/ }).waitFor();
+    assert.equal(fragment(page), "#mode=troubleshoot");
+    await report.getByRole("button", { name: /^Simulate/ }).first().click();
+    await hasTitle(page, "Simulation");
+    assert.equal(fragment(page), "#mode=troubleshoot");
+    await page.page.goBack();
+    await hasTitle(page, "Troubleshoot");
+    await reload(page);
+    await report.getByRole("heading", { name: /^No quorum/ }).waitFor();
+    await page.share("Link");
+    const link = await page.region.getByRole("textbox", { name: "Link to this moment" }).inputValue();
+    await page.page.keyboard.press("Escape");
+    await page.mode("Sandbox").click();
+    await hasTitle(page, "Five monitors");
+    assert.doesNotMatch(await page.page.evaluate(() => JSON.stringify(localStorage)), /10\.0\.0\./);
+    const recipient = await page.page.context().newPage();
+    await recipient.goto(link);
+    await recipient.getByRole("heading", { name: /^No quorum/, level: 2 }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+for (const [name, html, inside] of [
+  ["an element", '<mon-scope scenario="leader-dies" notes="wait"></mon-scope>', (page) => page],
+  ["a frame", '<iframe src="/docs/monscope/?autoplay=0" width="1200" height="800">', (it) => it.frameLocator("iframe")],
+]) {
+  test(`${name} never touches its host's history or title`, () =>
+    withPage({}, async (page) => {
+      await page.openFixture("host.html");
+      const host = () => page.page.evaluate(() => [location.href, history.length, history.state, document.title]);
+      const before = await host();
+      await page.page.evaluate((markup) => document.body.insertAdjacentHTML("beforeend", markup), html);
+      const scope = inside(page.page);
+      await scope.getByRole("button", { name: /^Step 3 of/ }).click();
+      await scope.getByRole("link", { name: "Stories", exact: true }).click();
+      await scope.getByRole("link", { name: "A peon dies" }).click();
+      await scope.getByRole("link", { name: "Sandbox" }).click();
+      await scope.getByText("Five monitors", { exact: true }).waitFor();
+      assert.deepEqual(await host(), before);
+      page.assertNoComplaints();
+    }));
+}
+
+test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?scenario=leader-dies&notes=wait&t=12000");
+    const { keyboard, mouse } = page.page;
+    await page.share("Present");
+    const exit = page.button("Exit presenter mode");
+    const isShown = () => exit.evaluate((button) => getComputedStyle(button.parentElement).opacity === "1");
+    await exit.waitFor();
+    await mouse.move(300, 400);
+    assert.ok(await hasFocus(page));
+    await keyboard.press("PageDown");
+    await page.until(async () => (await page.now()) > 12_000, "the story goes on");
+    await page.until(async () => !(await isShown()), "the keys fade");
+    await mouse.move(310, 400);
+    assert.ok(await isShown());
+    await exit.click();
+    await step(page, 2).click();
+    await keyboard.press("v");
+    await exit.waitFor();
+    await keyboard.press("Escape");
+    await page.mode("Learn").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("the focus stays in the page when a mode replaces the focused control", () =>
+  withPage({}, async (page) => {
+    await page.open("#mode=stories");
+    await page.region.getByRole("link", { name: "A peon dies" }).press("Enter");
+    await page.button("Continue").waitFor();
+    assert.ok(await hasFocus(page));
+    await page.button("Continue").focus();
+    await page.page.keyboard.press("o");
+    await isInMode(page, "Troubleshoot");
+    assert.ok(await hasFocus(page));
+  }));
