@@ -45,13 +45,13 @@ export async function share({ browser, origin, set }) {
         await region.getByRole("menuitem", { name: item, exact: true }).click();
       },
       async paste(text) {
-        await region.getByTitle("Scenario").click();
-        await region.getByRole("menuitem", { name: /^Paste/ }).click();
+        await region.getByRole("link", { name: "Troubleshoot" }).click();
         await region.getByRole("textbox").fill(text);
         await region.locator("form button[type=submit]").click();
       },
     });
     await region.getByRole("button", { name: "Share", exact: true }).click();
+    await region.getByRole("menuitem", { name: "Link" }).click();
     const field = region.getByRole("textbox", { name: "Link to this moment" });
     await until(async () => /\bs=eJ|scenario=/.test(await field.inputValue()), "the link is compressed");
     const link = await field.inputValue();
