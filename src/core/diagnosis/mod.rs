@@ -6,6 +6,7 @@
 mod cluster;
 mod finding;
 mod monitor;
+pub(crate) mod observed;
 pub(crate) mod prediction;
 mod quorum;
 mod report;

@@ -139,23 +139,28 @@ impl Clock {
     ///
     /// When no time has passed, somebody has just begun to play: they see at once that it goes.
     pub fn play_in_steps(&mut self, real_us: u64, player: &mut Player) -> bool {
-        self.stretch = 1;
-        self.stood_us += real_us;
-        let speed = u64::from(self.speed_milli);
-        let stands = STANDS_US * 1_000 / speed;
-        let shown = stands.clamp(STANDS_LEAST_US, STANDS_MOST_US);
-        if real_us > 0 && self.stood_us < shown {
-            return false;
-        }
-        self.stood_us = 0;
-        // At a high speed, one picture stands for several steps.
-        for _ in 0..(shown / stands).max(1) {
+        let steps = self.steps_due(real_us);
+        for _ in 0..steps {
             player.leap(self.slow_down);
             if player.stopped().is_some() {
                 break;
             }
         }
-        true
+        steps > 0
+    }
+
+    /// How many steps to take after `real_us` more microseconds, when playing in steps.
+    pub(crate) fn steps_due(&mut self, real_us: u64) -> u64 {
+        self.stretch = 1;
+        self.stood_us += real_us;
+        let stands = STANDS_US * 1_000 / u64::from(self.speed_milli);
+        let shown = stands.clamp(STANDS_LEAST_US, STANDS_MOST_US);
+        if real_us > 0 && self.stood_us < shown {
+            return 0;
+        }
+        self.stood_us = 0;
+        // At a high speed, one picture stands for several steps.
+        (shown / stands).max(1)
     }
 
     fn pass(&mut self, left_us: u64, target: Time, player: &mut Player) {

@@ -14,6 +14,8 @@ pub mod log;
 pub mod menu;
 pub mod note;
 pub mod recorded;
+mod recording;
+mod source;
 pub mod stage;
 pub mod still;
 pub mod timeline;
@@ -23,6 +25,8 @@ pub mod wording;
 
 pub use announcements::Aloud;
 pub use draw::{Point, Shape};
+pub use recording::{Recording, Replay};
+pub use source::{Direction, Known, Proof, Provenance, Source, Stride, Told};
 pub use stage::display::{Disc, Link, StagePicture};
 pub use stage::in_motion::{FlyingMessage, Moving};
 pub use stage::layout::{Layout, Rect, Room};

@@ -2,7 +2,7 @@
 //! without what one can press.
 
 use super::draw::text_width::{text_width, wrapped};
-use super::draw::{Anchor, Form, Pen, Point, Shape, Type, glyph, hand, svg};
+use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, hand, svg};
 use super::stage::display::{Look, StagePicture};
 use super::stage::in_motion::Moving;
 use super::stage::layout::{Layout, Rect, Room};
@@ -11,11 +11,12 @@ use super::stage::scene::Scene;
 use super::stage::scene_of_player::gather;
 use super::timeline::picture::GUTTER;
 use super::timeline::scale::{SUB, ZOOM_ONE};
-use super::timeline::{MARGINS, Scale, Strip, facts_of};
+use super::timeline::{MARGINS, Scale, Strip};
 use super::verdict::{Verdict, verdict};
 use super::wording::template::push_fixed;
-use super::wording::{Lang, Line, Phrase, thousandths};
-use crate::mon::MonId;
+use super::wording::{Lang, Line, Phrase};
+use super::{Known, Provenance, Source};
+use crate::mon::{MonId, Time};
 use crate::player::Player;
 use crate::scenario::gallery::{Entry, GALLERY};
 use crate::scenario::{Origin, Scenario};
@@ -37,7 +38,7 @@ impl Picture {
 }
 
 /// From this width on, in pixels, verdict and legend stand over the stage (the style sheet says the same).
-const OVERLAYS_FROM: f32 = 640.0;
+pub const OVERLAYS_FROM: f32 = 640.0;
 
 /// A stage that is narrower than this is a small picture beside the words.
 const THUMBNAIL: f32 = 200.0;
@@ -159,38 +160,41 @@ pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
 }
 
 pub fn picture(player: &Player, still: &Still) -> Picture {
-    let scene = gather(player);
-    let lanes = player.scenario().monitors.len() as f32;
-    let lane = if lanes > 10.0 { LANES.1 } else { LANES.0 };
-    let strip_height = MARGINS + lanes * lane;
-    let height = still.height + CAPTION + strip_height + 8.0;
-    let verdict = verdict(&scene, scene.now, still.lang);
-    let name = title(player.scenario(), still.lang);
-    let at = thousandths(scene.now.0);
-    let at = Phrase::Seconds.with("n", at).text(still.lang);
-    let head = [verdict.headline.text(), verdict.count.text()].concat();
-    let title = [name, ", ", &at, ": ", &head].concat();
+    picture_of(player, still)
+}
 
-    let clear = overlays(still.width, false);
-    let mut out = stage(&scene, (still.width, still.height), clear, still);
+pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
+    let (scene, provenance) = (source.scene(), source.provenance());
+    let is_instant = !provenance.is_empty() && source.end() == Time::ZERO;
+    let lanes = scene.monitors.len() as f32;
+    let lane = if lanes > 10.0 { LANES.1 } else { LANES.0 };
+    let strip_height = if is_instant { 0.0 } else { MARGINS + lanes * lane };
+    let height = still.height + CAPTION + strip_height + 8.0;
+    let verdict = source.verdict(&scene, still.lang);
+    let (name, facts) = source.caption(still.lang);
+    let at = source.clock_text(still.lang);
+    let head = [verdict.headline.text(), verdict.count.text()].concat();
+    let title = [name.as_str(), if at.is_empty() { "" } else { ", " }, &at, ": ", &head].concat();
+
+    let mut out = stage(&scene, &provenance, overlays(still.width, false), still);
     let room = f32::min(344.0, still.width * 0.42);
     out.extend(words_of(&verdict, room, still.text));
-    out.extend(legend(&scene, still));
+    out.extend(if provenance.is_empty() { legend(&scene, still) } else { provenance_legend(still) });
 
     let ground = [0.0, still.height, still.width, height - still.height];
     out.push(Shape::filled_box("panel", ground));
     out.push(Shape::filled_box("line", [0.0, still.height, still.width, 1.0]));
     let foot = still.height + 29.0;
-    let left = 40.0 + text_width(&at, 20.0, true, still.text);
+    let left = if at.is_empty() { 20.0 } else { 40.0 + text_width(&at, 20.0, true, still.text) };
     out.push(Shape::text(Line::plain(at), (20.0, foot), HEAD));
-    let facts = facts(player.scenario(), still.lang).join(" · ");
+
     let right = still.width - MARGIN;
     let room_left = right - text_width(&facts, 12.0, false, still.text) - 20.0 - left;
-    let name = Line::plain(cut(name, room_left, still.text));
+    let name = Line::plain(cut(&name, room_left, still.text));
     out.push(Shape::text(name, (left, foot), Type::new("ink", 13.0)));
     let look = SMALL.anchor(Anchor::End);
     out.push(Shape::text(Line::plain(facts), (right, foot), look));
-    let mut time = time(player, still, strip_height);
+    let mut time = if is_instant { Vec::new() } else { time(source, still, strip_height) };
     time.iter_mut().for_each(|shape| shape.move_by(0.0, still.height + CAPTION));
     out.extend(time);
     Picture::new((still.width, height), title, out)
@@ -201,7 +205,7 @@ pub fn ring(scene: &Scene, still: &Still) -> Picture {
     let verdict = verdict(scene, scene.now, still.lang);
     let words: Vec<Shape> = words_of(&verdict, f32::MAX, still.text).collect();
     let clear = words.iter().map(|words| room_of(words, still.text));
-    let mut shapes = stage(scene, (still.width, still.height), clear.collect(), still);
+    let mut shapes = stage(scene, &[], clear.collect(), still);
     shapes.extend(words);
     Picture::new((still.width, still.height), String::new(), shapes)
 }
@@ -274,12 +278,25 @@ fn cut(text: &str, width: f32, scale: f32) -> String {
     fits.map_or_else(|| text.to_owned(), |(at, _)| [&text[..at], "…"].concat())
 }
 
-fn stage(scene: &Scene, (width, height): Point, clear: Vec<Rect>, still: &Still) -> Vec<Shape> {
-    let room = Room { width, height, text: still.text, clear };
+fn stage(scene: &Scene, provenance: &[Provenance], clear: Vec<Rect>, still: &Still) -> Vec<Shape> {
+    let room = Room { width: still.width, height: still.height, text: still.text, clear };
     let layout = Layout::new(&room, scene, still.lang);
     let mut moving = Moving::default();
     moving.update(scene, &layout, scene.now, still.calm);
-    StagePicture::new(scene, &layout, still.lang).shapes(&moving)
+    StagePicture::with_provenance(scene, provenance, &layout, still.lang).shapes(&moving)
+}
+
+fn provenance_legend(still: &Still) -> Vec<Shape> {
+    let row = |(index, known): (u8, Known)| {
+        let (x, y) = (still.width - 145.0, 30.0 + 20.0 * f32::from(index));
+        let pen = match known {
+            Known::InLog => Pen::line("ink-2", 2.0),
+            Known::Concluded => Pen::line("ink-2", 4.0).dashed(1.5, 2.0),
+            Known::Unknown => Look::Unknown.pen(true),
+        };
+        [Shape::circle(pen, (x, y - 4.0), 6.0), Shape::text(still.lang.plain(known.phrase()), (x + 14.0, y), SMALL)]
+    };
+    (0..).zip(Known::ALL).flat_map(row).collect()
 }
 
 fn legend(scene: &Scene, still: &Still) -> Vec<Shape> {
@@ -311,24 +328,26 @@ fn legend(scene: &Scene, still: &Still) -> Vec<Shape> {
     out
 }
 
-fn time(player: &Player, still: &Still, height: f32) -> Vec<Shape> {
+fn time(source: &dyn Source, still: &Still, height: f32) -> Vec<Shape> {
     let room = super::timeline::Room { width: still.width - GUTTER - MARGIN, height, text: still.text, bare: false };
-    let mut facts = facts_of(player);
-    facts.read(player);
-    let Window { real_time, zoom, left } = still.window;
+    let mut facts = source.new_facts();
+    source.update_facts(&mut facts);
+    let Window { real_time, mut zoom, left } = still.window;
+    if facts.is_recorded() && left.is_none() {
+        zoom = Scale::filling(facts.folding(), !real_time, room.width, facts.until);
+    }
     let scale = Scale::new(facts.folding(), !real_time, zoom, facts.until);
     let left = left.unwrap_or_else(|| {
         // The present is in sight, with the most of what was before it.
         let (now, wide) = (scale.x(facts.now), (room.width * SUB as f32) as i64);
         if now > wide { now - wide * 6 / 7 } else { 0 }
     });
-    Strip::new(player, &facts, scale, left, room, still.lang).shapes("panel")
+    Strip::new(source, &facts, scale, left, room, still.lang).shapes("panel")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mon::Time;
     use crate::scenario::{gallery, read};
     use crate::view::draw::{Palette, svg};
 

@@ -7,6 +7,15 @@ use super::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::mon::{Kind, MonId, Rank, Span, Time};
 use crate::scenario::{Action, Address, By, Deed, How, Share, StateName};
 
+/// A first election that takes longer than this counts as an outage.
+pub(super) const MAX_STARTUP: Time = Time(15_000_000);
+
+/// By this time, the monitors that start together have booted.
+const BOOTED_BY: Time = Time(1_000_000);
+
+/// A longer list of names is replaced by a count.
+const MAX_QUORUM_CHARS: usize = 60;
+
 /// What a person should be able to tell at a glance.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
@@ -36,17 +45,31 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         return verdict;
     }
     let since = scene.unwritable_since.filter(|t| *t > Time::ZERO);
+    let is_starting = since.is_none() && look.is_starting(now);
+    if is_starting && scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down)) {
+        return Verdict { headline: lang.plain(Phrase::VerdictNotStarted), ..Verdict::default() };
+    }
     let phrase = match since {
         Some(_) if look.lacks_majority() => Phrase::VerdictNoQuorum,
         Some(_) => Phrase::VerdictNone,
+        None if is_starting => Phrase::VerdictStarting,
         None => Phrase::VerdictNoneYet,
     };
     verdict.headline = Said::from(phrase).line(lang);
-    if let Some(span) = since.and_then(|since| worth_saying(now.since(since), lang)) {
-        verdict.count = Phrase::VerdictFor.with("span", &span).line(lang);
-    }
+    verdict.count = blocked_for(since, now, lang);
     verdict.line = look.why_none();
     verdict
+}
+
+/// `for 3.0 s`
+pub(super) fn blocked_for(since: Option<Time>, now: Time, lang: Lang) -> Line {
+    let span = since.and_then(|since| worth_saying(now.since(since), lang));
+    span.map(|span| Phrase::VerdictFor.with("span", &span).line(lang)).unwrap_or_default()
+}
+
+/// `Quorum b c d e. mon.a is outside it.`
+pub(super) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
+    Look { scene, lang }.quorum(leader)
 }
 
 struct Look<'a> {
@@ -65,6 +88,12 @@ fn number(n: Option<u32>) -> String {
 }
 
 impl Look<'_> {
+    /// Whether the first election is under way and nothing has gone wrong.
+    fn is_starting(&self, now: Time) -> bool {
+        let has_fault = self.scene.last_deed.as_ref().is_some_and(|deed| !matches!(deed.action, Action::Boot(_)));
+        now <= MAX_STARTUP && !has_fault && self.scene.cuts.is_empty() && (now < BOOTED_BY || !self.lacks_majority())
+    }
+
     /// Whether too few monitors are running, or connected to each other, for any election to succeed.
     fn lacks_majority(&self) -> bool {
         let members = self.scene.monitors.iter().filter(|m| m.rank.is_some());
@@ -75,20 +104,17 @@ impl Look<'_> {
     }
 
     fn line_of(&self, phrase: Phrase, mon: &MonScene) -> Line {
-        let quorum = mon.quorum.to_string();
-        phrase
-            .with("mon", &mon.name)
-            .with("epoch", number(mon.epoch))
-            .with("quorum", &quorum)
-            .toned_line(Tone::Leader, self.lang)
+        phrase.with("mon", &mon.name).with("epoch", number(mon.epoch)).toned_line(Tone::Leader, self.lang)
     }
 
     /// The quorum, who is outside it, and a leader that does not know it has lost.
     fn quorum(&self, leader: &MonScene) -> Line {
         let others = |m: &&MonScene| m.rank.is_some_and(|r| !leader.quorum.contains(r));
         let outside: Vec<&MonScene> = self.scene.monitors.iter().filter(others).collect();
-        let mut line = self.line_of(Phrase::VerdictQuorum, leader);
-        let stale = outside.iter().find(|m| m.state == Some(StateName::Leader));
+        let names = self.scene.names_of(leader.quorum);
+        let phrase = if names.len() <= MAX_QUORUM_CHARS { Phrase::VerdictQuorum } else { Phrase::VerdictQuorumOf };
+        let mut line = phrase.with("quorum", names).with("n", leader.quorum.len() as u64).line(self.lang);
+        let stale = outside.iter().find(|m| m.state == Some(StateName::Leader) && m.epoch.is_some());
         let more = match stale {
             Some(mon) => self.line_of(Phrase::VerdictLost, mon),
             None if outside.is_empty() => return line,

@@ -10,12 +10,17 @@ use crate::page::state::{Change, PageHandle};
 
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
+    let recording = page.run.recording();
     // A press ends the loop.
     let section = page.run.section().map(|(from, to)| {
+        let text = match &recording {
+            Some(it) => Phrase::RecordedSection.with("from", it.clock(from)).with("to", it.clock(to)),
+            None => Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)),
+        };
         html! {
             <button type="button" class="chip" title={lang.say(Phrase::TimeSectionEnd)}
                 onclick={page.on(|page, _| page.run.set_section(None))}>
-                { Phrase::TimeSection.with("from", tenths(from.0)).with("to", tenths(to.0)).text(lang) }
+                { text.text(lang) }
                 { icon::CROSS.node() }
             </button>
         }
@@ -29,14 +34,14 @@ pub fn view(page: &PageHandle) -> Html {
     };
     html! {
         <>
-            { breakpoints::button(page) }
+            if recording.is_none() { { breakpoints::button(page) } }
             <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
                 { scale(false, Phrase::StripSqueezed) }{ scale(true, Phrase::StripReal) }
             </span>
             <div class="asides">
                 { for section }
 
-                if page.run.look(|player| player.has_left()) {
+                if recording.is_none() && page.run.look(|player| player.has_left()) {
                     <button type="button" class="chip" onclick={page.on(|page, _| page.run.back_to_left())}>
                         { lang.say(Phrase::TimeLeft) }</button>
                 }

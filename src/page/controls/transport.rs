@@ -1,14 +1,16 @@
 //! The transport: play, step, the clock and how fast it goes.
 
 use monscope_core::scenario::syntax::value::Number;
-use monscope_core::view::wording::{Lang, Phrase, thousandths};
+use monscope_core::view::Known;
+use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::breakpoints::in_words;
 use super::timeline_options;
 use crate::page::browser::{Icon, icon, prefers_less_motion};
-use crate::page::state::{PageHandle, RunHandle, use_page};
+use crate::page::stage::svg::known_mark;
+use crate::page::state::{Change, PageHandle, RunHandle, use_page};
 use crate::page::widgets::with_key;
 
 /// The speeds of the slider, in thousandths of real time: evenly spread, if one looks at their logarithms.
@@ -44,35 +46,63 @@ pub fn Transport(props: &TransportProps) -> Html {
             page.run.set_clock(|clock| clock.slow_down = input.checked());
         }
     });
+    let (is_folded, is_recorded) = (props.quiet && !page.time_controls, page.run.is_recorded());
+    // Each button keeps its place in the markup, so that unfolding moves no focus.
+    let optional = |html: Html| if is_folded { Html::default() } else { html };
     html! {
-        <div class="transport" role="group" aria-label={lang.say(Phrase::TimeLabel)}>
+        <div class={classes!("transport", is_folded.then_some("quiet"), is_recorded.then_some("recorded"))} role="group"
+            aria-label={lang.say(Phrase::TimeLabel)}>
             <div class="moves">
-                { button(small, Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
-                { button(small, Phrase::TimePrevious, "B", icon::PREVIOUS, RunHandle::previous_of_interest) }
-                { button(small, Phrase::TimeStepBack, ",", icon::STEP_BACK, RunHandle::step_back) }
+                { optional(button(small, Phrase::TimeRestart, "Home", icon::START, RunHandle::restart)) }
+                { optional(button(small, Phrase::TimePrevious, "B", icon::PREVIOUS, RunHandle::previous_of_interest)) }
+                { optional(button(small, Phrase::TimeStepBack, ",", icon::STEP_BACK, RunHandle::step_back)) }
                 { button("solid", play, "Space", play_icon, toggle) }
-                { button(small, Phrase::TimeStep, ".", icon::STEP, RunHandle::step) }
-                { button(small, Phrase::TimeNext, "N", icon::NEXT, RunHandle::next_of_interest) }
+                { optional(button(small, Phrase::TimeStep, ".", icon::STEP, RunHandle::step)) }
+                { optional(button(small, Phrase::TimeNext, "N", icon::NEXT, RunHandle::next_of_interest)) }
             </div>
             <div class="when">
-                <output class="clock" aria-label={lang.say(Phrase::TimeNow)} aria-live="off">
+                <output class="clock" aria-live="off"
+                    aria-label={lang.say(if is_recorded { Phrase::RecordedTime } else { Phrase::TimeNow })}>
                     <span ref={props.clock.clone()}></span>
                 </output>
-                if let Some(state) = &props.state {
+                if let Some(state) = props.state.as_ref().filter(|_| !is_folded) {
                     <span class="chip">{ state }</span>
                 }
             </div>
-            <div class="pace">
-                { speed(page) }
-                <label class="check">
-                    <input type="checkbox" checked={page.run.clock().slow_down} onchange={slow_down} />
-                    <span>{ lang.say(Phrase::TimeSlowDown) }<span class="rest">
-                        { lang.say(Phrase::TimeWhileFlying) }</span></span>
-                </label>
+            if is_recorded && !is_folded {
+                { provenance_legend(lang) }
+            }
+            if !is_folded {
+                <div class="pace">
+                    { speed(page) }
+                    if !is_recorded {
+                        <label class="check">
+                            <input type="checkbox" checked={page.run.clock().slow_down} onchange={slow_down} />
+                            <span>{ lang.say(Phrase::TimeSlowDown) }<span class="rest">
+                                { lang.say(Phrase::TimeWhileFlying) }</span></span>
+                        </label>
+                    }
+                </div>
+            }
+            <div class="more">
+                if props.quiet {
+                    <button type="button" class="unfold" aria-expanded={page.time_controls.to_string()}
+                        aria-label={lang.say(Phrase::RecordedControls)}
+                        onclick={page.press(Change::TimeControls(!page.time_controls))}>
+                        { icon::SETTINGS.node() }<span>{ lang.say(Phrase::RecordedControls) }</span>
+                    </button>
+                }
+                if !is_folded {
+                    { timeline_options::view(page) }
+                }
             </div>
-            <div class="more">{ timeline_options::view(page) }</div>
         </div>
     }
+}
+
+fn provenance_legend(lang: Lang) -> Html {
+    let item = |known: Known| html! { <li>{ known_mark(known, None) }{ lang.say(known.phrase()) }</li> };
+    html! { <ul class="provenance" aria-label={lang.say(Phrase::RecordedMarks)}>{ for Known::ALL.map(item) }</ul> }
 }
 
 pub fn toggle(run: &RunHandle) {
@@ -81,6 +111,9 @@ pub fn toggle(run: &RunHandle) {
 
 /// What is to be known of the clock beside the time.
 pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
+    if run.is_recorded() {
+        return Some(lang.owned(Phrase::RecordedChip));
+    }
     let stopped = run.look(|player| Some(in_words(run, lang, &player.stopped()?.words)));
     let (stretch, haste) = (run.clock().stretch(), run.clock().haste());
     Some(match () {
@@ -104,8 +137,12 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
         let now = run.clone();
         let write = move || {
             if let Some(element) = clock.cast::<Element>() {
-                let text = Phrase::Seconds.with("n", thousandths(now.now().0)).text(lang);
-                element.set_text_content(Some(&text));
+                let text = now.source(|source| source.clock_text(lang));
+                // Changing the text node is cheaper than replacing it.
+                match element.first_child() {
+                    Some(node) => node.set_node_value(Some(&text)),
+                    None => element.set_text_content(Some(&text)),
+                }
             }
         };
         write();

@@ -1,8 +1,125 @@
 //! The events of a recording, each with its causes and the log lines that prove it.
 
+use std::cell::Cell;
+
+use monscope_core::mon::Time;
+use monscope_core::view::wording::Phrase;
+use monscope_core::view::{Proof, Told};
+use web_sys::HtmlElement;
 use yew::prelude::*;
+
+use crate::page::stage::svg::known_mark;
+use crate::page::state::{Change, PageHandle, use_page};
+
+/// The number of events listed around the playhead.
+const MAX_ROWS: usize = 160;
 
 #[component]
 pub fn RecordedLog() -> Html {
-    Html::default()
+    let page = &use_page();
+    let (lang, list) = (page.lang, use_node_ref());
+    use_source_changes(page);
+    let (rows, passed) = page.run.source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
+    let current = passed.checked_sub(1);
+    {
+        let list = list.clone();
+        use_effect_with((current, current.map(|index| rows[index].at_ms), page.selected), move |_| {
+            reveal_current(&list)
+        });
+    }
+    let clear_filter = {
+        let list = list.clone();
+        page.on(move |page, _: MouseEvent| {
+            // The button is about to disappear.
+            let _ = list.cast::<HtmlElement>().map(|list| list.focus());
+            page.dispatch(Change::Select(None));
+        })
+    };
+    let scene = page.run.scene();
+    let mut previous = (u64::MAX, 0);
+    let row = |(index, told): (usize, &Told)| {
+        // A stable key keeps the focus and open details on their row while the list moves.
+        previous = (told.at_ms, if previous.0 == told.at_ms { previous.1 + 1 } else { 0 });
+        row(page, told, format!("{}-{}", previous.0, previous.1), current == Some(index))
+    };
+    html! {
+        <div class="recorded-log">
+            if let Some(mon) = page.selected.and_then(|id| scene.mon(id)) {
+                <p class="log-filter">
+                    <span>{ Phrase::RecordedOnly.with("mon", &mon.name).text(lang) }</span>
+                    <button type="button" class="line" onclick={clear_filter}>{ lang.say(Phrase::RecordedAll) }</button>
+                </p>
+            }
+            if rows.is_empty() {
+                <p>{ lang.say(Phrase::RecordedNoEvents) }</p>
+            }
+            <ol ref={list} tabindex="-1" aria-label={lang.say(Phrase::RecordedEvents)}>
+                { for rows.iter().enumerate().map(row) }
+            </ol>
+        </div>
+    }
+}
+
+/// Renders again when the playhead passes an event.
+#[hook]
+fn use_source_changes(page: &PageHandle) {
+    let (run, update) = (page.run.clone(), use_force_update());
+    use_effect_with((), move |()| {
+        let watched = run.clone();
+        let state = move || (watched.revision().sources, watched.source(|source| source.version()));
+        let rendered = Cell::new(state());
+        let painting = run.on_countdown(move || {
+            if rendered.replace(state()) != state() {
+                update.force_update();
+            }
+        });
+        move || drop(painting)
+    });
+}
+
+/// Scrolls only the list, so that the page stays where it is.
+fn reveal_current(list: &NodeRef) {
+    let Some(list) = list.cast::<HtmlElement>() else { return };
+    let Some(row) = list.query_selector("[aria-current]").ok().flatten() else { return };
+    let (outer, inner) = (list.get_bounding_client_rect(), row.get_bounding_client_rect());
+    let by = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
+    list.set_scroll_top(list.scroll_top() + by as i32);
+}
+
+fn row(page: &PageHandle, told: &Told, key: String, is_current: bool) -> Html {
+    let lang = page.lang;
+    // The end of its millisecond, so that the event has happened.
+    let at = Time(told.at_ms * 1_000 + 999);
+    let cause = |cause: &String| {
+        html! { <p class="cause">{ with_code(&Phrase::RecordedCause.with("what", cause).text(lang)) }</p> }
+    };
+    let proof = |Proof { file, number, text }: &Proof| {
+        html! { <p><span>{ format!("{file}:{number}") }</span>{ " " }<code>{ text.clone() }</code></p> }
+    };
+    let count = if told.lines.len() == 1 { Phrase::RecordedLine } else { Phrase::RecordedLines };
+    html! {
+        <li {key} aria-current={is_current.then_some("time")}>
+            { known_mark(told.known, Some(lang.say(told.known.phrase()))) }
+            <button type="button" onclick={page.on(move |page, _| page.run.go_to(at))}>{ told.clock.clone() }</button>
+            <div>
+                <p>{ with_code(&told.text) }</p>
+                { for told.because.iter().map(cause) }
+                if !told.lines.is_empty() {
+                    <details>
+                        <summary>{ count.with("count", told.lines.len() as u64).text(lang) }</summary>
+                        { for told.lines.iter().map(proof) }
+                    </details>
+                }
+            </div>
+        </li>
+    }
+}
+
+/// Shows the parts between backticks as code.
+fn with_code(text: &str) -> Html {
+    let part = |(index, part): (usize, &str)| match index % 2 {
+        0 => html! { { part.to_owned() } },
+        _ => html! { <code>{ part.to_owned() }</code> },
+    };
+    text.split('`').enumerate().map(part).collect()
 }

@@ -39,6 +39,11 @@ impl Reader {
         let moved = place != self.place;
         let (played, plays) = (self.playing, run.playing());
         (self.place, self.playing) = (place, plays);
+        if run.is_recorded() {
+            let scene = run.scene();
+            self.words = run.source(|source| source.verdict(&scene, ui.lang)).headline.text();
+            return;
+        }
         let now = now_ms();
         let (scene, lang) = (run.scene(), ui.lang);
         let words = run.look(|player| {

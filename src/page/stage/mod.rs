@@ -81,8 +81,8 @@ pub fn Stage(props: &StageProps) -> Html {
         <div class={classes!("ring", armed)} onmousemove={hovering} onmouseleave={leaving}
             onpointerdown={press.on(Press::down)} onpointermove={press.on(Press::moves)}
             onpointerup={press.on(Press::up)} onpointercancel={press.on(Press::cancel)}
-            onclick={on_click(props, ui, &press, false)} oncontextmenu={on_click(props, ui, &press, true)}
-            onkeydown={on_key(&props.on_monitor)} onfocusin={on_focus(ui)}>
+            onclick={on_click(props, run, ui, &press, false)} oncontextmenu={on_click(props, run, ui, &press, true)}
+            onkeydown={on_key(&props.on_monitor)} onfocusin={on_focus(run, ui)}>
             { Html::VRef(ring.element().clone().into()) }
             { press.line() }
             { tip(hover.filter(|_| ui.menu.is_none()), run, ring, ui.lang) }
@@ -91,8 +91,8 @@ pub fn Stage(props: &StageProps) -> Html {
 }
 
 /// A click on a message, a monitor or a link; one that asks for its menu is given `opens`.
-fn on_click(props: &StageProps, ui: &UiHandle, press: &Press, opens: bool) -> Callback<MouseEvent> {
-    let (ui, press) = (ui.clone(), press.clone());
+fn on_click(props: &StageProps, run: &RunHandle, ui: &UiHandle, press: &Press, opens: bool) -> Callback<MouseEvent> {
+    let (run, ui, press) = (run.clone(), ui.clone(), press.clone());
     let (on_monitor, on_link) = (props.on_monitor.clone(), props.on_link.clone());
     Callback::from(move |event: MouseEvent| {
         if press.takes_click() {
@@ -101,7 +101,9 @@ fn on_click(props: &StageProps, ui: &UiHandle, press: &Press, opens: bool) -> Ca
         let Some(target) = event.target_dyn_into::<Element>() else {
             return;
         };
-        if let Some(mon) = monitor_at(&target) {
+        if run.is_recorded() {
+            monitor_at(&target).filter(|_| !opens).into_iter().for_each(|mon| on_monitor.emit(mon));
+        } else if let Some(mon) = monitor_at(&target) {
             if opens {
                 event.prevent_default();
                 ui.dispatch(Change::Open(Menu::Monitor(mon)));
@@ -153,11 +155,12 @@ fn on_key(on_monitor: &Callback<MonId>) -> Callback<KeyboardEvent> {
     })
 }
 
-fn on_focus(ui: &UiHandle) -> Callback<FocusEvent> {
-    let ui = ui.clone();
+fn on_focus(run: &RunHandle, ui: &UiHandle) -> Callback<FocusEvent> {
+    let (run, ui) = (run.clone(), ui.clone());
     Callback::from(move |event: FocusEvent| {
         let target = event.target_dyn_into::<Element>();
-        if let Some(mon) = target.as_ref().and_then(monitor_at) {
+        // In a recording a press toggles the selection, so the focus that comes with it must not.
+        if let Some(mon) = target.as_ref().and_then(monitor_at).filter(|_| !run.is_recorded()) {
             ui.dispatch(Change::Select(Some(mon)));
         }
     })
@@ -200,6 +203,6 @@ fn tip(hover: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
     let (Some(told), Some(mark)) = (told, mark) else {
         return Html::default();
     };
-    let children = html! { <><p>{ line(&told.what) }</p><p>{ told.lands }<code>{ told.branches }</code></p></> };
+    let children = html! { <><p>{ line(&told.what) }</p><p>{ told.lands }</p></> };
     html! { <Tip at={(mark.x, mark.y, REACH + 4.0)}>{ children }</Tip> }
 }

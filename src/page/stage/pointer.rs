@@ -73,7 +73,7 @@ impl Press {
 
     /// It is pressed: a message stops where it is until it is let go.
     pub fn down(&self, event: &PointerEvent, at: (f32, f32)) {
-        if !event.is_primary() {
+        if !event.is_primary() || self.run.is_recorded() {
             return;
         }
         let message = self.message(event, at);

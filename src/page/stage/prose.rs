@@ -22,13 +22,14 @@ pub fn told(run: &RunHandle) -> Option<MonId> {
             _ => None,
         })
     };
-    let tells = run.tells_story();
+    let tells = run.tells_story() && !run.is_recorded();
     run.look(|player| first(&player.note().filter(|_| tells)?.text))
 }
 
 /// What the author says now.
 pub fn note(page: &PageHandle) -> Option<String> {
-    page.run.look(|player| player.note().map(|note| page.lang.told(&note.text).to_owned()))
+    let note = page.run.look(|player| player.note().map(|note| page.lang.told(&note.text).to_owned()));
+    note.filter(|_| !page.run.is_recorded())
 }
 
 pub fn view(page: &PageHandle, text: &str) -> Html {

@@ -9,7 +9,7 @@ use std::rc::{Rc, Weak};
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Look;
-use monscope_core::view::still::{overlay_of_story, overlays};
+use monscope_core::view::still::{OVERLAYS_FROM, overlay_of_story, overlays};
 use monscope_core::view::wording::{Lang, Phrase};
 use monscope_core::view::{Disc, FlyingMessage, Layout, Link, Moving, Point, Room, Scene, StagePicture};
 use wasm_bindgen::JsCast;
@@ -167,8 +167,7 @@ impl Ring {
 
     pub fn message(&self, id: u32) -> Option<FlyingMessage> {
         let state = self.0.state.borrow();
-        let marks = &state.moving.marks;
-        marks.iter().find(|mark| mark.id == id).copied()
+        state.moving.find(&self.0.run.scene(), id).copied()
     }
 
     /// Where a monitor stands, and the radius of its disc.
@@ -236,7 +235,7 @@ impl Inner {
             return;
         }
         // Countdowns go on between events, at their own pace.
-        let wanted = (run.look(|player| player.version()), scene.now, run.revision().shown);
+        let wanted = (run.source(|source| source.version()), scene.now, run.revision().shown);
         if state.drawn != Some(wanted) {
             state.drawn = Some(wanted);
             self.draw(&mut state, &scene, now);
@@ -262,7 +261,9 @@ impl Inner {
             at_now = Scene { now, ..(**scene).clone() };
             &at_now
         };
-        let picture = StagePicture::new(scene, &layout, state.lang);
+        let provenance = self.run.source(|source| source.provenance());
+        let picture = StagePicture::with_provenance(scene, &provenance, &layout, state.lang);
+        let is_recorded = self.run.is_recorded();
         let size = (layout.width, layout.height);
         let mut under = self.under.borrow_mut();
         if state.canvas.follow_screen() || state.canvas.size != size {
@@ -276,8 +277,9 @@ impl Inner {
         }
         under.back.show(picture.back);
         under.follows.show(picture.follows);
-        under.show(picture.links);
-        state.show_monitors(picture.discs, &self.over);
+        // A story keeps its controls few; its links stay clickable.
+        under.show(picture.links, if is_recorded || self.run.tells_story() { "img" } else { "button" });
+        state.show_monitors(picture.discs, &self.over, is_recorded);
     }
 
     /// The place of everything, made again only when the room or the monitors have changed.
@@ -292,6 +294,9 @@ impl Inner {
                 text: state.text,
                 clear: if self.alone.get() {
                     Vec::new()
+                } else if self.run.is_recorded() {
+                    // There is no legend of messages.
+                    overlays(width, false).into_iter().filter(|_| width >= OVERLAYS_FROM).take(1).collect()
                 } else if self.run.tells_story() {
                     overlay_of_story(width)
                 } else {
@@ -321,7 +326,7 @@ const fn halo(disc: f32) -> f32 {
 }
 
 impl State {
-    fn show_monitors(&mut self, discs: Vec<Disc>, over: &Element) {
+    fn show_monitors(&mut self, discs: Vec<Disc>, over: &Element, is_toggle: bool) {
         self.monitors.retain(|(id, monitor)| {
             let stays = discs.iter().any(|disc| disc.id == *id);
             if !stays {
@@ -340,6 +345,7 @@ impl State {
                 told: marked.told == Some(disc.id),
                 picked: marked.picked.contains(&disc.id),
                 stop: disc.id == stop,
+                is_toggle,
             };
             if let Some((_, monitor)) = self.monitors.iter_mut().find(|(id, _)| *id == disc.id) {
                 if monitor.changes_state(&disc) && !prefers_less_motion() {
@@ -369,6 +375,7 @@ struct Under {
 /// A link: what is seen of it, and a broad line that takes clicks.
 struct Wire {
     link: Option<Link>,
+    role: &'static str,
     element: Element,
     grip: Element,
     drawn: Drawn,
@@ -385,7 +392,7 @@ impl Under {
         Some(Self { back, links: Vec::new(), wires, follows: Drawn::new(&arrows)?, element })
     }
 
-    fn show(&mut self, links: Vec<Link>) {
+    fn show(&mut self, links: Vec<Link>, role: &'static str) {
         for gone in self.links.drain(links.len().min(self.links.len())..) {
             gone.element.remove();
         }
@@ -394,7 +401,7 @@ impl Under {
                 self.links.extend(Wire::new(&self.wires));
             }
             if let Some(wire) = self.links.get_mut(place) {
-                wire.show(link);
+                wire.show(link, role);
             }
         }
     }
@@ -403,12 +410,14 @@ impl Under {
 impl Wire {
     fn new(parent: &Element) -> Option<Self> {
         let element = svg(parent, "g", "wire")?;
-        set(&element, "role", "button");
         set(&element, "tabindex", "-1");
-        Some(Self { link: None, grip: svg(&element, "line", "grip")?, drawn: Drawn::new(&element)?, element })
+        Some(Self { link: None, role: "", grip: svg(&element, "line", "grip")?, drawn: Drawn::new(&element)?, element })
     }
 
-    fn show(&mut self, link: Link) {
+    fn show(&mut self, link: Link, role: &'static str) {
+        if std::mem::replace(&mut self.role, role) != role {
+            set(&self.element, "role", role);
+        }
         if self.link.as_ref() == Some(&link) {
             return;
         }
@@ -431,6 +440,8 @@ struct Marks {
     picked: bool,
     /// Does the Tab key stop at it?
     stop: bool,
+    /// A press selects it, and opens no menu.
+    is_toggle: bool,
 }
 
 struct Monitor {
@@ -449,7 +460,6 @@ impl Monitor {
         set(&element, "data-mon", &id.0.to_string());
         let button = svg(&element, "g", "disc-button")?;
         set(&button, "role", "button");
-        set(&button, "aria-haspopup", "menu");
         let rings = [svg(&button, "circle", "grip")?, svg(&button, "circle", "halo-ring")?];
         let disc = Drawn::new(&button)?;
         let words = svg(&element, "g", "")?;
@@ -468,22 +478,39 @@ impl Monitor {
         if before.is_some_and(|(shown, with)| *shown == disc && *with == marks) {
             return;
         }
+        // Usually only a countdown has changed, and each attribute that is set costs a style recalculation.
+        if before.is_none_or(|(_, with)| *with != marks) {
+            self.mark(marks);
+        }
+        if before.is_none_or(|(shown, _)| shown.name != disc.name) {
+            set(&self.button, "aria-label", &disc.name);
+        }
+        if before.is_none_or(|(shown, _)| (shown.at, shown.r) != (disc.at, disc.r)) {
+            let ((x, y), r): (Point, _) = (disc.at, disc.r + halo(disc.r));
+            for ring in &self.rings {
+                for (name, value) in [("cx", x), ("cy", y), ("r", r)] {
+                    set(ring, name, &tenths(value));
+                }
+            }
+        }
+        self.disc.show(disc.shapes.clone());
+        self.label.show(disc.words.clone());
+        self.shown = Some((disc, marks));
+    }
+
+    fn mark(&self, marks: Marks) {
         let mut class = String::from("mon");
         let classes = [(" selected", marks.selected), (" told", marks.told), (" picked", marks.picked)];
         for (name, holds) in classes {
             class.push_str(if holds { name } else { "" });
         }
         set(&self.element, "class", &class);
-        set(&self.button, "aria-label", &disc.name);
         set(&self.button, "tabindex", if marks.stop { "0" } else { "-1" });
-        let ((x, y), r): (Point, _) = (disc.at, disc.r + halo(disc.r));
-        for ring in &self.rings {
-            for (name, value) in [("cx", x), ("cy", y), ("r", r)] {
-                set(ring, name, &tenths(value));
-            }
-        }
-        self.disc.show(disc.shapes.clone());
-        self.label.show(disc.words.clone());
-        self.shown = Some((disc, marks));
+        let ((name, value), other) = match marks.is_toggle {
+            true => (("aria-pressed", if marks.selected { "true" } else { "false" }), "aria-haspopup"),
+            false => (("aria-haspopup", "menu"), "aria-pressed"),
+        };
+        set(&self.button, name, value);
+        let _ = self.button.remove_attribute(other);
     }
 }

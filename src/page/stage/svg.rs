@@ -1,6 +1,7 @@
 //! Lines of text and the shapes of messages as nodes.
 
 use monscope_core::mon::State;
+use monscope_core::view::Known;
 use monscope_core::view::draw::glyph::{Glyph, Paint};
 use monscope_core::view::wording::{Line, Role, Run};
 use yew::prelude::*;
@@ -39,5 +40,18 @@ pub const fn state_class(state: State) -> &'static str {
         State::Electing => "st-electing",
         State::Leader => "st-leader",
         State::Peon => "st-peon",
+    }
+}
+
+/// The mark for observed, inferred or unknown. Without a `label`, the text beside it must name it.
+pub fn known_mark(known: Known, label: Option<&'static str>) -> Html {
+    let class = match known {
+        Known::InLog => "observed",
+        Known::Concluded => "inferred",
+        Known::Unknown => "unknown",
+    };
+    html! {
+        <span class={classes!("known-mark", class)} role={label.map(|_| "img")} aria-label={label} title={label}
+            aria-hidden={label.is_none().then_some("true")}></span>
     }
 }

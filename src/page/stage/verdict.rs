@@ -35,5 +35,6 @@ pub fn view(v: &Verdict, note: Option<&str>, lang: Lang) -> Html {
 
 /// The headline and its details for the current instant.
 pub fn current(page: &crate::page::state::PageHandle) -> Verdict {
-    monscope_core::view::verdict(&page.run.scene(), page.run.now(), page.lang)
+    let scene = page.run.scene();
+    page.run.source(|source| source.verdict(&scene, page.lang))
 }

@@ -4,11 +4,11 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::sim::EventId;
 use monscope_core::view::draw::svg::tenths;
-use monscope_core::view::still;
 use monscope_core::view::still::Window;
-use monscope_core::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_ONE};
-use monscope_core::view::timeline::{Facts, Family, Folding, Room, Scale, Strip, facts_of};
+use monscope_core::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
+use monscope_core::view::timeline::{Facts, Family, Folding, Room, Scale, Strip, Style};
 use monscope_core::view::wording::Lang;
+use monscope_core::view::{Source, still};
 use web_sys::{Element, HtmlElement};
 
 use crate::page::browser::{put_at, zoom_of};
@@ -20,6 +20,27 @@ const LIVE: f32 = 300.0;
 
 /// While time passes, the strip grows in steps of so many pixels.
 const GROWS: f32 = 3.0;
+
+/// Below these heights in pixels, the timeline shows only lanes and waits, and only lanes.
+const MIN_FULL_HEIGHT: f32 = 90.0;
+const MIN_COMPACT_HEIGHT: f32 = 52.0;
+
+/// A scale that fits everything is chosen for a multiple of this width in pixels, so that it rarely changes.
+const FIT_STEP: i64 = 48;
+
+/// Where the playhead is while a question is open, at most, as a part of the width.
+const QUESTION_POSITION: f32 = 0.45;
+
+/// What the page asks of the timeline.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Mode {
+    pub presents: bool,
+    pub tells_story: bool,
+    /// A question is open.
+    pub is_locked: bool,
+    /// The playhead is being dragged, so the view must not move.
+    pub is_dragged: bool,
+}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Viewport {
@@ -42,16 +63,20 @@ struct Painted {
     /// Playback repaints only the recent part, which can leave a centred label stale. Pausing repaints everything.
     playing: bool,
     kin: Option<EventId>,
+    style: Style,
+    is_locked: bool,
 }
 
 pub(super) struct Board {
     facts: Facts,
     /// Which run the facts are of.
-    version: Option<(u32, u32)>,
+    version: Option<((u32, u32), u32)>,
     pub view: Viewport,
     follows: bool,
     now: Time,
-    pub(super) bare: bool,
+    /// Whether all of a recording stays in view when the size or the scale changes.
+    is_fitted: bool,
+    mode: Mode,
     text: f32,
     parts: Parts,
     painted: Option<Painted>,
@@ -68,6 +93,10 @@ pub(super) struct Parts {
     pub(super) head: Marker,
     /// What makes pale what lies after it.
     pub(super) after: Marker,
+    /// What hides the future while a question is open.
+    pub(super) cover: Marker,
+    /// Tells the style sheet where the lanes begin and end.
+    pub(super) margins: Marker,
     /// What is played again and again.
     pub(super) section: Marker,
     /// The ring round the event whose family stands out.
@@ -111,6 +140,10 @@ fn stretch(element: &HtmlElement, x: f32, width: f32) {
     }
 }
 
+fn set_length(element: &HtmlElement, property: &str, length: f32) {
+    let _ = element.style().set_property(property, &(tenths(length) + "px"));
+}
+
 impl Board {
     pub(super) fn new(lang: Lang, parts: Parts) -> Self {
         Self {
@@ -119,7 +152,8 @@ impl Board {
             view: Viewport { real_time: false, zoom: ZOOM_ONE, left: 0 },
             follows: true,
             now: Time::ZERO,
-            bare: false,
+            is_fitted: false,
+            mode: Mode::default(),
             text: 0.9,
             parts,
             painted: None,
@@ -142,9 +176,8 @@ impl Board {
         self.stale();
     }
 
-    /// Takes the sizes of its two canvases, in CSS pixels. `bare`: lanes only.
-    pub(super) fn set_sizes(&mut self, lanes: (f32, f32), whole: (f32, f32), bare: bool) {
-        self.bare = bare;
+    /// Takes the sizes of its two canvases, in CSS pixels.
+    pub(super) fn set_sizes(&mut self, lanes: (f32, f32), whole: (f32, f32)) {
         (self.parts.lanes.size, self.parts.whole.size) = (lanes, whole);
         self.stale();
     }
@@ -154,83 +187,117 @@ impl Board {
         self.whole_painted = None;
     }
 
-    pub(super) fn strip<'a>(&'a self, player: &'a Player) -> Strip<'a> {
-        let (width, height) = self.parts.lanes.size;
-        let room = Room { width, height, text: self.text, bare: self.bare };
-        let scale = self.scale(player);
-        Strip::new(player, &self.facts, scale, self.view.left, room, self.lang)
+    pub(super) const fn set_mode(&mut self, mode: Mode) {
+        self.mode = mode;
     }
 
-    /// What a picture has to show to look like the strip, and how wide it is then; `None`: there are lanes only.
-    pub(super) fn seen(&self) -> Option<(Window, f32)> {
+    fn is_bare(&self) -> bool {
+        self.parts.lanes.size.1 < MIN_COMPACT_HEIGHT
+    }
+
+    fn style(&self) -> Style {
+        match self.parts.lanes.size.1 {
+            _ if self.facts.is_recorded() || self.is_bare() => Style::Full,
+            _ if self.mode.presents => Style::Bar,
+            ..MIN_FULL_HEIGHT => Style::Compact,
+            _ => Style::Full,
+        }
+    }
+
+    /// Whether it always shows the whole run, and cannot be zoomed.
+    fn is_overview(&self) -> bool {
+        self.is_bare() || self.style() != Style::Full
+    }
+
+    /// Whether it shows messages and marks, which can be selected.
+    pub(super) fn has_events(&self) -> bool {
+        !self.is_overview() && !self.facts.is_recorded()
+    }
+
+    pub(super) fn strip<'a>(&'a self, source: &'a dyn Source) -> Strip<'a> {
+        let (width, height) = self.parts.lanes.size;
+        let room = Room { width, height, text: self.text, bare: self.is_bare() };
+        let strip = Strip::new(source, &self.facts, self.scale(source), self.view.left, room, self.lang);
+        strip.styled(self.style()).hiding_forecast(self.mode.is_locked)
+    }
+
+    /// What an image must show to match the timeline, and its width. `None` if the timeline is only an overview.
+    fn seen(&self) -> Option<(Window, f32)> {
         let Viewport { real_time, zoom, left } = self.view;
         let window = Window { real_time, zoom, left: Some(left) };
-        (!self.bare && self.width() > 0.0).then(|| (window, still::width(self.width())))
+        (!self.is_overview() && self.width() > 0.0).then(|| (window, still::width(self.width())))
     }
 
     pub(super) fn width(&self) -> f32 {
         self.parts.lanes.size.0
     }
 
-    fn scale<'a>(&'a self, player: &Player) -> Scale<'a> {
-        let until = player.known_until();
-        Scale::new(self.facts.folding(), !self.view.real_time, self.view.zoom, until)
+    fn scale<'a>(&'a self, source: &dyn Source) -> Scale<'a> {
+        match self.style() {
+            Style::Full => Scale::new(self.facts.folding(), !self.view.real_time, self.view.zoom, source.end()),
+            Style::Compact | Style::Bar => Scale::of_waits(self.facts.folding(), self.view.zoom, source.end()),
+        }
     }
 
     // -- moving
 
     /// Changes the scale; the present keeps its place, if it is in sight.
-    pub(super) fn set_real_time(&mut self, player: &Player, real_time: bool) {
+    pub(super) fn set_real_time(&mut self, source: &dyn Source, real_time: bool) {
         if self.view.real_time != real_time {
             self.view.real_time = real_time;
             self.view.zoom = ZOOM_ONE;
-            self.show(player, player.now(), 0.6);
+            self.is_fitted = self.facts.is_recorded();
+            self.show(source, source.now(), 0.6);
         }
     }
 
     /// Closer (by more than 1000 thousandths) or further away; what is at `x` stays there.
-    pub(super) fn zoom(&mut self, player: &Player, x: f32, by_milli: u64) {
-        let at = self.strip(player).time(x);
-        let fit = self.fitting(player);
+    pub(super) fn zoom(&mut self, source: &dyn Source, x: f32, by_milli: u64) {
+        let at = self.strip(source).time(x);
+        let fit = self.fitting(source);
         self.view.zoom = (self.view.zoom * by_milli / 1_000).min(ZOOM_MAX).max(fit);
-        self.view.left = self.scale(player).x(at) - (x * SUB as f32) as i64;
-        self.keep_within(player);
+        self.is_fitted = self.facts.is_recorded() && self.view.zoom == fit;
+        self.view.left = self.scale(source).x(at) - (x * SUB as f32) as i64;
+        self.keep_within(source);
     }
 
-    pub(super) fn fit(&mut self, player: &Player) {
-        self.view.zoom = self.fitting(player);
+    pub(super) fn fit(&mut self, source: &dyn Source) {
+        self.view.zoom = self.fitting(source);
         self.view.left = 0;
         self.follows = true;
+        self.is_fitted = self.facts.is_recorded();
     }
 
-    fn fitting(&self, player: &Player) -> u64 {
-        let (squeezed, until) = (!self.view.real_time, player.known_until());
-        Scale::fitting(self.facts.folding(), squeezed, self.width() - 8.0, until)
+    fn fitting(&self, source: &dyn Source) -> u64 {
+        let (squeezed, until) = (!self.view.real_time, source.end());
+        let fit = if self.facts.is_recorded() { Scale::filling } else { Scale::fitting };
+        fit(self.facts.folding(), squeezed, self.width() - 8.0, until)
     }
 
-    pub(super) fn pan(&mut self, player: &Player, by: f32) {
+    pub(super) fn pan(&mut self, source: &dyn Source, by: f32) {
         self.view.left += (by * SUB as f32) as i64;
-        self.keep_within(player);
-        self.follows = self.sees(player);
+        self.keep_within(source);
+        self.follows = self.sees(source);
     }
 
-    fn sees(&self, player: &Player) -> bool {
-        let x = self.strip(player).x(player.now());
+    fn sees(&self, source: &dyn Source) -> bool {
+        let x = self.strip(source).x(source.now());
         x >= 0.0 && x <= self.width()
     }
 
-    fn keep_within(&mut self, player: &Player) {
-        let end = self.scale(player).x(player.known_until());
+    fn keep_within(&mut self, source: &dyn Source) {
+        let end = self.scale(source).x(source.end());
         let window = (self.width() * SUB as f32) as i64;
-        self.view.left = self.view.left.min(end - window / 2).max(0);
+        let shown = if self.facts.is_recorded() { window - 8 * SUB } else { window / 2 };
+        self.view.left = self.view.left.min(end - shown).max(0);
     }
 
     /// Brings an instant to a part of the width.
-    pub(super) fn show(&mut self, player: &Player, at: Time, part: f32) {
-        let x = self.scale(player).x(at);
+    pub(super) fn show(&mut self, source: &dyn Source, at: Time, part: f32) {
+        let x = self.scale(source).x(at);
         self.view.left = x - (self.width() * part * SUB as f32) as i64;
-        self.keep_within(player);
-        self.follows = self.sees(player);
+        self.keep_within(source);
+        self.follows = self.sees(source);
     }
 
     pub(super) const fn follow(&mut self) {
@@ -239,6 +306,7 @@ impl Board {
 
     /// Lets the family of an event stand out, or none.
     pub(super) fn set_kin(&mut self, player: &Player, event: Option<EventId>) {
+        let event = event.filter(|_| self.has_events());
         if self.kin.as_ref().map(|(id, _)| *id) != event {
             self.kin = event.map(|id| (id, Family::of(player, id)));
         }
@@ -252,91 +320,139 @@ impl Board {
         if lanes.follow_screen() | whole.follow_screen() {
             self.stale();
         }
-        run.look(|player| {
-            self.learn(player, (run.revision().loads, player.forks()));
-            self.go_along(player, run.playing());
+        let revision = run.revision();
+        let version = ((revision.loads, revision.sources), run.look(Player::forks));
+        run.source(|source| {
+            self.learn(source, version);
+            self.go_along(source, run.playing());
             // Canvases first: where the page paints them they ask for fonts, and wait for every change before that.
-            self.paint(player, run.playing());
-            self.paint_whole(player);
-            self.place_markers(player, run.section());
+            self.paint(source, run.playing());
+            self.paint_whole(source);
+            self.place_markers(source, run);
         });
+        run.set_timeline_view(self.seen());
     }
 
-    fn learn(&mut self, player: &Player, version: (u32, u32)) {
+    fn learn(&mut self, source: &dyn Source, version: ((u32, u32), u32)) {
         if self.version != Some(version) {
+            self.facts = source.new_facts();
             if self.version.is_none_or(|known| known.0 != version.0) {
                 self.view.left = 0;
                 self.view.zoom = ZOOM_ONE;
                 self.follows = true;
+                self.is_fitted = self.facts.is_recorded();
+                self.now = Time::ZERO;
             }
             self.version = Some(version);
-            self.facts = facts_of(player);
+
             self.kin = None;
             self.stale();
         }
-        self.facts.read(player);
+        source.update_facts(&mut self.facts);
     }
 
     /// Keeps the present in sight: page by page, so that nothing has to be painted anew at every frame.
-    fn go_along(&mut self, player: &Player, playing: bool) {
+    fn go_along(&mut self, source: &dyn Source, playing: bool) {
         let width = self.width();
         if width <= 0.0 {
             return;
         }
-        if self.bare {
-            self.fit(player);
-        }
-        let now = player.now();
+        let now = source.now();
         let moved = std::mem::replace(&mut self.now, now) != now;
-        let x = self.strip(player).x(now);
-        if self.follows && moved && !self.bare {
-            let most = if playing { width * 0.92 } else { width };
+        if self.is_fitted || self.is_bare() && self.facts.is_recorded() {
+            self.fit(source);
+        } else if self.is_overview() {
+            if !self.mode.is_dragged {
+                self.fit_overview(source);
+            }
+            return;
+        }
+        let x = self.strip(source).x(now);
+        if self.follows && moved {
+            let most = if playing && !self.facts.is_recorded() { width * 0.92 } else { width };
             if x > most || x < 0.0 {
                 let part = match x {
                     x if x < 0.0 => 0.5,
-                    _ if playing => 0.6,
+                    _ if playing || self.mode.tells_story => 0.6,
                     _ => 0.85,
                 };
-                self.show(player, now, part);
+                self.show(source, now, part);
             }
+            if !self.mode.is_dragged {
+                self.view.left = self.view.left.max(self.scale(source).x(self.first_shown(now)));
+            }
+        }
+        let x = self.strip(source).x(now);
+        if self.mode.is_locked && !(0.0..=width * QUESTION_POSITION).contains(&x) {
+            self.view.left = (self.scale(source).x(now) - (width * QUESTION_POSITION) as i64 * SUB).max(0);
         }
     }
 
-    fn place_markers(&mut self, player: &Player, section: Option<(Time, Time)>) {
-        let (width, now) = (self.width(), player.now());
-        let strip = self.strip(player);
+    /// A story that has moved on from the first election leaves it out.
+    fn first_shown(&self, now: Time) -> Time {
+        let is_past = |end: &Time| self.facts.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
+        self.facts.startup_end().filter(|end| self.mode.tells_story && is_past(end)).unwrap_or_default()
+    }
+
+    /// Fits the run into the width, including a wait that has not ended.
+    fn fit_overview(&mut self, source: &dyn Source) {
+        let (from, pending) = (self.first_shown(source.now()), self.facts.waits().last().map(|wait| wait.to));
+        let (to, width) = match self.mode.is_locked {
+            true => (source.now(), self.width() * QUESTION_POSITION),
+            false => (source.end().max(pending.unwrap_or_default()), self.width() - 8.0),
+        };
+        self.view.zoom = ZOOM_ONE;
+        let scale = self.scale(source);
+        let needed = ((scale.x(to) - scale.x(from)) / SUB / FIT_STEP + 1) * FIT_STEP;
+        self.view.zoom = (width.max(1.0) as u64 * ZOOM_ONE / needed.max(1) as u64).clamp(ZOOM_MIN, ZOOM_ONE);
+        self.view.left = self.scale(source).x(from);
+    }
+
+    fn place_markers(&mut self, source: &dyn Source, run: &RunHandle) {
+        let ((width, height), now) = (self.parts.lanes.size, source.now());
+        let strip = self.strip(source);
+        let heights = strip.heights();
         let x = strip.x(now).min(width + 20.0).max(-20.0);
-        let is_known = player.known_until() > now;
-        let section = section.map(|(from, to)| {
+        let fades_future = source.end() > now && !self.facts.is_recorded();
+        let section = run.section().map(|(from, to)| {
             let x = strip.x(from).max(-4.0);
             (x, (strip.x(to).min(width + 4.0) - x).max(1.0))
         });
         let spot = self.kin.as_ref().and_then(|(id, _)| {
-            let event = player.known_event(*id)?;
-            let (x, y) = (strip.x(event.at), strip.heights().lane(event.mon?));
-            (x > -20.0 && x < width + 20.0 && !self.bare).then_some((x, y))
+            let (at, mon) = run.look(|player| player.known_event(*id).map(|event| (event.at, event.mon)))?;
+            let (x, y) = (strip.x(at), heights.lane(mon?));
+            (x > -20.0 && x < width + 20.0).then_some((x, y))
         });
+        self.parts.margins.show(Some((heights.top, height - heights.bottom)), |strip, top, bottom| {
+            set_length(strip, "--above-lanes", top);
+            set_length(strip, "--below-lanes", bottom);
+        });
+        if self.mode.is_locked || !run.playing() {
+            self.parts.cover.show(Some(((x + 1.0).max(0.0), 0.0)), |cover, x, _| set_length(cover, "left", x));
+        }
         self.parts.head.show(Some((x, 0.0)), stretch);
-        self.parts.after.show(is_known.then_some((x, 0.0)), stretch);
+        self.parts.after.show(fades_future.then_some((x, 0.0)), stretch);
         self.parts.section.show(section, stretch);
         self.parts.spot.show(spot, put_at);
     }
 
-    fn paint(&mut self, player: &Player, playing: bool) {
+    fn paint(&mut self, source: &dyn Source, playing: bool) {
         let canvas = &self.parts.lanes;
         if canvas.size.0 <= 0.0 {
             return;
         }
-        let strip = self.strip(player);
+        let strip = self.strip(source);
         let wanted = Painted {
             view: self.view,
             size: canvas.size,
             moved: self.facts.moved(),
             known: self.facts.upto(),
-            until: player.known_until(),
+            until: source.end(),
             dense: strip.ends_dense(),
             playing,
             kin: self.kin.as_ref().map(|(id, _)| *id),
+            style: self.style(),
+            is_locked: self.mode.is_locked,
         };
         let width = canvas.size.0;
         let from = match &self.painted {
@@ -358,7 +474,7 @@ impl Board {
             return;
         }
         let from = from.max(0.0);
-        let mut shapes = strip.picture(from, width).shapes(self.kin.is_some());
+        let mut shapes = strip.draw(from, width, self.kin.is_some());
         if let Some((_, family)) = &self.kin {
             shapes.extend(strip.family(family, from, width).shapes(false));
         }
@@ -367,18 +483,18 @@ impl Board {
     }
 
     /// The whole run in real time, and the frame round what is in sight.
-    fn paint_whole(&mut self, player: &Player) {
+    fn paint_whole(&mut self, source: &dyn Source) {
         let canvas = &self.parts.whole;
         if canvas.size.0 <= 0.0 {
             return;
         }
         // It grows in steps, so that it isn't painted anew for every event.
-        let until = player.known_until().0.max(1_000_000);
+        let until = source.end().0.max(1_000_000);
         let step = until.next_power_of_two() / 16;
-        let room_for = Time(until.next_multiple_of(step.max(1_000_000)));
+        let is_recorded = self.facts.is_recorded();
+        let room_for = Time(if is_recorded { until } else { until.next_multiple_of(step.max(1_000_000)) });
         let (width, height) = canvas.size;
-        let zoom = Scale::fitting(self.facts.folding(), false, width, room_for);
-        let scale = Scale::new(self.facts.folding(), false, zoom, room_for);
+        let scale = whole_scale(&self.facts, width, room_for);
         let x = |at| scale.x(at) as f32 / SUB as f32;
         let wanted = (room_for, canvas.size, x(Time(until)) as i32);
         let from = match self.whole_painted {
@@ -388,13 +504,13 @@ impl Board {
         // Pixel by pixel: nothing changes there but at its end.
         if from != wanted.2 {
             let room = Room { width, height, text: self.text, bare: true };
-            let strip = Strip::new(player, &self.facts, scale, 0, room, self.lang);
+            let strip = Strip::new(source, &self.facts, scale, 0, room, self.lang);
             let from = (from.max(2) - 2) as f32;
             let shapes = strip.picture(from, width).shapes(false);
             canvas.paint(&shapes, (from, width));
             self.whole_painted = Some(wanted);
         }
-        let strip = self.strip(player);
+        let strip = self.strip(source);
         let (from, to) = (strip.time(0.0), strip.time(self.width()));
         let placed = (x(from), (x(to) - x(from)).max(4.0));
         self.parts.frame.show(Some(placed), stretch);
@@ -402,8 +518,11 @@ impl Board {
 
     pub(super) fn time_of_whole(&self, x: f32) -> Option<Time> {
         let (room_for, (width, _), _) = self.whole_painted?;
-        let zoom = Scale::fitting(self.facts.folding(), false, width, room_for);
-        let scale = Scale::new(self.facts.folding(), false, zoom, room_for);
-        Some(scale.time((x * SUB as f32) as i64))
+        Some(whole_scale(&self.facts, width, room_for).time((x * SUB as f32) as i64))
     }
+}
+
+fn whole_scale(facts: &Facts, width: f32, end: Time) -> Scale<'_> {
+    let fit = if facts.is_recorded() { Scale::filling } else { Scale::fitting };
+    Scale::new(facts.folding(), false, fit(facts.folding(), false, width, end), end)
 }

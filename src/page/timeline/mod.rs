@@ -1,6 +1,6 @@
-//! The strip of time: a lane a monitor on a canvas, the playhead over it, and the whole run below.
+//! The timeline: a lane for each monitor on a canvas, the playhead over it, and an overview of the whole run below.
 //!
-//! yew knows one element of it; `pointer` moves and paints what is inside, as pointer, keys and time want it.
+//! yew renders the markup. `canvas` paints and moves the parts between renders, and `pointer` handles input.
 
 mod canvas;
 mod pinch;
@@ -8,45 +8,19 @@ mod pointer;
 
 use std::rc::Rc;
 
-use web_sys::Element;
+use monscope_core::mon::MonId;
+use monscope_core::view::log::short_name;
+use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::state::{RunHandle, UiHandle};
-use pointer::Hands;
-pub use pointer::seen;
+use super::state::{PageHandle, use_page};
+use pointer::{Hands, Watches};
 
-/// Takes every change of the page, with what is true at that instant, in words.
-pub type Update = Rc<dyn Fn(&UiHandle, &str)>;
+/// With more lanes there is no room for their names.
+const MAX_LABELLED_LANES: usize = 10;
 
-/// Fills the strip's element. It goes on as long as what is given back is kept.
-pub fn begin(element: &Element, run: &RunHandle, ui: &UiHandle) -> Option<Update> {
-    let (hands, watches) = Hands::begin(element, run.clone(), ui.clone())?;
-    Some(Rc::new(move |ui: &UiHandle, verdict: &str| {
-        let _as_long_as_this = &watches;
-        hands.update(ui.clone(), verdict);
-    }))
-}
-
-/// Keeps the strip in its element up to date, once it is there. `verdict`: what is true at the present instant.
-#[hook]
-fn use_strip(run: &RunHandle, ui: &UiHandle, element: &NodeRef, verdict: String) {
-    let kept = use_mut_ref(|| None::<(Element, Update)>);
-    let (run, ui, element) = (run.clone(), ui.clone(), element.clone());
-    use_effect(move || {
-        let mut kept = kept.borrow_mut();
-        let element = element.cast::<Element>();
-        // It may go, and come anew.
-        if kept.as_ref().map(|(element, _)| element) != element.as_ref() {
-            *kept = element.and_then(|element| {
-                let update = begin(&element, &run, &ui)?;
-                Some((element, update))
-            });
-        }
-        if let Some((_, update)) = &*kept {
-            update(&ui, &verdict);
-        }
-    });
-}
+/// Longer names do not fit beside the lanes with `mon.` in front.
+const MAX_FULL_NAME_CHARS: usize = 5;
 
 #[derive(PartialEq, Properties)]
 pub struct TimelineProps {
@@ -54,14 +28,64 @@ pub struct TimelineProps {
     pub tick: u32,
     /// The headline at the current instant, for screen readers.
     pub verdict: String,
-    /// Drawn over the lanes, from the playhead to their right edge.
+    /// Drawn over the lanes and the axis, from the playhead to their right edge.
     pub cover: Html,
 }
 
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
-    let page = super::state::use_page();
+    let page = use_page();
     let strip = use_node_ref();
-    use_strip(&page.run, &page.ui, &strip, props.verdict.clone());
-    html! { <div class="strip" ref={strip}></div> }
+    let hands = use_mut_ref(|| None::<(Rc<Hands>, Watches)>);
+    {
+        let (page, strip, verdict) = (page.clone(), strip.clone(), props.verdict.clone());
+        use_effect(move || {
+            let mut hands = hands.borrow_mut();
+            if hands.is_none() {
+                *hands = strip.cast().and_then(|strip| Hands::begin(&strip, page.run.clone(), page.ui.clone()));
+            }
+            if let Some((hands, _)) = &*hands {
+                hands.update(page.ui.clone(), &verdict);
+            }
+        });
+    }
+    let revision = page.run.revision();
+    let names = use_memo((revision.loads, revision.sources, page.selected), |_| names(&page));
+    let is_locked = is_locked(&page.run);
+    html! {
+        <div class={classes!("strip", is_locked.then_some("locked"))} ref={strip}>
+            <ul class="names" aria-hidden="true">{ (*names).clone() }</ul>
+            <div class="track">
+                <div class="lanes" tabindex="0" role="slider" aria-valuemin="0"
+                    aria-label={page.lang.say(Phrase::StripLabel)} aria-disabled={is_locked.then_some("true")}>
+                    <canvas></canvas>
+                    <div class="section" hidden=true></div>
+                    <div class="spot" hidden=true></div>
+                    <div class="after" hidden=true></div>
+                    <div class="playhead"><i></i></div>
+                </div>
+                <div class="covered">{ props.cover.clone() }</div>
+            </div>
+            <div class="whole" aria-hidden="true"><canvas></canvas><div class="frame"></div></div>
+            <div class="tip" hidden=true></div>
+        </div>
+    }
+}
+
+/// While a question is open, moving in time could reveal its answer.
+fn is_locked(run: &super::state::RunHandle) -> bool {
+    !run.is_recorded() && run.question_open()
+}
+
+fn names(page: &PageHandle) -> Html {
+    let scene = page.run.scene();
+    let name = |id: MonId, name: &str| match name.len() {
+        ..=MAX_FULL_NAME_CHARS => ["mon.", name].concat(),
+        _ if page.run.is_recorded() => name.to_owned(),
+        _ => page.run.look(|player| short_name(player, id)),
+    };
+    let monitors = scene.monitors.iter().filter(|_| scene.monitors.len() <= MAX_LABELLED_LANES);
+    monitors
+        .map(|mon| html! { <li class={(page.selected == Some(mon.id)).then_some("sel")}>{ name(mon.id, &mon.name) }</li> })
+        .collect()
 }

@@ -11,7 +11,7 @@ use crate::scenario::Note;
 use crate::view::draw::film::{Act, Film, Track};
 use crate::view::draw::text_width::wrapped;
 use crate::view::draw::{Form, Pen, Point, Shape, Type, glyph};
-use crate::view::stage::in_motion::{Moving, QUEUE_STEP};
+use crate::view::stage::in_motion::{Moving, Queue};
 use crate::view::still::{HEAD, room_of, title};
 use crate::view::wording::Line;
 use crate::view::{Layout, Room, Scene, StagePicture, gather, note, verdict};
@@ -64,7 +64,7 @@ pub(super) struct Recorder<'a> {
     /// By kind, as the page draws them, and in the order in which they were sent.
     flown: BTreeMap<(Kind, u32), Flown>,
     /// When messages of a kind are held at a place, whichever of a queue is there just then.
-    held: BTreeMap<(u32, u32, Kind), (Vec<Shape>, Seen)>,
+    held: BTreeMap<(u32, u32, Kind, Queue), (Vec<Shape>, Seen)>,
     /// The timers, by the place of their monitor and their colour.
     timers: BTreeMap<(u32, u32, &'static str), (f32, Steps<f32>)>,
     /// The instant of the note that is shown.
@@ -183,9 +183,12 @@ impl<'a> Recorder<'a> {
     /// Which messages are held from this step on.
     fn hold(&mut self, step: usize) {
         for mark in self.moving.marks.iter().filter(|mark| mark.held) {
-            let key = (mark.x.to_bits(), mark.y.to_bits(), mark.kind);
-            // Its ground ends where that of the next one begins; their epochs would lie one over the other.
-            let glyph = || message(mark.kind, self.moving.scale, QUEUE_STEP / 2.0, None);
+            let key = (mark.x.to_bits(), mark.y.to_bits(), mark.kind, mark.queue);
+            let glyph = || {
+                let mut shapes = message(mark.kind, self.moving.scale, 10.5, None);
+                shapes.extend(mark.queue.label((0.0, 0.0), self.moving.scale));
+                shapes
+            };
             let (_, seen) = self.held.entry(key).or_insert_with(|| (glyph(), Vec::new()));
             match seen.last_mut().filter(|last| last.end >= step) {
                 Some(last) => last.end = step + 1,
@@ -233,7 +236,7 @@ impl<'a> Recorder<'a> {
                 acts.push(Act::RunsDown(circle, Track::new(values, 0.05)));
             }
         }
-        for ((x, y, _), (shapes, seen)) in self.held {
+        for ((x, y, ..), (shapes, seen)) in self.held {
             let at = [f32::from_bits(x), f32::from_bits(y)];
             let stays = |steps: Range<usize>| Track(vec![(time(steps.start), at), (time(steps.end), at)]);
             acts.extend(seen.into_iter().map(|steps| Act::Moves(shapes.clone(), stays(steps))));

@@ -1,33 +1,20 @@
-//! A run that real monitors logged, for the same stage and strip as a simulated one. What is only concluded is hatched,
-//! and what nobody knows is dotted, with a question mark.
+//! Analysed logs, with the released API for drawing them. The page plays them as a [`Recording`].
 
 mod overview;
 mod scene;
-mod story;
+pub(super) mod story;
 mod strip;
 
+pub use super::source::{Known, Told};
 pub use overview::Overview;
-pub use story::Told;
 pub use strip::{RecordedStrip, Window};
 
-use serde::Serialize;
-
+use super::{Direction, Recording};
 use crate::diagnosis;
 use crate::input::logs::{Instant, Run, Sure};
 use crate::input::{Evidence, Input};
-use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{MonId, Time};
-use crate::text::Phrase;
-use crate::view::timeline::Facts;
-
-/// How something is known, as a look.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Known {
-    InLog,
-    Concluded,
-    Unknown,
-}
+use crate::text::Lang;
 
 impl From<Sure> for Known {
     fn from(sure: Sure) -> Self {
@@ -39,26 +26,12 @@ impl From<Sure> for Known {
     }
 }
 
-impl Known {
-    const fn phrase(self) -> Phrase {
-        match self {
-            Self::InLog => Phrase::RecordedInLog,
-            Self::Concluded => Phrase::RecordedConcluded,
-            Self::Unknown => Phrase::RecordedUnknown,
-        }
-    }
-}
-
-/// What logs tell, ready to be looked at. Its time begins with the first line.
+/// Time starts at the first line of the logs.
 #[derive(Debug)]
 pub struct Recorded {
     run: Run,
-    /// Who stands where on the stage: places in [`Run::monitors`], by rank.
-    mons: Vec<usize>,
-    begin: Instant,
-    end: Time,
-    facts: Facts,
-    story: Vec<story::Entry>,
+    /// Without events, which need a language.
+    states: Recording,
     evidence: Evidence,
 }
 
@@ -70,51 +43,39 @@ impl Recorded {
     }
 
     pub fn new(run: Run) -> Self {
-        let mut mons = run.members();
-        mons.truncate(MONITORS_MAX);
-        let begin = run.from.unwrap_or_default();
-        let mut recorded = Self {
-            mons,
-            begin,
-            end: Time::ZERO,
-            facts: Facts::default(),
-            story: story::of(&run),
-            run,
-            evidence: Evidence::default(),
-        };
-        recorded.end = recorded.time(recorded.run.to.unwrap_or_default());
-        recorded.facts = recorded.facts();
-        recorded
+        Self { states: Recording::states_of(&run), run, evidence: Evidence::default() }
     }
 
     pub const fn run(&self) -> &Run {
         &self.run
     }
 
+    pub(super) const fn states(&self) -> &Recording {
+        &self.states
+    }
+
     pub const fn end(&self) -> Time {
-        self.end
+        self.states.end()
     }
 
     fn time(&self, at: Instant) -> Time {
-        Time(u64::try_from(at.since(self.begin)).unwrap_or_default())
+        self.states.time_of(at)
     }
 
-    fn instant(&self, at: Time) -> Instant {
-        self.begin.plus(i64::try_from(at.0).unwrap_or(i64::MAX))
-    }
-
-    fn mon(&self, place: usize) -> Option<MonId> {
-        let id = self.mons.iter().position(|mon| *mon == place)?;
-        Some(MonId(id as u8))
-    }
-
-    /// `09:14:23`; with the day where the logs go over several.
+    /// See [`Recording::clock`].
     pub fn clock(&self, at: Time) -> String {
-        let at = self.instant(at);
-        let text = at.to_string();
-        match self.end.0 > 86_400_000_000 {
-            true => [&text[5..10], " ", &text[11..19]].concat(),
-            false => at.time_of_day(),
-        }
+        self.states.clock(at)
+    }
+
+    /// See [`Recording::log_rows`]. For repeated calls, keep a [`Recording`].
+    pub fn told(&self, now: Time, mon: Option<usize>, most: usize, lang: Lang) -> (Vec<Told>, usize) {
+        let mon = mon.map(|mon| MonId(mon.try_into().unwrap_or(u8::MAX)));
+        Recording::of_logs(self, lang).log_rows(now, mon, most)
+    }
+
+    /// The time of the next or previous event.
+    pub fn beside(&self, now: Time, is_later: bool) -> Option<Time> {
+        let direction = if is_later { Direction::Forward } else { Direction::Back };
+        Recording::of_logs(self, Lang::En).event_beside(now, direction, false)
     }
 }

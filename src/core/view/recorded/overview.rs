@@ -2,11 +2,12 @@
 
 use serde::Serialize;
 
-use super::story::Proof;
+use super::story::proof;
 use super::{Known, Recorded};
 use crate::diagnosis::{self, Confidence, Options, Quote};
 use crate::input::logs::Finding;
 use crate::text::{Arg, Lang, Phrase};
+use crate::view::Proof;
 use crate::view::draw::text_width::{SAMPLE, text_width};
 use crate::view::wording::{Line, Role};
 
@@ -115,7 +116,7 @@ impl Recorded {
             run.files.iter().map(|file| file.name.as_str()).filter(|name| !name.is_empty()).collect();
         let lines: u64 = run.files.iter().map(|file| file.lines).sum();
         let read = Phrase::RecordedRead.with("files", lang.list(&files)).with("lines", lines);
-        let read = read.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end));
+        let read = read.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end()));
         let report = diagnosis::diagnose(&self.evidence, &Options::new(&self.evidence, lang));
         let (causes, incidents) = report.merge_with(run);
         let omitted = (causes.len() + incidents.len()).saturating_sub(FINDINGS_MAX + 1) as u64;
@@ -144,7 +145,7 @@ impl Recorded {
                 .chain(findings.unwrap_or_default().iter().map(|found| self.found(found, lang)))
                 .take(FINDINGS_MAX)
                 .collect(),
-            end_ms: self.end.0 / 1_000,
+            end_ms: self.end().0 / 1_000,
             words: Words::new(lang),
             sample: (SAMPLE, text_width(SAMPLE, 12.0, false, 1.0)),
         }
@@ -168,8 +169,8 @@ impl Recorded {
             next: check.zip(command.as_ref()).map(|(step, command)| format!("{} `{command}`", step.text)),
             command,
             at_ms: match &finding.when {
-                Some(when) => [when.span.from, when.span.to].map(|at| self.time(at).0.min(self.end.0) / 1_000),
-                None => [self.end.0 / 1_000; 2],
+                Some(when) => [when.span.from, when.span.to].map(|at| self.time(at).0 / 1_000),
+                None => [self.end().0 / 1_000; 2],
             },
             lines: finding.evidence.iter().map(proof).collect(),
         }
@@ -185,7 +186,7 @@ impl Recorded {
                 _ => None,
             },
             at_ms: [found.when.from, found.when.to].map(|at| self.time(at).0 / 1_000),
-            lines: found.lines.iter().take(LINES_MAX).map(|line| self.proof(*line)).collect(),
+            lines: found.lines.iter().take(LINES_MAX).map(|line| proof(&self.run, *line)).collect(),
         }
     }
 }

@@ -1,24 +1,21 @@
 //! Everything that the logs tell, in order of time, each thing with what led to it.
 
-use serde::Serialize;
-
-use super::{Known, Recorded};
 use crate::input::logs::{Election, Instant, Kind, Line, Reason, Run, Sure, When};
-use crate::mon::Time;
 use crate::text::{Lang, Phrase};
+use crate::view::{Known, Proof};
 
 /// A thing that happened.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Entry {
-    pub at: Instant,
-    pub what: What,
+struct Entry {
+    at: Instant,
+    what: What,
     /// The place of what led to it.
     cause: Option<usize>,
 }
 
 /// By its place among those of its kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum What {
+enum What {
     Call(usize),
     Victory(usize),
     Incident(usize),
@@ -32,10 +29,10 @@ const MISSED: i64 = 30 * SECOND;
 /// An order is followed at once; clocks differ a little.
 const ORDER: i64 = 5 * SECOND;
 
-/// The longest chain of causes that is told.
-const CAUSES_MAX: usize = 8;
+/// The most log lines that are quoted for one event.
+const MAX_PROOF_LINES: usize = 20;
 
-pub(super) fn of(run: &Run) -> Vec<Entry> {
+fn entries(run: &Run) -> Vec<Entry> {
     let mut story: Vec<Entry> = Vec::new();
     let mut push = |at, what| story.push(Entry { at, what, cause: None });
     for (place, election) in run.elections.iter().enumerate() {
@@ -57,7 +54,11 @@ pub(super) fn of(run: &Run) -> Vec<Entry> {
     for place in 0..story.len() {
         let before = &story[..place];
         story[place].cause = match story[place].what {
-            What::Victory(election) => before.iter().rposition(|entry| entry.what == What::Call(election)),
+            What::Victory(election) => {
+                let since_call =
+                    before.iter().enumerate().rev().take_while(|(_, it)| it.at >= run.elections[election].at);
+                since_call.into_iter().find(|(_, entry)| entry.what == What::Call(election)).map(|(index, _)| index)
+            }
             What::Call(election) => {
                 let election = &run.elections[election];
                 let near =
@@ -116,124 +117,77 @@ const fn reason(reason: Reason) -> Phrase {
     }
 }
 
-/// A thing that happened, in words.
-#[derive(Clone, Debug, Serialize)]
-pub struct Told {
-    /// In milliseconds of the run.
-    pub at_ms: u64,
-    pub clock: String,
-    pub known: Known,
+/// An event in words.
+pub(in crate::view) struct Sentence {
+    pub at: Instant,
     pub text: String,
-    /// What led to it, the last cause first.
-    pub because: Vec<String>,
+    pub known: Known,
+    /// `None` for the call and the result of an election.
+    pub incident: Option<Kind>,
+    /// Indices into [`Run::monitors`].
+    pub monitors: Vec<usize>,
+    /// The index of the sentence about its cause.
+    pub cause: Option<usize>,
     pub lines: Vec<Proof>,
 }
 
-/// A line of a log.
-#[derive(Clone, Debug, Serialize)]
-pub struct Proof {
-    pub file: String,
-    pub number: u64,
-    pub text: String,
+pub(in crate::view) fn sentences(run: &Run, lang: Lang) -> Vec<Sentence> {
+    let incidents: Vec<(Kind, &[usize], When)> = run.incidents().collect();
+    let sentence = |Entry { at, what, cause }| {
+        let (text, known, lines) = say(run, what, lang);
+        let (incident, monitors) = match what {
+            What::Call(index) => (None, run.elections[index].called_by.clone()),
+            What::Victory(index) => {
+                let election = &run.elections[index];
+                (None, election.quorum.clone().unwrap_or_else(|| election.won_by.into_iter().collect()))
+            }
+            What::Incident(index) => (Some(incidents[index].0), incidents[index].1.to_vec()),
+        };
+        let lines = lines.into_iter().take(MAX_PROOF_LINES).map(|line| proof(run, line)).collect();
+        Sentence { at, text, known, incident, monitors, cause, lines }
+    };
+    entries(run).into_iter().map(sentence).collect()
 }
 
-impl Recorded {
-    /// So many things around an instant, of one monitor or of all; and how many of them come before or at it.
-    pub fn told(&self, now: Time, mon: Option<usize>, most: usize, lang: Lang) -> (Vec<Told>, usize) {
-        let is_wanted = |entry: &&Entry| mon.is_none_or(|mon| self.is_about(entry.what, mon));
-        let now = self.instant(now);
-        let next = self.story.partition_point(|entry| entry.at <= now);
-        let before: Vec<&Entry> = self.story[..next].iter().rev().filter(is_wanted).take(most / 2).collect();
-        let after = self.story[next..].iter().filter(is_wanted).take(most - before.len());
-        let passed = before.len();
-        let told = before.into_iter().rev().chain(after).map(|entry| self.in_words(entry, lang));
-        (told.collect(), passed)
-    }
+pub(super) fn proof(run: &Run, line: u32) -> Proof {
+    let Line { file, number, text } = run.line(line);
+    let file = run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
+    Proof { file, number, text }
+}
 
-    /// When the next thing happens after an instant, or the last one before it.
-    pub fn beside(&self, now: Time, is_later: bool) -> Option<Time> {
-        let now = self.instant(now);
-        let found = if is_later {
-            self.story.get(self.story.partition_point(|entry| entry.at <= now))
-        } else {
-            self.story[..self.story.partition_point(|entry| entry.at < now)].last()
-        };
-        found.map(|entry| self.time(entry.at))
-    }
-
-    fn is_about(&self, what: What, mon: usize) -> bool {
-        let place = self.mons.get(mon).copied().unwrap_or(usize::MAX);
-        match what {
-            What::Call(election) => self.run.elections[election].called_by.contains(&place),
-            What::Victory(election) => {
-                let election = &self.run.elections[election];
-                election.won_by == Some(place) || election.quorum.iter().flatten().any(|mon| *mon == place)
-            }
-            What::Incident(incident) => {
-                self.run.incidents().nth(incident).is_some_and(|(_, mons, _)| mons.contains(&place))
-            }
+fn say(run: &Run, what: What, lang: Lang) -> (String, Known, Vec<u32>) {
+    let is_there = |has: bool| if has { Known::InLog } else { Known::Concluded };
+    match what {
+        What::Call(place) => {
+            let election = &run.elections[place];
+            let text = Phrase::RecordedCalled.with("mons", run.names(&election.called_by));
+            let text = text.with("reason", reason(election.reason)).text(lang);
+            let line = election.lines.first().copied();
+            // The reason may be concluded where the call itself stands in the log.
+            let known = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
+            (text, known, line.into_iter().collect())
         }
-    }
-
-    fn in_words(&self, entry: &Entry, lang: Lang) -> Told {
-        let (text, known, lines) = self.say(entry.what, lang);
-        let mut because = Vec::new();
-        let mut cause = entry.cause;
-        while let Some(place) = cause.filter(|_| because.len() < CAUSES_MAX) {
-            because.push(self.say(self.story[place].what, lang).0);
-            cause = self.story[place].cause;
+        What::Victory(place) => {
+            let election = &run.elections[place];
+            let Some(winner) = election.won_by else {
+                return (lang.say(Phrase::RecordedNotWon).to_owned(), Known::InLog, Vec::new());
+            };
+            let phrase = if election.epoch.is_some() { Phrase::RecordedWonIn } else { Phrase::RecordedWon };
+            let text = phrase.with("mons", run.names(&[winner]));
+            let text = text.with("epoch", election.epoch.unwrap_or_default().to_string());
+            let others: Vec<usize> = election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
+            let others = match &others[..] {
+                [] => Phrase::RecordedNobody.into(),
+                others => run.names(others),
+            };
+            let line = election.lines.get(1).or(election.lines.last()).copied();
+            (text.with("quorum", others).text(lang), is_there(line.is_some()), line.into_iter().collect())
         }
-        Told {
-            at_ms: self.time(entry.at).0 / 1_000,
-            clock: self.clock(self.time(entry.at)),
-            known,
-            text,
-            because,
-            lines: lines.into_iter().map(|line| self.proof(line)).collect(),
-        }
-    }
-
-    pub(super) fn proof(&self, line: u32) -> Proof {
-        let Line { file, number, text } = self.run.line(line);
-        let file = self.run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
-        Proof { file, number, text }
-    }
-
-    fn say(&self, what: What, lang: Lang) -> (String, Known, Vec<u32>) {
-        let is_there = |has: bool| if has { Known::InLog } else { Known::Concluded };
-        match what {
-            What::Call(place) => {
-                let election = &self.run.elections[place];
-                let text = Phrase::RecordedCalled.with("mons", self.run.names(&election.called_by));
-                let text = text.with("reason", reason(election.reason)).text(lang);
-                let line = election.lines.first().copied();
-                // The reason may be concluded where the call itself stands in the log.
-                let known = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
-                (text, known, line.into_iter().collect())
-            }
-            What::Victory(place) => {
-                let election = &self.run.elections[place];
-                let Some(winner) = election.won_by else {
-                    return (lang.say(Phrase::RecordedNotWon).to_owned(), Known::InLog, Vec::new());
-                };
-                let phrase = if election.epoch.is_some() { Phrase::RecordedWonIn } else { Phrase::RecordedWon };
-                let text = phrase.with("mons", self.run.names(&[winner]));
-                let text = text.with("epoch", election.epoch.unwrap_or_default().to_string());
-                let others: Vec<usize> =
-                    election.quorum.iter().flatten().copied().filter(|mon| *mon != winner).collect();
-                let others = match &others[..] {
-                    [] => Phrase::RecordedNobody.into(),
-                    others => self.run.names(others),
-                };
-                let line = election.lines.get(1).or(election.lines.last()).copied();
-                (text.with("quorum", others).text(lang), is_there(line.is_some()), line.into_iter().collect())
-            }
-            What::Incident(place) => {
-                let Some(found) = self.run.incident(place) else {
-                    return (String::new(), Known::Unknown, Vec::new());
-                };
-                (found.text.text(lang), found.is.into(), found.lines)
-            }
+        What::Incident(place) => {
+            let Some(found) = run.incident(place) else {
+                return (String::new(), Known::Unknown, Vec::new());
+            };
+            (found.text.text(lang), found.is.into(), found.lines)
         }
     }
 }

@@ -145,9 +145,9 @@ impl StagePicture {
 /// Up to so many monitors, links at rest are drawn.
 const LINKS_SHOWN: usize = 15;
 
-const REST: Pen = Pen::line("link", 1.25);
+pub(super) const REST: Pen = Pen::line("link", 1.25);
 /// One end is down, or may be.
-const DEAD: Pen = Pen::line("edge", 1.5).dotted(5.0).opacity(0.6);
+pub(super) const DEAD: Pen = Pen::line("edge", 1.5).dotted(5.0).opacity(0.6);
 const CUT: Pen = Pen::line("fault", 1.5).dashed(6.0, 5.0);
 /// Some kinds of messages are lost.
 const FILTERED: Pen = Pen::line("fault", 1.25);
@@ -355,7 +355,7 @@ impl Draw<'_> {
     /// All of a monitor in a sentence.
     fn name(&self, mon: &MonScene) -> String {
         let lang = self.lang;
-        let quorum = mon.quorum.to_string();
+        let quorum = self.scene.names_of(mon.quorum);
         let peer = mon.leader_acked.and_then(|rank| self.by_rank(rank));
         let without_epoch = mon.state == Some(StateName::Down) || mon.epoch.is_none();
         let mut parts = vec![match mon.rank {
@@ -363,7 +363,7 @@ impl Draw<'_> {
             Some(_) => Phrase::PageMonitor,
             None => Phrase::PageMonitorOutside,
         }];
-        if mon.state == Some(StateName::Leader) {
+        if mon.state == Some(StateName::Leader) && !mon.quorum.is_empty() {
             parts.push(Phrase::PageMonitorQuorum);
         }
         if mon.state == Some(StateName::Electing) && !mon.electing_me && peer.is_some() {
@@ -429,7 +429,7 @@ fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
     out
 }
 
-fn label_shapes(label: &Label, place: Place, detail: Detail) -> Vec<Shape> {
+pub(super) fn label_shapes(label: &Label, place: Place, detail: Detail) -> Vec<Shape> {
     let line = |line: &super::label::LabelLine| {
         let look = match line.name {
             true if detail > Detail::Short => Type::new("ink", 12.0).weight(600),

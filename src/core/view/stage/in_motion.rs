@@ -3,8 +3,8 @@
 use super::label::Detail;
 use super::layout::Layout;
 use super::scene::{FlightScene, Scene};
-use crate::mon::rank::MONITORS_MAX;
-use crate::mon::{Kind, Time};
+use super::scene_of_player::HELD_MOST;
+use crate::mon::{Kind, MonId, Time};
 use crate::view::draw::glyph::{self, shows_epoch};
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
 use crate::view::wording::{Line, Tone};
@@ -22,6 +22,25 @@ pub struct FlyingMessage {
     pub id: u32,
     /// It stands where a cut or a pause holds it.
     pub(in crate::view) held: bool,
+    /// The held messages of its link, which it stands for.
+    pub(in crate::view) queue: Queue,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::view) struct Queue {
+    length: u16,
+    /// The scene leaves some of them out.
+    has_more: bool,
+}
+
+impl Queue {
+    /// The count beside a message at this point. A single message has none.
+    pub(in crate::view) fn label(self, (x, y): Point, scale: f32) -> Option<Shape> {
+        let text = || Line::plain(format!("×{}{}", self.length, if self.has_more { "+" } else { "" }));
+        let pen = Pen::fill("ink").edged("bg", 4.0).round();
+        let at = [x + 8.0 * scale, y + 4.0, 11.0, 0.0];
+        (self.length > 1).then(|| Shape::new(Form::Text(text(), 600, Anchor::Start), pen, vec![at]))
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -43,24 +62,24 @@ pub struct Moving {
     trails: Option<(f32, f32)>,
     /// The size of the shapes.
     pub(in crate::view) scale: f32,
-    /// For each message of the scene, how many behind it wait on the same link.
-    behind: Vec<u16>,
-    /// How many wait on each link.
-    waiting: Vec<u16>,
+    /// For each link with held messages: its ends, the id of the message that is drawn, and the queue.
+    queues: Vec<((MonId, MonId), u32, Queue)>,
 }
 
-/// How far those that wait at a sender stand apart, in px at full size.
-pub(in crate::view) const QUEUE_STEP: f32 = 14.0;
+/// How far from the end of its link a queue is drawn, as a part of the way: clear of the disc and of a cut's sign.
+const QUEUE_POSITION: f32 = 0.16;
 
-/// How far along its way such a queue reaches at most: short of the sign in the middle of a cut link.
-const QUEUE_MAX: f32 = 0.4;
+fn link_of(flight: &FlightScene) -> (MonId, MonId) {
+    (flight.from.min(flight.to), flight.from.max(flight.to))
+}
 
 impl Moving {
     /// Where everything is at `now`, which is not before the instant of the scene nor after the next event.
     ///
     /// With `still` (somebody prefers less motion) messages stand in the middle of their way.
     pub fn update(&mut self, scene: &Scene, layout: &Layout, now: Time, still: bool) {
-        let many = scene.flights.len();
+        self.count_queues(scene);
+        let many = scene.flights.iter().filter(|flight| flight.due.is_some()).count() + self.queues.len();
         self.trails = match many {
             ..=20 => Some((2.0, 0.45)),
             21..=150 => Some((1.25, 0.26)),
@@ -75,11 +94,16 @@ impl Moving {
         self.arc = layout.arc();
         let epochs = many <= 20 && layout.detail <= Detail::Short;
         self.marks.clear();
-        self.count_behind(&scene.flights);
-        for (flight, behind) in scene.flights.iter().zip(&self.behind) {
-            let queued = f32::from(*behind) * QUEUE_STEP * self.scale;
-            let part = |way: f32| way_made(flight, now, still) + (queued / way).min(QUEUE_MAX);
-            self.marks.extend(mark(flight, layout, part, epochs));
+        for flight in &scene.flights {
+            let part = way_made(flight, now, still);
+            match self.queue_of(flight) {
+                None | Some((_, Queue { length: 1, .. })) => self.marks.extend(mark(flight, layout, part, epochs)),
+                Some((id, queue)) if id == flight.id => {
+                    let part = if part < 0.5 { QUEUE_POSITION } else { 1.0 - QUEUE_POSITION };
+                    self.marks.extend(mark(flight, layout, part, false).map(|mark| FlyingMessage { queue, ..mark }));
+                }
+                Some(_) => {}
+            }
         }
         self.sweeps.clear();
         for mon in &scene.monitors {
@@ -96,19 +120,35 @@ impl Moving {
         }
     }
 
-    /// What a cut holds at its sender stands in a queue, the oldest in front.
-    fn count_behind(&mut self, flights: &[FlightScene]) {
-        self.behind.clear();
-        self.waiting.clear();
-        self.waiting.resize(MONITORS_MAX * MONITORS_MAX, 0);
-        // From the youngest on, each has so many behind it as were met.
-        for flight in flights.iter().rev() {
-            let link = flight.from.index() * MONITORS_MAX + flight.to.index();
-            let waits = flight.due.is_none() && flight.held_at == 0;
-            self.behind.push(if waits { self.waiting[link] } else { 0 });
-            self.waiting[link] += u16::from(waits);
+    /// The oldest held message of a link stands for all of them.
+    fn count_queues(&mut self, scene: &Scene) {
+        self.queues.clear();
+        let held = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
+        for flights in held.filter(|flights| flights[0].due.is_none()) {
+            let (link, id) = (link_of(&flights[0]), flights[0].id);
+            let has_more = flights.len() >= HELD_MOST && scene.more.iter().any(|more| *more > 0);
+            let length = flights.len() as u16;
+            match self.queues.binary_search_by_key(&link, |queue| queue.0) {
+                Ok(index) => {
+                    let (_, oldest, queue) = &mut self.queues[index];
+                    *oldest = id.min(*oldest);
+                    *queue = Queue { length: queue.length + length, has_more: queue.has_more || has_more };
+                }
+                Err(index) => self.queues.insert(index, (link, id, Queue { length, has_more })),
+            }
         }
-        self.behind.reverse();
+    }
+
+    fn queue_of(&self, flight: &FlightScene) -> Option<(u32, Queue)> {
+        let index = self.queues.binary_search_by_key(&link_of(flight), |queue| queue.0).ok();
+        index.filter(|_| flight.due.is_none()).map(|index| (self.queues[index].1, self.queues[index].2))
+    }
+
+    /// Where a message of `scene` is drawn, alone or as part of a queue.
+    pub fn find(&self, scene: &Scene, id: u32) -> Option<&FlyingMessage> {
+        let flight = scene.flights.iter().find(|flight| flight.id == id);
+        let id = flight.and_then(|flight| self.queue_of(flight)).map_or(id, |(id, _)| id);
+        self.marks.iter().find(|mark| mark.id == id)
     }
 
     /// The message nearest to a point, if its shape is within `reach` px of it.
@@ -139,7 +179,7 @@ impl Moving {
             out.push(Shape::new(Form::Circles, Pen::line(sweep.hue, 2.0), at));
         }
         let mut marks = Vec::new();
-        for kind in Kind::ALL {
+        for kind in Kind::ALL.into_iter().filter(|_| !self.marks.is_empty()) {
             let glyph = glyph::of(kind);
             for held in [false, true] {
                 let these = self.marks.iter();
@@ -169,6 +209,7 @@ impl Moving {
             let form = Form::Text(Line::plain(epoch.to_string()), 600, Anchor::Middle);
             out.push(Shape::new(form, pen, vec![[x, y + 4.0, 11.0, 0.0]]));
         }
+        out.extend(self.marks.iter().filter_map(|mark| mark.queue.label((mark.x, mark.y), self.scale)));
         out.retain(|shape| !shape.at.is_empty());
         out
     }
@@ -186,14 +227,13 @@ fn way_made(flight: &FlightScene, now: Time, still: bool) -> f32 {
     held + (1.0 - held) * done.min(1.0)
 }
 
-fn mark(flight: &FlightScene, layout: &Layout, part: impl Fn(f32) -> f32, epochs: bool) -> Option<FlyingMessage> {
+fn mark(flight: &FlightScene, layout: &Layout, part: f32, epochs: bool) -> Option<FlyingMessage> {
     let lane = layout.lane();
     let ahead = if layout.disc < 18.0 { 9.0 } else { 14.0 };
     let (a, b) = layout.way(flight.from, flight.to, lane, ahead)?;
     let (tail, _) = layout.way(flight.from, flight.to, lane, 4.0)?;
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let far = f32::hypot(dx, dy).max(1.0);
-    let part = part(far);
     let (x, y) = (a.0 + dx * part, a.1 + dy * part);
     let epoch = flight.epoch.filter(|_| epochs && shows_epoch(flight.kind) && (0.03..0.93).contains(&part));
     let (mut nx, mut ny) = (-dy / far * 15.0, dx / far * 15.0);
@@ -210,5 +250,6 @@ fn mark(flight: &FlightScene, layout: &Layout, part: impl Fn(f32) -> f32, epochs
         kind: flight.kind,
         id: flight.id,
         held: flight.due.is_none(),
+        queue: Queue::default(),
     })
 }

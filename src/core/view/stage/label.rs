@@ -6,6 +6,9 @@ use crate::scenario::StateName;
 use crate::view::draw::text_width::text_width;
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone, thousandths};
 
+/// With longer names, a leader's label counts its quorum.
+const MAX_QUORUM_CHARS: usize = 20;
+
 /// How much is said beside the discs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Detail {
@@ -76,7 +79,7 @@ pub struct Label {
 }
 
 impl Label {
-    fn add(&mut self, name: bool, line: Line) {
+    pub(super) fn add(&mut self, name: bool, line: Line) {
         if line.is_empty() {
             return;
         }
@@ -138,7 +141,17 @@ pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
         label.add(false, waits_for(mon, detail, around));
         return label;
     }
-    label.add(false, state_line(mon, detail, lang));
+    let is_stacked = detail == Detail::Tiny && !crowded;
+    if is_stacked {
+        // There is no room for state and epoch side by side.
+        let acked = Some(waits_for(mon, detail, around)).filter(|line| !line.is_empty() && is_voter(mon));
+        label.add(false, acked.unwrap_or_else(|| state_alone(mon, detail, lang)));
+        if shows_epoch(mon) {
+            label.add(false, Phrase::TinyEpoch.with("epoch", u64::from(mon.epoch.unwrap_or_default())).line(lang));
+        }
+    } else {
+        label.add(false, state_line(mon, detail, lang));
+    }
     if let Some(votes) = votes(mon).filter(|_| !crowded) {
         let (cell, space) = match (detail, around.all()) {
             (Detail::Full, _) => (16, 26),
@@ -154,7 +167,7 @@ pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
         });
         label.height += space;
     }
-    if detail == Detail::Full || (around.all() <= 5 && (detail == Detail::Short || mon.leader_acked.is_some())) {
+    if detail == Detail::Full || (around.all() <= 5 && detail == Detail::Short) {
         label.add(false, waits_for(mon, detail, around));
     }
     label
@@ -162,6 +175,21 @@ pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
 
 fn votes(mon: &MonScene) -> Option<&[Rank]> {
     (mon.state == Some(StateName::Electing) && mon.electing_me && mon.participating).then_some(&mon.acked_me)
+}
+
+fn is_voter(mon: &MonScene) -> bool {
+    mon.state == Some(StateName::Electing) && !mon.electing_me && mon.participating && mon.leader_acked.is_some()
+}
+
+/// Epoch zero means that it has not read one from its store yet.
+fn shows_epoch(mon: &MonScene) -> bool {
+    !matches!(mon.state, None | Some(StateName::Down | StateName::Synchronizing)) && mon.epoch > Some(0)
+}
+
+fn state_alone(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
+    let is_long = detail == Detail::Tiny && mon.state == Some(StateName::Synchronizing);
+    let phrase = if is_long { Phrase::TinySync } else { Phrase::LabelStateAlone };
+    phrase.with("state", state_word(mon, lang)).toned_line(tone(mon), lang)
 }
 
 pub fn state_word(mon: &MonScene, lang: Lang) -> &'static str {
@@ -178,14 +206,10 @@ fn tone(mon: &MonScene) -> Tone {
 }
 
 pub(in crate::view) fn state_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
-    use StateName::{Down, Probing, Synchronizing};
-    let alone = matches!(mon.state, None | Some(Down | Synchronizing))
-        // Zero: it has read none from its disk yet.
-        || mon.epoch.unwrap_or_default() == 0
-        || (detail == Detail::Tiny && mon.state == Some(Probing));
+    if !shows_epoch(mon) || (detail == Detail::Tiny && mon.state == Some(StateName::Probing)) {
+        return state_alone(mon, detail, lang);
+    }
     let phrase = match detail {
-        Detail::Tiny if mon.state == Some(Synchronizing) => Phrase::TinySync,
-        _ if alone => Phrase::LabelStateAlone,
         Detail::Full => Phrase::LabelState,
         Detail::Tiny => Phrase::TinyEpoch,
         _ => Phrase::ShortState,
@@ -204,7 +228,9 @@ fn waits_for(mon: &MonScene, detail: Detail, around: Around<'_>) -> Line {
     let timed = |with: Phrase, without: Phrase| {
         if full && left.is_some() { with } else { without }
     };
-    let quorum = mon.quorum.to_string();
+    // Decided for the whole monmap, so that the widest label is known in advance.
+    let lists_names = around.scene.monitors.iter().map(|m| m.name.len() + 1).sum::<usize>() <= MAX_QUORUM_CHARS;
+    let quorum = if mon.state == Some(StateName::Leader) { around.scene.names_of(mon.quorum) } else { String::new() };
     let acked = mon.leader_acked.map(|rank| around.name_of(rank));
     let Some(state) = mon.state else {
         return Line::default();
@@ -214,16 +240,14 @@ fn waits_for(mon: &MonScene, detail: Detail, around: Around<'_>) -> Line {
         StateName::Down => return down_line(mon, full, lang),
         StateName::Synchronizing if detail == Detail::Full => Phrase::LabelCopies,
         StateName::Leader if mon.active && around.scene.leader != Some(mon.id) => Phrase::LabelStale,
-        StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorum,
+        StateName::Leader if detail != Detail::Tiny && lists_names => Phrase::LabelQuorum,
+        StateName::Leader if detail != Detail::Tiny => Phrase::LabelQuorumOf,
         StateName::Peon if left.is_some() && full => Phrase::LabelLease,
         StateName::Peon if left.is_some() && detail == Detail::Short => Phrase::ShortLease,
         StateName::Probing if detail != Detail::Tiny => timed(Phrase::LabelFound, Phrase::LabelFoundAlone),
         StateName::Electing if !mon.participating => Phrase::LabelNoPart,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny && around.all() > 5 => Phrase::TinyVotes,
         StateName::Electing if mon.electing_me && detail == Detail::Tiny => return Line::default(),
-        StateName::Electing if mon.electing_me && mon.acked_me.len() > around.need() => {
-            timed(Phrase::LabelVotesMore, Phrase::LabelVotesMoreAlone)
-        }
         StateName::Electing if mon.electing_me => timed(Phrase::LabelVotes, Phrase::LabelVotesAlone),
         StateName::Electing if acked.is_some() && detail == Detail::Tiny => Phrase::TinyAcked,
         StateName::Electing if acked.is_some() => timed(Phrase::LabelAcked, Phrase::LabelAckedAlone),
@@ -235,6 +259,8 @@ fn waits_for(mon: &MonScene, detail: Detail, around: Around<'_>) -> Line {
         .with("votes", mon.acked_me.len() as u64)
         .with("found", mon.outside_quorum as u64)
         .with("need", around.need() as u64)
+        .with("all", around.all() as u64)
+        .with("n", mon.quorum.len() as u64)
         .with("quorum", &quorum)
         .with("mon", acked.unwrap_or_default())
         .toned_line(tone(mon), lang)
@@ -267,7 +293,7 @@ fn name_and_exceptions(mon: &MonScene, around: Around<'_>) -> Line {
     };
     let more = phrase
         .with("votes", mon.acked_me.len() as u64)
-        .with("need", around.need() as u64)
+        .with("all", around.all() as u64)
         .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
         .with("state", state_word(mon, lang))
         .text(lang);
@@ -332,8 +358,6 @@ fn samples(id: MonId, around: Around<'_>) -> Vec<(MonScene, StateName)> {
         if state == StateName::Electing {
             let mut candidate = sample.clone();
             candidate.electing_me = true;
-            out.push((candidate.clone(), state));
-            candidate.acked_me.truncate(around.need());
             out.push((candidate, state));
         }
         out.push((sample, state));

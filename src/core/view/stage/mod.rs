@@ -5,5 +5,6 @@ pub mod in_motion;
 pub mod label;
 pub mod layout;
 pub mod legend;
+mod provenance;
 pub mod scene;
 pub mod scene_of_player;

@@ -31,6 +31,12 @@ impl Scene {
     pub fn mon(&self, id: MonId) -> Option<&MonScene> {
         self.monitors.iter().find(|m| m.id == id)
     }
+
+    /// The names of the monitors with these ranks: `b c d e`.
+    pub(in crate::view) fn names_of(&self, ranks: RankSet) -> String {
+        let name = |rank| self.monitors.iter().find(|m| m.rank == Some(rank)).map_or("?", |m| m.name.as_str());
+        ranks.iter().map(name).collect::<Vec<_>>().join(" ")
+    }
 }
 
 /// Something done to the cluster or its network, and what it has cost.

@@ -9,7 +9,7 @@ use crate::sim::EventKind;
 use crate::sim::network::{Flight, Wire};
 
 /// Of what a link holds, so many messages are shown at most: they stand in a queue that has no room for more.
-const HELD_MOST: usize = 16;
+pub(super) const HELD_MOST: usize = 16;
 
 /// The facts behind a picture of the player's present instant.
 pub fn gather(player: &Player) -> Scene {

@@ -3,7 +3,7 @@
 use super::facts::{Fate, Flight, Landmark, MarkKind, Step};
 use super::picture::{Layer, Picture, TextLook};
 use super::scale::SUB;
-use super::{FOOT, Family, Strip};
+use super::{FOOT, Family, Strip, Style};
 use crate::mon::{MonId, Span, State, Time};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Point};
@@ -66,10 +66,17 @@ impl Strip<'_> {
         let mut picture = Picture::default();
         self.outages(&mut picture, from, to);
         let mut pixels = Pixels { first: from - BEFORE, ends: Vec::new() };
-        for lane in 0..self.facts.monitors() {
-            self.lane(&mut picture, &mut pixels, MonId(lane as u8), (from, to));
+        if self.style == Style::Bar {
+            self.leaders(&mut picture, from, to);
+        } else {
+            for lane in 0..self.facts.monitors() {
+                self.lane(&mut picture, &mut pixels, MonId(lane as u8), (from, to));
+            }
         }
-        if self.room.bare {
+        if self.style != Style::Full {
+            self.waits(&mut picture, from, to);
+        }
+        if !self.is_detailed() {
             return picture;
         }
         self.arrows(&mut picture, from, to);
@@ -117,13 +124,42 @@ impl Strip<'_> {
                 continue;
             }
             let until = writable.get(place + 1).map(|(next, _)| *next);
-            let stretch = (x, self.x(until.unwrap_or(self.facts.until)));
+            let end = until.unwrap_or(self.facts.until);
+            // An undisturbed first election is no outage.
+            let start = if place == 0 { self.facts.startup_limit.max(at) } else { at };
+            if end <= start && start > at {
+                continue;
+            }
+            let stretch = (self.x(start), self.x(end));
             self.outage(picture, stretch, (from, to));
             // Where there is no row for the waits, they stand here.
-            let end = until.unwrap_or(self.facts.until);
             let is_told = self.heights.foot <= FOOT && self.waits_in(at, end).next().is_some();
-            if !self.room.bare && !is_told {
-                self.outage_words(picture, stretch, until.map(|until| until.since(at)));
+            if !self.room.bare && !self.facts.is_recorded() && !is_told {
+                self.outage_words(picture, stretch, until.map(|until| until.since(start)));
+            }
+        }
+    }
+
+    /// The single bar of [`Style::Bar`]: who leads when.
+    fn leaders(&self, picture: &mut Picture, from: f32, to: f32) {
+        let (writable, h) = (self.facts.writable(), self.heights);
+        let first = writable.partition_point(|(at, _)| *at <= self.time(from)).saturating_sub(1);
+        for (index, (at, _)) in writable.iter().enumerate().skip(first).filter(|(_, (_, is_writable))| *is_writable) {
+            let until = writable.get(index + 1).map_or(self.facts.until, |(next, _)| *next);
+            let (left, right) = self.in_sight((self.x(*at), self.x(until)));
+            if left > to {
+                break;
+            }
+            picture.stroke(Layer::Leader, [left, h.top, (right - left).max(0.0), h.pitch]);
+            let step = |id: u8| {
+                let lane = self.facts.lane(MonId(id));
+                lane[..lane.partition_point(|step| step.at <= *at)].last()
+            };
+            let steps = (0..).zip(&self.facts.names).filter_map(|(id, name)| Some((step(id)?, name)));
+            let leader = steps.filter(|(step, _)| step.state == Some(State::Leader)).max_by_key(|(step, _)| step.epoch);
+            let words = leader.map(|(_, name)| Phrase::RecordedLeader.with("mon", name).text(self.lang));
+            if let Some(words) = words.filter(|it| text_width(it, 11.0, true, self.room.text) + 10.0 < right - left) {
+                picture.text((left + 5.0, h.lane(MonId(0)) + 4.0), Anchor::Start, TextLook::EpochLeader, words);
             }
         }
     }
@@ -134,7 +170,7 @@ impl Strip<'_> {
         if right > left {
             picture.stroke(Layer::Outage, [left, h.top, right - left, h.bottom - h.top]);
         }
-        if self.room.bare || end - x < 2.0 {
+        if !self.is_detailed() || end - x < 2.0 {
             return;
         }
         let y = h.bottom + 5.0;
@@ -238,7 +274,7 @@ impl Strip<'_> {
             (None, _) => (TextLook::Note, String::from("?")),
             _ => return,
         };
-        if self.room.bare || self.heights.bar < 12.0 {
+        if !self.is_detailed() || self.heights.bar < 12.0 {
             return;
         }
         let (left, end) = self.in_sight((x, end));

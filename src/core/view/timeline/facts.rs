@@ -4,6 +4,7 @@
 //! Messages are known where all events are; in a long run that is around the present. What each monitor was, who won
 //! and what people did is known of all of it.
 
+use super::Annotations;
 use super::scale::{Folding, Stretch};
 use super::waits::Wait;
 use crate::mon::{Kind, MonId, State, Time};
@@ -107,6 +108,9 @@ pub struct Facts {
     moved: u32,
     /// When it knows more than this that stays, it begins anew.
     pub(super) most: usize,
+    /// Until this time, the first election is not shown as an outage.
+    pub(super) startup_limit: Time,
+    pub(super) annotations: Option<Annotations>,
 }
 
 impl Facts {
@@ -121,6 +125,20 @@ impl Facts {
         let moved = self.moved + 1;
         *self = Self::new(names, self.folding.emptied());
         self.moved = moved;
+    }
+
+    pub(in crate::view) fn annotate(&mut self, annotations: Annotations) {
+        self.annotations = Some(annotations);
+    }
+
+    pub const fn is_recorded(&self) -> bool {
+        self.annotations.is_some()
+    }
+
+    /// When the messages of an undisturbed first election had all arrived.
+    pub fn startup_end(&self) -> Option<Time> {
+        let (elected, _) = self.writable().get(1).filter(|(at, _)| *at <= self.startup_limit)?;
+        Some(self.stretches().iter().take_while(|stretch| stretch.from <= *elected).last()?.to)
     }
 
     /// The latest event of which it has read all.

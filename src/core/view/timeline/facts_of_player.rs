@@ -9,7 +9,7 @@ use crate::scenario::{Action, By};
 use crate::sim::invariants::Property;
 use crate::sim::trace::MARKS_KEPT;
 use crate::sim::{Event, EventId, EventKind};
-use crate::view::verdict::{Telling, action};
+use crate::view::verdict::{MAX_STARTUP, Telling, action};
 use crate::view::wording::{Lang, Phrase};
 
 /// The facts of a player's run, nothing read yet.
@@ -45,6 +45,8 @@ impl Facts {
         if changed {
             self.set_writable(reigns.iter().map(begins).collect());
         }
+        let fault = player.and_then(|it| it.script().iter().find(|entry| !matches!(entry.action, Action::Boot(_))));
+        self.startup_limit = fault.map_or(MAX_STARTUP, |fault| fault.at.min(MAX_STARTUP));
         let before = self.read;
         let begin = known.first().map_or(1, |first| first.id.get());
         if begin < self.begin || begin > self.read + 1 {

@@ -4,6 +4,7 @@
 //! Facts (by time) -> Scale (time <-> width) -> Strip (geometry, hits) -> Picture (strokes a pen, texts) -> Shapes
 //! ```
 
+mod annotations;
 mod axis;
 mod draw;
 pub mod facts;
@@ -11,11 +12,14 @@ mod facts_of_player;
 pub mod picture;
 pub mod scale;
 mod waits;
+mod wall_clock;
 
+pub(super) use annotations::{Annotations, LaneAnnotations};
 pub use facts::{Facts, Flight, Landmark, MarkKind};
 pub use facts_of_player::{Family, facts_of};
 pub use picture::Picture;
 pub use scale::{Folding, Scale};
+pub(super) use wall_clock::WallClock;
 
 use super::draw::Point;
 use super::wording::Lang;
@@ -33,6 +37,17 @@ pub struct Room {
     pub text: f32,
     /// Lanes only, without arrows and words.
     pub bare: bool,
+}
+
+/// How much the timeline of a simulation shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Style {
+    #[default]
+    Full,
+    /// Thin lanes with the waits named below them, for small screens.
+    Compact,
+    /// One bar for the whole cluster with the waits named below it, for presenting.
+    Bar,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -63,21 +78,36 @@ const WAITS_FROM: f32 = 112.0;
 /// What a strip needs above and below its lanes, in pixels.
 pub(super) const MARGINS: f32 = HEAD + FOOT + WAITS;
 
+/// The space above the lanes in the compact styles, and below them for one or two lines of text.
+const COMPACT_HEAD: f32 = 6.0;
+const COMPACT_FOOT: (f32, f32) = (24.0, 39.0);
+const TWO_LINES_FROM: f32 = 72.0;
+/// The space above and below the lanes of a recording.
+const RECORDED_MARGINS: (f32, f32) = (18.0, AXIS + 2.0);
+
 /// The room below the lanes of a strip that is so high.
 pub const fn foot(height: f32) -> f32 {
     if height < WAITS_FROM { FOOT } else { FOOT + WAITS }
 }
 
 impl Heights {
-    fn of(room: Room, lanes: usize) -> Self {
-        let (head, foot) = if room.bare { (2.0, 2.0) } else { (HEAD, foot(room.height)) };
+    fn of(room: Room, style: Style, facts: &Facts) -> Self {
+        let (head, foot) = match style {
+            _ if room.bare => (2.0, 2.0),
+            _ if facts.is_recorded() => RECORDED_MARGINS,
+            Style::Full => (HEAD, foot(room.height)),
+            _ if room.height < TWO_LINES_FROM => (COMPACT_HEAD, COMPACT_FOOT.0),
+            _ => (COMPACT_HEAD, COMPACT_FOOT.1),
+        };
+        let lanes = if style == Style::Bar { 1 } else { facts.monitors() };
         let pitch = ((room.height - head - foot) / lanes.max(1) as f32).max(1.0);
+        let pitch = if style == Style::Bar { pitch.min(22.0) } else { pitch };
         let roomy = pitch >= 19.0;
         Self {
             top: head,
             pitch,
             bar: if roomy { 14.0 } else { (pitch * 0.55).max(2.0) },
-            thin: if roomy { 4.0 } else { (pitch * 0.2).max(1.0) },
+            thin: if roomy { 4.0 } else { (pitch * 0.25).max(1.0) },
             bottom: head + pitch * lanes as f32,
             foot,
         }
@@ -108,6 +138,9 @@ pub struct Strip<'a> {
     pub(crate) room: Room,
     heights: Heights,
     lang: Lang,
+    style: Style,
+    /// Whether to leave out waits that have not ended yet.
+    hides_forecast: bool,
 }
 
 /// What lies at a place of the strip.
@@ -124,8 +157,24 @@ const REACH: f32 = 6.0;
 
 impl<'a> Strip<'a> {
     pub fn new(notes: &'a dyn Notes, facts: &'a Facts, scale: Scale<'a>, left: i64, room: Room, lang: Lang) -> Self {
-        let heights = Heights::of(room, facts.monitors());
-        Self { notes, facts, scale, left, room, heights, lang }
+        let heights = Heights::of(room, Style::Full, facts);
+        Self { notes, facts, scale, left, room, heights, lang, style: Style::Full, hides_forecast: false }
+    }
+
+    #[must_use]
+    pub fn styled(self, style: Style) -> Self {
+        Self { style, heights: Heights::of(self.room, style, self.facts), ..self }
+    }
+
+    /// Leaves out the waits that have not ended, whose labels would answer an open question.
+    #[must_use]
+    pub const fn hiding_forecast(self, hides_forecast: bool) -> Self {
+        Self { hides_forecast, ..self }
+    }
+
+    /// Whether it shows messages, marks and seconds.
+    const fn is_detailed(&self) -> bool {
+        !self.room.bare && matches!(self.style, Style::Full) && !self.facts.is_recorded()
     }
 
     pub const fn heights(&self) -> Heights {

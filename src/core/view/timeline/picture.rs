@@ -232,20 +232,36 @@ pub const GUTTER: f32 = 80.0;
 const NAMED_FROM: f32 = 11.0;
 
 impl Strip<'_> {
+    /// The display list for the range `from..to`, in pixels. With `pale`, messages are faded.
+    pub fn draw(&self, from: f32, to: f32, pale: bool) -> Vec<Shape> {
+        let mut shapes = self.picture(from, to).shapes(pale);
+        if let Some(annotations) = self.facts.annotations.as_ref().filter(|_| !self.room.bare) {
+            self.annotations(annotations, &mut shapes);
+        }
+        shapes
+    }
+
     /// All of it for a picture that nobody moves in: the lanes, the playhead, the names beside. What reaches beyond the
     /// lanes lies below a ground of that colour.
     pub fn shapes(&self, ground: &'static str) -> Vec<Shape> {
         let (room, h) = (self.room, self.heights);
-        let mut out = self.picture(0.0, room.width).shapes(false);
+        let mut out = self.draw(0.0, room.width, false);
         let (x, foot) = (self.x(self.facts.now), h.axis());
-        if self.facts.until > self.facts.now {
+        if self.facts.until > self.facts.now && !self.facts.is_recorded() {
             // What is known of the time after the present is pale.
             let mut after = Shape::filled_box("panel", [x, 0.0, (room.width - x).max(0.0), foot]);
             after.pen.opacity = 0.72;
             out.push(after);
         }
-        let head = ["M-6 8H6V14L1 19V", &tenths(foot), "H-1V19L-6 14Z"].concat();
-        out.push(Shape::path(Pen::fill("ink"), head, [x, 0.0, 0.0, 1.0]));
+        // It stays within the lanes, clear of the labels above and below them.
+        let head = ["M-5 -4H5L1 2V", &tenths(h.bottom - h.top + 4.0), "H-1V2Z"].concat();
+        out.push(Shape::path(Pen::fill("ink"), head, [x, h.top, 0.0, 1.0]));
+        self.with_names(out, ground)
+    }
+
+    /// Moves `out` to the right of the monitors' names, and covers what reaches beyond the lanes.
+    pub(in crate::view) fn with_names(&self, mut out: Vec<Shape>, ground: &'static str) -> Vec<Shape> {
+        let (room, h) = (self.room, self.heights);
         for left in [-GUTTER, room.width] {
             out.push(Shape::filled_box(ground, [left, 0.0, GUTTER, room.height]));
         }

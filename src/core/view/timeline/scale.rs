@@ -220,6 +220,26 @@ impl<'a> Scale<'a> {
         (width.max(1.0) as u64 * 256 * ZOOM_ONE / all).clamp(ZOOM_MIN, ZOOM_ONE)
     }
 
+    /// The highest zoom at which everything fits into `width` pixels.
+    pub fn filling(folding: &'a Folding, squeezed: bool, width: f32, end: Time) -> u64 {
+        let fits = |zoom| Self::new(folding, squeezed, zoom, end).x(end) <= (width * SUB as f32) as i64;
+        let (mut low, mut high) = (ZOOM_MIN, Self::fitting(folding, squeezed, width, end));
+        // Above the natural zoom folds stop growing, so the width is not proportional to the zoom.
+        if high == ZOOM_ONE {
+            high = ZOOM_MAX;
+        }
+        while high - low > low / 1_000 + 1 {
+            let middle = u64::midpoint(low, high);
+            if fits(middle) { low = middle } else { high = middle }
+        }
+        low
+    }
+
+    /// A shortened scale that does not enlarge bursts of messages, and so leaves most of the width to the waits.
+    pub fn of_waits(folding: &'a Folding, zoom: u64, end: Time) -> Self {
+        Self { pace: (WAIT_PX * 256 * zoom / ZOOM_ONE).max(1), ..Self::new(folding, true, zoom, end) }
+    }
+
     pub const fn is_squeezed(&self) -> bool {
         self.squeezed
     }

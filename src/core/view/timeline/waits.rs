@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 
 use super::picture::{Layer, Picture, TextLook};
-use super::{FOOT, Facts, Strip};
+use super::{COMPACT_FOOT, FOOT, Facts, Strip, Style};
 use crate::mon::{Kind, MonId, Monitor, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventKind};
@@ -137,15 +137,16 @@ impl Strip<'_> {
         let waits = self.facts.waits();
         let first = waits.partition_point(|wait| wait.to <= from);
         let until = self.facts.until;
+        let latest = if self.hides_forecast { self.facts.now } else { Time(u64::MAX) };
         // One that has only just begun may end in a moment.
-        let counts = move |wait: &&Wait| wait.to.min(until).since(wait.from) >= WORTH;
+        let counts = move |wait: &&Wait| wait.to.min(until).since(wait.from) >= WORTH && wait.to <= latest;
         waits[first..].iter().take_while(move |wait| wait.from < to).filter(counts)
     }
 
     /// A bracket below each wait, with its length and what it is for. What is still to come is dashed.
     pub(super) fn waits(&self, picture: &mut Picture, from: f32, to: f32) {
         let h = self.heights;
-        let y = h.bottom + h.foot - FOOT + 5.0;
+        let y = h.bottom + if self.style == Style::Full { h.foot - FOOT + 5.0 } else { 6.0 };
         for wait in self.waits_in(self.time(from), self.time(to) + Span(1)) {
             let (x, end) = (self.x(wait.from), self.x(wait.to));
             let now = self.x(wait.to.min(self.facts.until));
@@ -158,31 +159,42 @@ impl Strip<'_> {
             let span = self.lang.span_whole(wait.to.since(wait.from));
             let (left, right) = self.in_sight((x, end));
             let fits = |words: &String| text_width(words, 12.0, false, self.room.text) + 8.0 < right - left;
-            let words = [self.reason(wait, &span), span];
-            if let Some(words) = words.into_iter().find(fits) {
-                let at = ((left + right) / 2.0, y + 14.0);
-                picture.text(at, Anchor::Middle, TextLook::Wait, words);
+            let middle = (left + right) / 2.0;
+            let reasons = self.reasons(wait);
+            if self.style != Style::Full && h.foot >= COMPACT_FOOT.1 {
+                for (words, y) in [(Some(span).filter(fits), y + 14.0), (reasons.into_iter().find(fits), y + 29.0)] {
+                    words
+                        .into_iter()
+                        .for_each(|words| picture.text((middle, y), Anchor::Middle, TextLook::Wait, words));
+                }
+                continue;
+            }
+            let with_span =
+                |reason: &String| Phrase::WaitLabel.with("span", &span).with("reason", reason).text(self.lang);
+            if let Some(words) = reasons.iter().map(with_span).chain([span.clone()]).find(fits) {
+                picture.text((middle, y + 14.0), Anchor::Middle, TextLook::Wait, words);
             }
         }
     }
 
-    fn reason(&self, wait: &Wait, span: &str) -> String {
+    /// What the cluster waits for, from the longest wording to the shortest.
+    fn reasons(&self, wait: &Wait) -> Vec<String> {
         let name = |mon: &MonId| {
             let name = self.facts.names.get(mon.index());
             let name = name.map_or("?", String::as_str);
             Phrase::Mon.with("mon", name).text(self.lang)
         };
         let missing: Vec<String> = wait.missing.iter().map(name).collect();
-        let phrase = match (wait.timer, missing.len()) {
-            (Timer::LeaseTimeout, _) => Phrase::WaitLease,
-            (Timer::Election, 0) => Phrase::WaitElection,
-            (Timer::Election, 1) => Phrase::WaitVote,
-            (Timer::Election, _) => Phrase::WaitVotes,
-            (Timer::Probe, _) => Phrase::WaitProbe,
-            (_, 0) => return span.to_owned(),
-            _ => Phrase::WaitAnswer,
+        let phrases = match (wait.timer, missing.len()) {
+            (Timer::LeaseTimeout, _) => [Phrase::WaitLease, Phrase::WaitLeaseShort],
+            (Timer::Election, 0) => [Phrase::WaitElection, Phrase::WaitElectionShort],
+            (Timer::Election, 1) => [Phrase::WaitVote, Phrase::WaitElectionShort],
+            (Timer::Election, _) => [Phrase::WaitVotes, Phrase::WaitElectionShort],
+            (Timer::Probe, _) => [Phrase::WaitProbe, Phrase::WaitProbeShort],
+            (_, 0) => return Vec::new(),
+            _ => [Phrase::WaitAnswer, Phrase::WaitAnswerShort],
         };
         let mons = self.lang.list(&missing);
-        phrase.with("span", span).with("mons", &mons).text(self.lang)
+        phrases.into_iter().map(|phrase| phrase.with("mons", &mons).text(self.lang)).collect()
     }
 }

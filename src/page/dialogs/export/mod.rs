@@ -6,7 +6,7 @@ mod print;
 mod trace;
 
 use monscope_core::view::draw::{Palette, svg};
-use monscope_core::view::still::{Picture, Still, Window, file_name, picture};
+use monscope_core::view::still::{Picture, Still, Window, picture_of};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
@@ -15,7 +15,6 @@ use yew::prelude::*;
 use crate::page::browser::{prefers_less_motion, write_to_clipboard};
 use crate::page::stage::canvas::{painted, text_scale, theme_of};
 use crate::page::state::{Change, Notice, RunHandle, UiHandle};
-use crate::page::timeline;
 
 pub use print::Sheet;
 use trace::Made;
@@ -58,12 +57,14 @@ pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
         });
         html! { <button type="button" role="menuitem" class={last} tabindex="-1" {onclick}>{ words }</button> }
     };
-    DEEDS.iter().map(item).collect()
+    // The other formats replay a scenario, which a recording does not have.
+    let applies = |(deed, _): &&(Deed, Phrase)| !run.is_recorded() || matches!(deed, Deed::Svg | Deed::Png);
+    DEEDS.iter().filter(applies).map(item).collect()
 }
 
 /// Does it, and says how that went: by the phrase of what was done or what was wrong, if there is one.
 async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
-    let name = |ending| run.look(|player| file_name(player, ending, ui.lang));
+    let name = |ending| run.source(|source| source.file_name(ending, ui.lang));
     let saved = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
     let done = match deed {
         Deed::Svg => {
@@ -126,7 +127,7 @@ const FINE: f32 = 2.0;
 /// The picture of the present instant, and what the page looks like.
 fn present(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette) {
     let theme = theme_of(page).unwrap_or_default();
-    let (window, width) = timeline::seen(run).unwrap_or((Window::default(), WIDTH));
+    let (window, width) = run.timeline_view().unwrap_or((Window::default(), WIDTH));
     let still = Still {
         width,
         height: (width * 0.42).min(720.0).floor(),
@@ -135,5 +136,5 @@ fn present(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette)
         calm: prefers_less_motion(),
         lang: ui.lang,
     };
-    (run.look(|player| picture(player, &still)), theme)
+    (run.source(|source| picture_of(source, &still)), theme)
 }

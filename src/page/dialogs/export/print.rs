@@ -3,7 +3,7 @@
 use gloo_events::EventListener;
 use monscope_core::view::draw::svg;
 use monscope_core::view::draw::svg::tenths;
-use monscope_core::view::still::{Still, Window, picture, title};
+use monscope_core::view::still::{Still, Window, picture_of};
 use web_sys::{Element, window};
 use yew::prelude::*;
 
@@ -51,19 +51,20 @@ fn sheet(page: &PageHandle, element: &Element, standalone: bool) -> Html {
     let text = theme_of(element).map_or(1.0, |theme| text_scale(&theme.font));
     let drawn = |(class, width, height): (&'static str, f32, f32)| {
         let still = Still { width, height, text, window: Window::default(), calm: false, lang: page.lang };
-        let picture = page.run.look(|player| picture(player, &still));
+        let picture = page.run.source(|source| picture_of(source, &still));
         let (width, height) = picture.size;
         let shapes: String = picture.shapes.iter().map(svg::element).collect();
         let svg = ["<svg viewBox='0 0 ", &tenths(width), " ", &tenths(height), "'>", &shapes, "</svg>"].concat();
         html! { <div {class}>{ Html::from_html_unchecked(svg.into()) }</div> }
     };
-    let title = page.run.look(|player| title(player.scenario(), page.lang).to_owned());
+    let (title, _) = page.run.source(|source| source.caption(page.lang));
+    let link = if page.run.is_recorded() { None } else { share::short_link(page, standalone) };
     html! {
         <>
             <h1>{ title }</h1>
             if let Some(note) = prose::note(page) { <p class="said">{ note }</p> }
             { for PAPERS.into_iter().map(drawn) }
-            if let Some(link) = share::short_link(page, standalone) { <p><a href={link.clone()}>{ link }</a></p> }
+            if let Some(link) = link { <p><a href={link.clone()}>{ link }</a></p> }
         </>
     }
 }

@@ -7,7 +7,7 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 
-use super::{Inner, RunHandle};
+use super::{Inner, RunHandle, reschedule};
 use crate::page::browser::now_ms;
 
 /// What takes no longer than this is done at once, in milliseconds.
@@ -31,8 +31,13 @@ pub(super) struct Journey {
 }
 
 impl RunHandle {
+    /// Seeks in the source that is shown.
     pub fn go_to(&self, at: Time) {
-        self.go_to_moment(at, None);
+        if !self.is_recorded() {
+            return self.go_to_moment(at, None);
+        }
+        self.0.source_mut(|source| source.seek(at));
+        self.0.past_changed();
     }
 
     /// Goes to a moment as a link names it.
@@ -43,7 +48,7 @@ impl RunHandle {
         } else {
             *self.0.journey.borrow_mut() = Some(Journey { to, events, shown_ms: now_ms(), frame: None });
             // Time doesn't pass on the way.
-            Inner::run(&self.0);
+            reschedule(&self.0);
             Inner::travel(&self.0);
         }
         self.0.past_changed();
@@ -53,7 +58,7 @@ impl RunHandle {
     pub fn journey(&self) -> Option<(Time, u8)> {
         let journey = self.0.journey.borrow();
         let to = journey.as_ref()?.to;
-        Some((to, (self.now().0 * 100 / to.0.max(1)).min(99) as u8))
+        Some((to, (self.look(Player::now).0 * 100 / to.0.max(1)).min(99) as u8))
     }
 
     /// The present moment, as a link names it; on a journey, the one at its end.
@@ -67,7 +72,7 @@ impl RunHandle {
     pub fn stop_journey(&self) -> bool {
         let stops = self.0.break_off();
         if stops {
-            self.0.playing.set(false);
+            self.0.playback.playing.set(false);
             self.0.past_changed();
         }
         stops
@@ -84,7 +89,7 @@ impl RunHandle {
         if let Some(Journey { to, events, .. }) = self.0.journey.take() {
             self.0.player.borrow_mut().go_to_moment(to, events);
             self.0.past_changed();
-            Inner::run(&self.0);
+            reschedule(&self.0);
         }
     }
 }
@@ -104,7 +109,7 @@ impl Inner {
         }
     }
 
-    fn break_off(&self) -> bool {
+    pub(super) fn break_off(&self) -> bool {
         let broken = self.journey.take().is_some();
         if broken {
             let mut player = self.player.borrow_mut();
@@ -123,7 +128,7 @@ impl Inner {
                 if inner.journey.borrow().is_some() {
                     Self::travel(&inner);
                 } else {
-                    Self::run(&inner);
+                    reschedule(&inner);
                 }
             }
         });

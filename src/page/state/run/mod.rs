@@ -1,32 +1,31 @@
-//! The player behind a page, its clock, and what is kept between two pictures.
+//! The source behind a page, its playback, and what is cached between two frames.
 //!
 //! It lives outside yew's tree: the frame loop advances it and calls the painters every frame; yew is told only when
 //! something happened, or a countdown moved on.
 
 mod journey;
 
+mod playback;
 mod refresh_rate;
 mod replaced;
+mod source;
 mod story;
 mod travel;
 
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
 
-use gloo_render::{AnimationFrame, request_animation_frame};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
 use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::{Action, BadAction, DocError, Scenario, Scripted};
 use monscope_core::sim::EventId;
-use monscope_core::view::{Scene, gather};
+use monscope_core::view::still::Window;
+use monscope_core::view::{Replay, Scene};
 
 use crate::page::browser::prefers_less_motion;
-use refresh_rate::{Due, Rhythm};
-
-/// The most time that passes for the one who watches between two frames, in microseconds: a tab that was hidden does
-/// not catch up.
-const FRAME_MOST_US: u64 = 100_000;
+use playback::{Driven, Frame, Playback, reschedule};
+use refresh_rate::Due;
 
 /// The player behind a page. Clones are the same run.
 #[derive(Clone)]
@@ -46,6 +45,8 @@ pub struct Revision {
     /// Somebody went elsewhere in time, or another run came on the stage: what lies on the way is no news.
     pub journeys: u32,
     pub loads: u32,
+    /// A recording was shown or hidden.
+    pub sources: u32,
     /// Somebody did something, with the run or with its clock.
     pub done: u32,
     /// Something new was to be seen, at the pace of a countdown.
@@ -58,16 +59,16 @@ pub struct Revision {
 
 struct Inner {
     player: RefCell<Player>,
-    clock: RefCell<Clock>,
-    playing: Cell<bool>,
+    /// The recording that is shown instead of the player.
+    replay: RefCell<Option<Replay>>,
+    playback: Playback,
     /// Does a document wait until somebody plays it?
     waits: Cell<bool>,
 
-    in_sight: Cell<bool>,
-    /// How many hold time.
-    holds: Cell<u32>,
     revision: Cell<Revision>,
+    /// The sections that loop in the simulation and in the recording.
     section: Cell<Option<(Time, Time)>>,
+    replay_section: Cell<Option<(Time, Time)>>,
     /// The URL that the scenario was fetched from.
     src: RefCell<Option<Rc<str>>>,
     story: story::StoryState,
@@ -77,9 +78,7 @@ struct Inner {
     journey: RefCell<Option<journey::Journey>>,
     making: Cell<Option<u8>>,
     scene: RefCell<Option<(u64, Rc<Scene>)>>,
-    frame: RefCell<Option<AnimationFrame>>,
-    last_frame_ms: Cell<Option<f64>>,
-    rhythm: Rhythm,
+    timeline_view: Cell<Option<(Window, f32)>>,
     drawn_version: Cell<u64>,
     changed: RefCell<Rc<dyn Fn()>>,
     painters: RefCell<Vec<Painter>>,
@@ -102,7 +101,7 @@ pub struct Held(Weak<Inner>);
 impl Drop for Held {
     fn drop(&mut self) {
         if let Some(inner) = self.0.upgrade() {
-            Inner::hold(&inner, inner.holds.get() - 1);
+            Inner::hold(&inner, inner.playback.holds.get() - 1);
         }
     }
 }
@@ -114,12 +113,11 @@ impl RunHandle {
         Self(Rc::new(Inner {
             section: Cell::new(section),
             player: RefCell::new(asking(scenario)),
-            clock: RefCell::new(Clock::default()),
-            playing: Cell::new(false),
+            replay: RefCell::new(None),
+            replay_section: Cell::new(None),
+            playback: Playback::default(),
             waits: Cell::new(false),
 
-            in_sight: Cell::new(true),
-            holds: Cell::new(0),
             revision: Cell::default(),
             src: RefCell::new(None),
             story: story::StoryState::default(),
@@ -127,9 +125,7 @@ impl RunHandle {
             journey: RefCell::new(None),
             making: Cell::new(None),
             scene: RefCell::new(None),
-            frame: RefCell::new(None),
-            last_frame_ms: Cell::new(None),
-            rhythm: Rhythm::default(),
+            timeline_view: Cell::new(None),
             drawn_version: Cell::new(0),
             changed: RefCell::new(Rc::new(|| {})),
             painters: RefCell::new(Vec::new()),
@@ -142,22 +138,12 @@ impl RunHandle {
         look(&self.0.player.borrow())
     }
 
-    pub fn now(&self) -> Time {
-        self.look(Player::now)
-    }
-
     /// The facts of the present picture. Between two events it is the same one, with an earlier instant.
     pub fn scene(&self) -> Rc<Scene> {
-        let player = self.0.player.borrow();
-        let mut kept = self.0.scene.borrow_mut();
-        match &*kept {
-            Some((version, scene)) if *version == player.version() => scene.clone(),
-            _ => {
-                let scene = Rc::new(gather(&player));
-                *kept = Some((player.version(), scene.clone()));
-                scene
-            }
-        }
+        self.source(|source| match &mut *self.0.scene.borrow_mut() {
+            Some((version, scene)) if *version == source.version() => scene.clone(),
+            kept => kept.insert((source.version(), Rc::new(source.scene()))).1.clone(),
+        })
     }
 
     pub fn revision(&self) -> Revision {
@@ -165,7 +151,7 @@ impl RunHandle {
     }
 
     pub fn playing(&self) -> bool {
-        self.0.playing.get()
+        self.0.playback.playing.get()
     }
 
     /// Was the page asked not to play by itself?
@@ -186,15 +172,15 @@ impl RunHandle {
 
     /// Does somebody hold time, who is about to do something?
     pub fn is_held(&self) -> bool {
-        self.0.holds.get() > 0
+        self.0.playback.holds.get() > 0
     }
 
     pub fn clock(&self) -> Ref<'_, Clock> {
-        self.0.clock.borrow()
+        self.0.playback.clock.borrow()
     }
 
     pub fn set_clock(&self, change: impl FnOnce(&mut Clock)) {
-        change(&mut self.0.clock.borrow_mut());
+        change(&mut self.0.playback.clock.borrow_mut());
         self.0.show();
     }
 
@@ -203,7 +189,7 @@ impl RunHandle {
     }
 
     pub fn section(&self) -> Option<(Time, Time)> {
-        self.0.section.get()
+        self.0.shown_section().get()
     }
 
     // -- being heard
@@ -226,11 +212,14 @@ impl RunHandle {
     // -- time
 
     pub fn set_playing(&self, playing: bool) {
-        self.0.playing.set(playing);
-        self.0.story_playing(playing);
-        self.0.last_frame_ms.set(None);
+        self.0.playback.playing.set(playing);
+        if !self.is_recorded() {
+            self.0.story_playing(playing);
+        } else if playing && self.now() >= self.end() {
+            self.0.source_mut(|source| source.seek(Time::ZERO));
+        }
         self.0.show();
-        Inner::run(&self.0);
+        reschedule(&self.0);
     }
 
     /// Lets a document wait until somebody plays it, or not.
@@ -239,15 +228,14 @@ impl RunHandle {
     }
 
     pub fn hold(&self) -> Held {
-        Inner::hold(&self.0, self.0.holds.get() + 1);
+        Inner::hold(&self.0, self.0.playback.holds.get() + 1);
         Held(Rc::downgrade(&self.0))
     }
 
     /// The page has come on screen, or is no more on it.
     pub fn set_in_sight(&self, in_sight: bool) {
-        self.0.in_sight.set(in_sight);
-        self.0.last_frame_ms.set(None);
-        Inner::run(&self.0);
+        self.0.playback.is_off_screen.set(!in_sight);
+        reschedule(&self.0);
     }
 
     /// Stops whenever this becomes so: what may stand in an `expect`, or `outage >= 10s`.
@@ -378,16 +366,18 @@ impl Inner {
     /// reads faster, and it costs most.
     fn refresh(&self) {
         *self.scene.borrow_mut() = None;
-        self.drawn_version.set(self.player.borrow().version());
+        self.drawn_version.set(self.source(|source| source.version()));
         self.paint(Pace::Frame);
     }
 
     /// Countdowns have moved on; `says`: the words around the ring are due, too.
     fn draw(&self, says: bool) {
         *self.scene.borrow_mut() = None;
-        self.drawn_version.set(self.player.borrow().version());
+        self.drawn_version.set(self.source(|source| source.version()));
         self.count(|revision| revision.shown += 1);
-        self.sync_story();
+        if !self.is_recorded() {
+            self.sync_story();
+        }
         // First of all: where the page paints the strip it asks for fonts, and waits for every change before that.
         self.paint(Pace::Countdown);
         if says {
@@ -426,62 +416,61 @@ impl Inner {
     }
 
     fn hold(this: &Rc<Self>, holds: u32) {
-        this.holds.set(holds);
-        this.last_frame_ms.set(None);
+        this.playback.holds.set(holds);
+
         this.show();
-        Self::run(this);
+        reschedule(this);
     }
 
-    /// Asks for the next frame, if time passes and somebody can see it.
-    fn run(this: &Rc<Self>) {
-        let rests = this.holds.get() > 0 || this.journey.borrow().is_some();
-        if !this.playing.get() || !this.in_sight.get() || rests {
-            *this.frame.borrow_mut() = None;
+    fn shown_section(&self) -> &Cell<Option<(Time, Time)>> {
+        if self.is_recorded() { &self.replay_section } else { &self.section }
+    }
+}
+
+impl Driven for Inner {
+    fn playback(&self) -> &Playback {
+        &self.playback
+    }
+
+    fn is_busy(&self) -> bool {
+        self.journey.borrow().is_some()
+    }
+
+    fn advance(&self, frame: Frame) {
+        let (in_steps, is_recorded) = (prefers_less_motion(), self.is_recorded());
+        let note = if is_recorded { None } else { self.next_story_stop() };
+        let has_moved = {
+            let mut clock = self.playback.clock.borrow_mut();
+            clock.hurries = note.is_some() && self.player.borrow().step_told() > Some(0);
+            self.source_mut(|source| {
+                if in_steps {
+                    return source.advance_in_steps(&mut clock, frame.elapsed_us());
+                }
+                source.advance(&mut clock, frame.elapsed_us());
+                true
+            })
+        };
+        if !has_moved {
             return;
         }
-        let weak = Rc::downgrade(this);
-        let frame = request_animation_frame(move |now_ms| {
-            if let Some(inner) = weak.upgrade() {
-                inner.pass(now_ms);
-                Self::run(&inner);
-            }
-        });
-        *this.frame.borrow_mut() = Some(frame);
-    }
-
-    /// A frame: time has passed.
-    fn pass(&self, now_ms: f64) {
-        let last = self.last_frame_ms.replace(Some(now_ms)).unwrap_or(now_ms);
-        // Frames come in order; a clock that was set back counts as no time.
-        let us = (((now_ms - last) * 1000.0) as u64).min(FRAME_MOST_US);
-        let in_steps = prefers_less_motion();
-        let note = self.next_story_stop();
-        {
-            let (mut clock, mut player) = (self.clock.borrow_mut(), self.player.borrow_mut());
-            clock.hurries = note.is_some() && player.step_told() > Some(0);
-            if !in_steps {
-                clock.play(us, &mut player);
-            } else if !clock.play_in_steps(us, &mut player) {
-                return;
-            }
-        }
-        let at_note = note.is_some_and(|at| self.player.borrow().now() >= at);
-        if at_note || self.player.borrow().stopped().is_some() {
-            self.playing.set(false);
+        let (now, is_stopped) = self.source(|source| (source.now(), source.is_stopped()));
+        let section = if is_recorded { self.replay_section.get() } else { self.loop_section() };
+        let loop_start = section.filter(|(_, to)| now >= *to).map(|(from, _)| from);
+        // A recording stops at its end, unless a loop ends there too.
+        if note.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {
+            self.playback.playing.set(false);
             return self.show();
         }
-        if let Some((from, to)) = self.loop_section()
-            && self.player.borrow().now() >= to
-        {
-            self.player.borrow_mut().seek(from);
+        if let Some(from) = loop_start {
+            self.source_mut(|source| source.seek(from));
             return self.past_changed();
         }
         if in_steps {
             // This picture stands for a while: all that is said belongs to it.
             return self.show();
         }
-        let happened = self.player.borrow().version() != self.drawn_version.get();
-        match self.rhythm.due(now_ms, now_ms - last) {
+        let happened = self.source(|source| source.version()) != self.drawn_version.get();
+        match self.playback.rhythm.due(frame.now_ms, frame.elapsed_ms) {
             Due::Countdowns { words } => self.draw(words),
             Due::Texts { why } => {
                 let told = self.player.borrow().world().last_event();

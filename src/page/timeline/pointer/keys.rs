@@ -1,6 +1,5 @@
 //! The timeline's keys: those of a slider, and those that zoom and pan.
 
-use monscope_core::player::Player;
 use web_sys::KeyboardEvent;
 
 use super::Hands;
@@ -23,7 +22,7 @@ impl Hands {
     fn key(&self, key: &str, shift: bool) -> bool {
         let run = &self.run;
         self.board.borrow_mut().follow();
-        let pan = |part: f32| self.view(|board, player| board.pan(player, part * board.width()));
+        let pan = |part: f32| self.view(|board, source| board.pan(source, part * board.width()));
         match key {
             "ArrowLeft" if shift => pan(-KEY_PAN),
             "ArrowRight" if shift => pan(KEY_PAN),
@@ -32,11 +31,11 @@ impl Hands {
             "PageDown" => run.previous_of_interest(),
             "PageUp" => run.next_of_interest(),
             "Home" => run.restart(),
-            "End" => run.go_to(run.look(Player::known_until)),
+            "End" => run.go_to(run.end()),
             "+" | "=" => self.zoom(1_500),
             "-" => self.zoom(667),
             "0" => self.view(Board::fit),
-            "Enter" => {
+            "Enter" if !run.is_recorded() => {
                 let last = run.look(|player| player.events().last().map(|event| event.id));
                 self.ui.borrow().dispatch(Change::SelectEvent(last));
             }
@@ -46,9 +45,9 @@ impl Hands {
     }
 
     fn zoom(&self, by_milli: u64) {
-        self.view(|board, player| {
-            let x = board.strip(player).x(player.now());
-            board.zoom(player, x.max(0.0).min(board.width()), by_milli);
+        self.view(|board, source| {
+            let x = board.strip(source).x(source.now());
+            board.zoom(source, x.max(0.0).min(board.width()), by_milli);
         });
     }
 }

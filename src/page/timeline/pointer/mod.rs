@@ -3,15 +3,14 @@
 mod keys;
 
 use std::cell::{Cell, RefCell};
-use std::rc::{Rc, Weak};
+use std::rc::Rc;
 
 use gloo_events::EventListener;
-use monscope_core::mon::{MonId, Time};
+use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::view::draw::svg::tenths;
-use monscope_core::view::log::{line as log_line, short_name};
-use monscope_core::view::still::Window;
-use monscope_core::view::timeline::{Found, foot};
+use monscope_core::view::Source;
+use monscope_core::view::log::line as log_line;
+use monscope_core::view::timeline::Found;
 use monscope_core::view::why::subject;
 use monscope_core::view::wording::template::decimal;
 use monscope_core::view::wording::{Lang, Phrase, thousandths};
@@ -19,7 +18,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, PointerEvent, ShadowRoot, WheelEvent};
 use yew::prelude::*;
 
-use super::canvas::{Board, Marker, Parts};
+use super::canvas::{Board, Marker, Mode, Parts};
+use super::is_locked;
 use super::pinch::Fingers;
 use crate::page::browser::{SizeWatch, listen, put_at};
 use crate::page::stage::canvas::Canvas;
@@ -27,9 +27,6 @@ use crate::page::state::{Change, Painting, RunHandle, Theme, UiHandle};
 
 /// A press that moves less than this is a click, in pixels.
 const CLICK: f32 = 4.0;
-
-/// Lower than this, the strip shows lanes only, in pixels.
-const BARE_BELOW: f32 = 90.0;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Grip {
@@ -43,45 +40,22 @@ enum Grip {
     Loops(Time),
 }
 
-const INSIDE: &str = "<ul class=names aria-hidden=true></ul>\
-    <div class=lanes tabindex=0 role=slider aria-valuemin=0><canvas></canvas><div class=section hidden></div>\
-    <div class=spot hidden></div><div class=after hidden></div>\
-    <div class=playhead><i></i></div></div>\
-    <div class=whole aria-hidden=true><canvas></canvas><div class=frame></div></div><div class=tip hidden></div>";
-
-/// Up to so many lanes have their names beside them: more have no room there.
-const NAMED: usize = 10;
-
 pub(super) struct Hands {
     run: RunHandle,
     ui: RefCell<UiHandle>,
     board: RefCell<Board>,
     hover: Cell<Option<Found>>,
     grip: Cell<Option<Grip>>,
-    /// The scenario whose monitors are named, and the one that is selected.
-    named: Cell<Option<(u32, Option<MonId>)>>,
+
     fingers: Cell<Fingers>,
     /// The colours that it was painted in: a handle tells the latest ones, however old it is.
     theme: Cell<(Theme, u32)>,
     /// Up to which event it was said where the present is.
-    told: Cell<u32>,
-    names: HtmlElement,
+    told: Cell<u64>,
+
     lanes: HtmlElement,
     whole: HtmlElement,
     tip: HtmlElement,
-}
-
-thread_local! {
-    /// Every strip that there is: one for each element.
-    static STRIPS: RefCell<Vec<Weak<Hands>>> = const { RefCell::new(Vec::new()) };
-}
-
-/// What a picture has to show to look like the strip of a run, and how wide it is then; `None`: that strip has no
-/// room for more than lanes.
-pub fn seen(run: &RunHandle) -> Option<(Window, f32)> {
-    let strips = STRIPS.with_borrow(|strips| strips.iter().filter_map(Weak::upgrade).collect::<Vec<_>>());
-    let strip = strips.iter().find(|strip| strip.run == *run)?;
-    strip.board.borrow().seen()
 }
 
 pub(super) struct Watches {
@@ -94,10 +68,15 @@ const ON_LANES: &[&str] =
     &["pointerdown", "pointermove", "pointerup", "pointercancel", "pointerleave", "wheel", "keydown"];
 const ON_WHOLE: &[&str] = &["pointerdown", "pointermove"];
 
+impl Drop for Hands {
+    fn drop(&mut self) {
+        self.run.set_timeline_view(None);
+    }
+}
+
 impl Hands {
-    /// Fills the strip's element, begins to paint in it and to listen.
+    /// Starts painting in the timeline's markup and listening to it.
     pub(super) fn begin(strip: &Element, run: RunHandle, ui: UiHandle) -> Option<(Rc<Self>, Watches)> {
-        strip.set_inner_html(INSIDE);
         let part = |css: &str| -> Option<HtmlElement> { strip.query_selector(css).ok()??.dyn_into().ok() };
         let canvas = |css: &str| Canvas::new(part(css)?.dyn_ref::<HtmlCanvasElement>()?);
         let marker = |css: &str| part(css).map(Marker::new);
@@ -109,6 +88,8 @@ impl Hands {
                 head: marker(".playhead")?,
                 section: marker(".section")?,
                 after: marker(".after")?,
+                cover: marker(".covered")?,
+                margins: Marker::new(strip.clone().dyn_into().ok()?),
                 spot: marker(".spot")?,
                 frame: marker(".frame")?,
             },
@@ -119,26 +100,20 @@ impl Hands {
             ui: RefCell::new(ui),
             hover: Cell::new(None),
             grip: Cell::new(None),
-            named: Cell::new(None),
+
             fingers: Cell::default(),
             theme: Cell::default(),
             told: Cell::new(0),
-            names: part(".names")?,
+
             lanes: part(".lanes")?,
             whole: part(".whole")?,
             tip: part(".tip")?,
-        });
-        STRIPS.with_borrow_mut(|strips| {
-            strips.retain(|strip| strip.strong_count() > 0);
-            strips.push(Rc::downgrade(&hands));
         });
         let watches = hands.watch();
         Some((hands, watches))
     }
 
     fn watch(self: &Rc<Self>) -> Watches {
-        let lang = self.ui.borrow().lang;
-        set(&self.lanes, "aria-label", lang.say(Phrase::StripLabel));
         let (painter, sizer) = (self.clone(), self.clone());
         let (on_lanes, on_whole) = (self.clone(), self.clone());
         Watches {
@@ -159,14 +134,13 @@ impl Hands {
         if self.theme.replace(theme) != theme {
             self.read_theme();
         }
-        self.run.look(|player| {
-            self.board.borrow_mut().set_real_time(player, ui.real_time);
-            self.name(player, ui.selected);
+        self.run.source(|source| {
+            self.board.borrow_mut().set_real_time(source, ui.real_time);
             // While it has the focus each change is read out: then it waits until time does.
-            let now = self.run.revision().told;
+            let now = if self.run.is_recorded() { source.version() } else { self.run.revision().told.into() };
             let told = self.told.replace(now) != now;
             if !self.run.playing() || told && !self.has_focus() {
-                self.say(player, ui.lang, verdict);
+                self.say(source, ui.lang, verdict);
             }
         });
         // While time passes it is painted at its own pace.
@@ -179,32 +153,15 @@ impl Hands {
         self.lanes.matches(":focus").unwrap_or_default()
     }
 
-    fn say(&self, player: &Player, lang: Lang, verdict: &str) {
+    fn say(&self, source: &dyn Source, lang: Lang, verdict: &str) {
         let ms = |at: Time| decimal(at.0 / 1_000);
-        set(&self.lanes, "aria-valuemax", &ms(player.known_until()));
-        set(&self.lanes, "aria-valuenow", &ms(player.now()));
-        let text = Phrase::StripNow.with("at", thousandths(player.now().0)).with("verdict", verdict).text(lang);
-        set(&self.lanes, "aria-valuetext", &text);
-    }
-
-    fn name(&self, player: &Player, selected: Option<MonId>) {
-        let named = Some((self.run.revision().loads, selected));
-        if self.named.replace(named) == named {
-            return;
-        }
-        self.names.set_text_content(None);
-        let monitors = player.scenario().monitors.iter().zip(0..);
-        let count = player.scenario().monitors.len();
-        for (spec, id) in monitors.filter(|_| count <= NAMED) {
-            let words = if spec.name.len() > 5 { short_name(player, MonId(id)) } else { ["mon.", &spec.name].concat() };
-            let item = self.names.owner_document().and_then(|d| d.create_element("li").ok());
-            if let Some(item) = item {
-                item.set_text_content(Some(&words));
-                item.set_class_name(if selected == Some(MonId(id)) { "sel" } else { "" });
-                // A new element can be put anywhere.
-                let _ = self.names.append_child(&item);
-            }
-        }
+        set(&self.lanes, "aria-valuemax", &ms(source.end()));
+        set(&self.lanes, "aria-valuenow", &ms(source.now()));
+        let position = match self.run.is_recorded() {
+            true => Phrase::RecordedPosition.with("clock", source.clock_text(lang)),
+            false => Phrase::StripNow.with("at", thousandths(source.now().0)),
+        };
+        set(&self.lanes, "aria-valuetext", &position.with("verdict", verdict).text(lang));
     }
 
     fn read_theme(&self) {
@@ -215,17 +172,18 @@ impl Hands {
     fn measure(&self) {
         // Sizes of a strip are small whole numbers.
         let size = |e: &HtmlElement| (e.client_width() as f32, e.client_height() as f32);
-        let lanes = size(&self.lanes);
-        let bare = lanes.1 < BARE_BELOW;
-        // Each name stands beside its lane. Setting a known property to a length is never refused.
-        let foot = tenths(foot(lanes.1)) + "px";
-        let _ = self.names.style().set_property("padding-bottom", &foot);
-        self.board.borrow_mut().set_sizes(lanes, size(&self.whole), bare);
+        self.board.borrow_mut().set_sizes(size(&self.lanes), size(&self.whole));
         self.read_theme();
     }
 
     fn paint(&self) {
         let mut board = self.board.borrow_mut();
+        board.set_mode(Mode {
+            presents: self.ui.borrow().presents,
+            tells_story: !self.run.is_recorded() && self.run.tells_story(),
+            is_locked: is_locked(&self.run),
+            is_dragged: matches!(self.grip.get(), Some(Grip::Travels(_))),
+        });
         let shown = self.hover.get().map(|found| found.event).or(self.ui.borrow().event);
         self.run.look(|player| board.set_kin(player, shown));
         board.update(&self.run);
@@ -235,10 +193,16 @@ impl Hands {
 
     fn place(element: &Element, event: &MouseEvent) -> (f32, f32) {
         let bounds = element.get_bounding_client_rect();
-        ((f64::from(event.client_x()) - bounds.left()) as f32, (f64::from(event.client_y()) - bounds.top()) as f32)
+        // Presenter mode enlarges the timeline with CSS zoom.
+        let zoom = bounds.width().max(1.0) / f64::from(element.client_width().max(1));
+        let (x, y) = (f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
+        ((x / zoom) as f32, (y / zoom) as f32)
     }
 
     fn on_event(&self, event: &Event) {
+        if is_locked(&self.run) {
+            return self.let_go();
+        }
         if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
             return self.on_key(key);
         }
@@ -285,9 +249,9 @@ impl Hands {
         };
         self.fingers.set(fingers);
         if let Some(pinch) = pinch {
-            self.view(|board, player| {
-                board.pan(player, pinch.by);
-                board.zoom(player, pinch.about, pinch.closer);
+            self.view(|board, source| {
+                board.pan(source, pinch.by);
+                board.zoom(source, pinch.about, pinch.closer);
             });
         }
         if fingers.are_two() && !had_two {
@@ -311,13 +275,13 @@ impl Hands {
             return self.grip.set(Some(Grip::Loops(from)));
         }
         self.grip.set(Some(Grip::Pressed(x)));
-        let at_once = self.run.look(|player| {
+        let at_once = self.run.source(|source| {
             let board = self.board.borrow();
-            let strip = board.strip(player);
+            let strip = board.strip(source);
             let heights = strip.heights();
-            let by_head = (strip.x(player.now()) - x).abs() < 7.0;
+            let by_head = (strip.x(source.now()) - x).abs() < 7.0;
             // Lanes without anything to select are there to travel on.
-            board.bare || y > heights.bottom + 2.0 || y < heights.top - 2.0 || by_head
+            !board.has_events() || y > heights.bottom + 2.0 || y < heights.top - 2.0 || by_head
         });
         if at_once {
             self.travel(x);
@@ -338,19 +302,19 @@ impl Hands {
             }
             Some(Grip::Pans(from)) => {
                 self.grip.set(Some(Grip::Pans(x)));
-                self.view(|board, player| board.pan(player, from - x));
+                self.view(|board, source| board.pan(source, from - x));
             }
         }
     }
 
     fn time(&self, x: f32) -> Time {
         let board = self.board.borrow();
-        self.run.look(|player| board.strip(player).time(x))
+        self.run.source(|source| board.strip(source).time(x))
     }
 
     fn find(&self, x: f32, y: f32) -> Option<Found> {
         let board = self.board.borrow();
-        self.run.look(|player| board.strip(player).hit(x, y))
+        self.run.source(|source| board.strip(source).hit(x, y)).filter(|_| board.has_events())
     }
 
     fn select(&self, found: Option<Found>) {
@@ -378,7 +342,8 @@ impl Hands {
         let tip = &self.tip;
         tip.set_hidden(words.is_none());
         tip.set_text_content(words.as_deref());
-        let (left, width) = (self.lanes.offset_left() as f32, self.lanes.offset_width() as f32);
+        let track = self.lanes.parent_element().and_then(|track| track.dyn_into::<HtmlElement>().ok());
+        let (left, width) = (track.map_or(0, |track| track.offset_left()) as f32, self.lanes.offset_width() as f32);
         let wide = tip.offset_width() as f32;
         // On the other side, where there is no room.
         let beside = if x + 14.0 + wide > width { -14.0 - wide } else { 14.0 };
@@ -391,7 +356,7 @@ impl Hands {
         let event = subject(player, player.known_event(found.event)?);
         let said = log_line(player, event, self.ui.borrow().lang);
         let mon = said.mon.map_or_else(String::new, |(mon, _)| mon);
-        let parts = [&said.at, " s  ", &mon, "  ", &said.words.text(), "  ", &said.branches];
+        let parts = [&said.at, " s  ", &mon, "  ", &said.words.text()];
         Some(parts.concat())
     }
 
@@ -419,9 +384,9 @@ impl Hands {
             return;
         }
         let (x, _) = Self::place(&self.whole, mouse);
-        self.view(|board, player| {
+        self.view(|board, source| {
             if let Some(at) = board.time_of_whole(x) {
-                board.show(player, at, 0.5);
+                board.show(source, at, 0.5);
             }
         });
     }
@@ -437,17 +402,17 @@ impl Hands {
         }
         event.prevent_default();
         let (dx, dy) = (wheel.delta_x() as f32, wheel.delta_y() as f32);
-        self.view(|board, player| {
+        self.view(|board, source| {
             if mouse.shift_key() || dx.abs() > dy.abs() {
-                board.pan(player, if dx == 0.0 { dy } else { dx });
+                board.pan(source, if dx == 0.0 { dy } else { dx });
             } else {
-                board.zoom(player, x, if dy < 0.0 { 1_200 } else { 833 });
+                board.zoom(source, x, if dy < 0.0 { 1_200 } else { 833 });
             }
         });
     }
 
-    fn view(&self, change: impl FnOnce(&mut Board, &Player)) {
-        self.run.look(|player| change(&mut self.board.borrow_mut(), player));
+    fn view(&self, change: impl FnOnce(&mut Board, &dyn Source)) {
+        self.run.source(|source| change(&mut self.board.borrow_mut(), source));
         self.paint();
     }
 }

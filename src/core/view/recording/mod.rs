@@ -1,0 +1,222 @@
+//! What is known about a real cluster, as plain data. The worker builds it from logs or status output, and the page
+//! plays it with a [`Replay`].
+//!
+//! Times are microseconds from the start of the recording. Monitors are indices into its names.
+
+mod of_logs;
+mod of_report;
+mod replay;
+mod scene;
+mod verdict;
+
+pub use replay::Replay;
+
+use std::cmp::Reverse;
+
+use serde::{Deserialize, Serialize};
+
+use super::source::{Known, Proof, Told, around};
+use super::timeline::WallClock;
+use crate::input::logs::Instant;
+use crate::mon::{MonId, State, Time};
+
+/// The longest chain of causes in a row of the log.
+const MAX_CAUSES: usize = 8;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recording {
+    origin: Origin,
+    /// Microseconds since 1970, in UTC.
+    start_us: i64,
+    end_us: u64,
+    names: Vec<String>,
+    monitors: Vec<Monitor>,
+    elections: Vec<Election>,
+    /// Time, voter and candidate.
+    votes: Vec<(u64, u8, u8)>,
+    /// When map updates were blocked. The last outage may have no end.
+    outages: Vec<(u64, Option<u64>)>,
+    /// The pairs of monitors that cannot reach each other, from each time on.
+    cuts: Vec<(u64, Vec<(u8, u8)>)>,
+    /// Monitors out of quorum that are known to reach each other.
+    groups: Vec<Vec<u8>>,
+    events: Vec<Event>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+enum Origin {
+    #[default]
+    Logs,
+    /// Status output, which shows one instant.
+    Status(Quorum),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+enum Quorum {
+    Present,
+    Unstable,
+    Lost,
+    Unknown,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Monitor {
+    /// `None` outside the monmap.
+    rank: Option<u8>,
+    /// From its own status output.
+    epoch: Option<u32>,
+    /// Each lasts until the next.
+    periods: Vec<Period>,
+    /// From each time on, whether it has left with `quorum exit`.
+    exits: Vec<(u64, bool)>,
+    starts: Vec<u64>,
+    /// When its process ended or went silent.
+    stops: Vec<u64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Period(u64, Status, Known);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+enum Status {
+    Leader,
+    Peon,
+    Electing,
+    Probing,
+    Synchronizing,
+    Down,
+    /// Running, in an unknown state out of quorum.
+    Outside,
+    /// Out of quorum. Whether it is running is unknown.
+    Missing,
+    Unknown,
+}
+
+impl Status {
+    const fn state(self) -> Option<State> {
+        Some(match self {
+            Self::Leader => State::Leader,
+            Self::Peon => State::Peon,
+            Self::Electing => State::Electing,
+            Self::Probing | Self::Outside => State::Probing,
+            Self::Synchronizing => State::Synchronizing,
+            Self::Down => State::Down,
+            Self::Missing | Self::Unknown => return None,
+        })
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Election {
+    at: u64,
+    won_at: Option<u64>,
+    winner: Option<u8>,
+    /// Empty if unknown.
+    quorum: Vec<u8>,
+    epoch: Option<u32>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Event {
+    at: u64,
+    known: Known,
+    text: String,
+    /// The kind of incident. `None` for the call and the result of an election.
+    incident: Option<String>,
+    monitors: Vec<u8>,
+    /// The index of the event that led to it.
+    cause: Option<usize>,
+    lines: Vec<Proof>,
+}
+
+/// The items that start at or before `now`.
+fn until<T>(items: &[T], now: Time, start: impl Fn(&T) -> u64) -> &[T] {
+    &items[..items.partition_point(|item| start(item) <= now.0)]
+}
+
+impl Recording {
+    pub const fn end(&self) -> Time {
+        Time(self.end_us)
+    }
+
+    /// False for status output, which shows a single instant.
+    pub const fn has_duration(&self) -> bool {
+        self.end_us > 0
+    }
+
+    /// The monitors' names without `mon.`, by id.
+    pub fn names(&self) -> &[String] {
+        &self.names
+    }
+
+    /// The time of a log line, limited to the recording.
+    pub fn time_of(&self, at: Instant) -> Time {
+        Time(u64::try_from(at.since(Instant(self.start_us))).unwrap_or_default().min(self.end_us))
+    }
+
+    /// `09:14:23` in UTC, preceded by month and day if the recording is longer than a day.
+    pub fn clock(&self, at: Time) -> String {
+        self.wall_clock().text(at)
+    }
+
+    const fn wall_clock(&self) -> WallClock {
+        WallClock::new(self.start_us, self.end())
+    }
+
+    /// Renames the monitors, and drops all text that is quoted from the logs.
+    pub fn anonymize(&mut self, rename: impl Fn(&str) -> String) {
+        let new: Vec<String> = self.names.iter().map(|name| rename(name)).collect();
+        let mut pairs: Vec<(&String, &String)> = self.names.iter().zip(&new).collect();
+        pairs.sort_by_key(|(old, _)| Reverse(old.len()));
+        for event in &mut self.events {
+            event.lines.clear();
+            event.text = match &event.incident {
+                // The sentence may quote commands and addresses.
+                Some(kind) => {
+                    let names = event.monitors.iter().filter_map(|mon| new.get(usize::from(*mon)));
+                    let names: Vec<String> = names.map(|name| format!("mon.{name}")).collect();
+                    let separator = if names.is_empty() { "" } else { ": " };
+                    [&names.join(", "), separator, &kind.replace('_', " ")].concat()
+                }
+                None => rename_in(&event.text, &pairs),
+            };
+        }
+        self.names = new;
+    }
+
+    /// Up to `count` events around `now`, of one monitor or of all, and how many of them have happened.
+    pub fn log_rows(&self, now: Time, mon: Option<MonId>, count: usize) -> (Vec<Told>, usize) {
+        let is_wanted = |event: &&Event| mon.is_none_or(|mon| event.monitors.contains(&mon.0));
+        // Rows give their time in milliseconds, and seeking to that time must reach them.
+        let (past, future) = self.events.split_at(self.events.partition_point(|it| it.at / 1_000 <= now.0 / 1_000));
+        let (events, passed) = around(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
+        (events.into_iter().map(|event| self.row(event)).collect(), passed)
+    }
+
+    fn row(&self, event: &Event) -> Told {
+        let cause = |event: &Event| self.events.get(event.cause?);
+        let causes = std::iter::successors(cause(event), |event| cause(event));
+        Told {
+            at_ms: event.at / 1_000,
+            clock: self.clock(Time(event.at)),
+            known: event.known,
+            text: event.text.clone(),
+            because: causes.take(MAX_CAUSES).map(|cause| cause.text.clone()).collect(),
+            lines: event.lines.clone(),
+        }
+    }
+}
+
+/// Replaces the name after each `mon.`. Longer names must come first in `pairs`.
+fn rename_in(text: &str, pairs: &[(&String, &String)]) -> String {
+    let (mut renamed, mut rest) = (String::new(), text);
+    while let Some((before, after)) = rest.split_once("mon.") {
+        let pair = pairs.iter().find(|(old, _)| after.starts_with(old.as_str()));
+        // A monitor that has left the monmap has no new name.
+        let unlisted = || after.find(|c: char| !c.is_ascii_graphic()).unwrap_or(after.len());
+        let (length, new) = pair.map_or_else(|| (unlisted(), "?"), |(old, new)| (old.len(), new.as_str()));
+        renamed.extend([before, "mon.", new]);
+        rest = &after[length..];
+    }
+    renamed + rest
+}

@@ -1,0 +1,137 @@
+//! Builds a recording from analysed logs.
+
+use super::{Election, Event, Monitor, Period, Recording, Status};
+use crate::input::logs::{Instant, Kind, Run, State, Stretch};
+use crate::mon::rank::MONITORS_MAX;
+use crate::text::Lang;
+use crate::view::Known;
+use crate::view::recorded::Recorded;
+use crate::view::recorded::story::{self, Sentence};
+
+impl Recording {
+    /// What the logs show, with the events worded in `lang`.
+    pub fn of_logs(recorded: &Recorded, lang: Lang) -> Self {
+        let (run, mut recording) = (recorded.run(), recorded.states().clone());
+        let members = Members::of(run);
+        let event = |Sentence { at, text, known, incident, monitors, cause, lines }| Event {
+            at: recording.time_of(at).0,
+            known,
+            text,
+            incident: incident.map(|kind| kind.name().to_owned()),
+            monitors: members.ids(&monitors),
+            cause,
+            lines,
+        };
+        recording.events = story::sentences(run, lang).into_iter().map(event).collect();
+        recording
+    }
+
+    /// Everything but the events, which depend on the language.
+    pub(in crate::view) fn states_of(run: &Run) -> Self {
+        let (members, start) = (Members::of(run), run.from.unwrap_or_default());
+        let time = |at: Instant| u64::try_from(at.since(start)).unwrap_or_default();
+        let monitor = |(id, mon): (u8, &usize)| Monitor {
+            rank: run.monitors[*mon].rank.or(Some(id)),
+            periods: run.states.get(*mon).into_iter().flatten().map(|it| period(time(it.from), it)).collect(),
+            ..Monitor::default()
+        };
+        let elections = run.elections.iter().map(|election| Election {
+            at: time(election.at),
+            won_at: election.won_at.map(time),
+            winner: election.won_by.and_then(|mon| members.id(mon)),
+            quorum: members.ids(election.quorum.as_deref().unwrap_or_default()),
+            epoch: election.epoch,
+        });
+        let votes = run.votes.iter();
+        let mut recording = Self {
+            start_us: start.0,
+            end_us: time(run.to.unwrap_or_default()),
+            names: members.0.iter().map(|mon| run.name(*mon).to_owned()).collect(),
+            monitors: (0..).zip(&members.0).map(monitor).collect(),
+            elections: elections.collect(),
+            votes: votes.filter_map(|it| Some((time(it.at), members.id(it.from)?, members.id(it.to)?))).collect(),
+            outages: run.outages.iter().map(|outage| (time(outage.from), outage.to.map(time))).collect(),
+            ..Self::default()
+        };
+        // An incident is certain only at the end of the period in which it must have happened.
+        let incidents = run.incidents().map(|(kind, mons, when)| {
+            (time(if kind == Kind::Restart { when.from } else { when.to }), kind, members.ids(mons))
+        });
+        let mut incidents: Vec<_> = incidents.collect();
+        incidents.sort_by_key(|(at, ..)| *at);
+        for (at, kind, ids) in incidents {
+            recording.add_process_change(at, kind, &ids);
+            recording.add_network_change(at, kind, &ids);
+        }
+        recording
+    }
+
+    fn add_process_change(&mut self, at: u64, kind: Kind, ids: &[u8]) {
+        for id in ids {
+            let monitor = &mut self.monitors[usize::from(*id)];
+            match kind {
+                Kind::Restart => {
+                    monitor.starts.push(at);
+                    monitor.exits.push((at, false));
+                }
+                Kind::QuorumExit | Kind::QuorumEnter => monitor.exits.push((at, kind == Kind::QuorumExit)),
+                Kind::Stop
+                | Kind::Crash
+                | Kind::DiskFull
+                | Kind::OutOfMemory
+                | Kind::Shutdown
+                | Kind::Lost
+                | Kind::Freeze => monitor.stops.push(at),
+                _ => {}
+            }
+        }
+    }
+
+    fn add_network_change(&mut self, at: u64, kind: Kind, ids: &[u8]) {
+        let before = self.cuts.last().map_or(&[][..], |(_, cuts)| cuts);
+        let mut cuts = before.to_vec();
+        match (kind, ids) {
+            (Kind::BrokenLink, &[one, other]) => cuts.push((one, other)),
+            (Kind::CutOff, _) => {
+                let others = (0..self.monitors.len() as u8).filter(|id| !ids.contains(id));
+                cuts.extend(others.flat_map(|other| ids.iter().map(move |id| (*id, other))));
+            }
+            (Kind::Back, _) => cuts.retain(|(one, other)| !ids.contains(one) && !ids.contains(other)),
+            _ => return,
+        }
+        cuts.sort_unstable();
+        cuts.dedup();
+        if cuts != before {
+            self.cuts.push((at, cuts));
+        }
+    }
+}
+
+fn period(from: u64, stretch: &Stretch) -> Period {
+    let status = match stretch.state {
+        State::Leader => Status::Leader,
+        State::Peon => Status::Peon,
+        State::Electing => Status::Electing,
+        State::Outside => Status::Outside,
+        State::Down => Status::Down,
+        State::Unknown => return Period(from, Status::Unknown, Known::Unknown),
+    };
+    Period(from, status, stretch.is.into())
+}
+
+/// The indices into [`Run::monitors`] of the monitors on the stage, by rank.
+struct Members(Vec<usize>);
+
+impl Members {
+    fn of(run: &Run) -> Self {
+        Self(run.members().into_iter().take(MONITORS_MAX).collect())
+    }
+
+    fn id(&self, mon: usize) -> Option<u8> {
+        self.0.iter().position(|member| *member == mon).map(|id| id as u8)
+    }
+
+    fn ids(&self, mons: &[usize]) -> Vec<u8> {
+        mons.iter().filter_map(|mon| self.id(*mon)).collect()
+    }
+}

@@ -1,0 +1,70 @@
+//! Builds a recording of one instant from status output.
+
+use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status};
+use crate::diagnosis::observed::{self, ObservedMonitor};
+use crate::diagnosis::{QuorumState, Report};
+use crate::input::Evidence;
+use crate::mon::State;
+use crate::mon::rank::MONITORS_MAX;
+use crate::text::Lang;
+use crate::view::Known;
+
+impl Recording {
+    /// The state of the cluster that `report` describes. Returns `None` if the evidence names no monitor.
+    pub fn of_report(report: &Report, evidence: &Evidence, _lang: Lang) -> Option<Self> {
+        let mut observed = observed::monitors(evidence);
+        observed.truncate(MONITORS_MAX);
+        let ids_where = |is_wanted: &dyn Fn(&ObservedMonitor) -> bool| -> Vec<u8> {
+            (0..).zip(&observed).filter(|(_, monitor)| is_wanted(monitor)).map(|(id, _)| id).collect()
+        };
+        let is_member = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
+        let winner = ids_where(&|monitor| is_member(monitor) && monitor.state == Some(State::Leader)).first().copied();
+        let election = Election { winner, quorum: ids_where(&is_member), ..Election::default() };
+        let reached = observed.iter().map(|prober| ids_where(&|monitor| prober.reached.contains(&monitor.name)));
+        let mut reached: Vec<Vec<u8>> = reached.filter(|group| group.len() > 1).collect();
+        reached.sort_by_key(|group| std::cmp::Reverse(group.len()));
+        let mut groups: Vec<Vec<u8>> = Vec::new();
+        for group in reached {
+            if !groups.iter().flatten().any(|mon| group.contains(mon)) {
+                groups.push(group);
+            }
+        }
+        (!observed.is_empty()).then(|| Self {
+            origin: Origin::Status(match report.quorum.state {
+                QuorumState::Shown => Quorum::Present,
+                QuorumState::Unstable => Quorum::Unstable,
+                QuorumState::Lost => Quorum::Lost,
+                QuorumState::Unknown => Quorum::Unknown,
+            }),
+            names: observed.iter().map(|monitor| monitor.name.clone()).collect(),
+            monitors: (0..).zip(&observed).map(|(id, observed)| monitor(id, observed)).collect(),
+            elections: winner.map(|_| election).into_iter().collect(),
+            groups,
+            ..Self::default()
+        })
+    }
+}
+
+fn monitor(id: u8, observed: &ObservedMonitor) -> Monitor {
+    let status = match observed.state {
+        Some(State::Leader) => Status::Leader,
+        Some(State::Peon) => Status::Peon,
+        Some(State::Electing) => Status::Electing,
+        Some(State::Probing) => Status::Probing,
+        Some(State::Synchronizing) => Status::Synchronizing,
+        Some(State::Down) => Status::Down,
+        None if observed.in_quorum == Some(false) => Status::Missing,
+        None => Status::Unknown,
+    };
+    let known = match observed.state {
+        None => Known::Unknown,
+        Some(_) if observed.is_inferred => Known::Concluded,
+        Some(_) => Known::InLog,
+    };
+    Monitor {
+        rank: observed.is_member.then_some(id),
+        epoch: observed.epoch.and_then(|epoch| epoch.try_into().ok()),
+        periods: vec![Period(0, status, known)],
+        ..Monitor::default()
+    }
+}

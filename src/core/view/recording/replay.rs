@@ -1,0 +1,163 @@
+//! Plays a recording.
+
+use std::rc::Rc;
+
+use super::{Origin, Recording, until};
+use crate::mon::{MonId, Time};
+use crate::player::Clock;
+use crate::view::timeline::scale::{SUB, ZOOM_ONE};
+use crate::view::timeline::{Facts, Landmark, Notes, Scale};
+use crate::view::wording::{Lang, Phrase};
+use crate::view::{Direction, Provenance, Scene, Source, Stride, Told, Verdict};
+
+/// At speed 1, playback follows the shortened scale at this pace. A short outage then plays in real time, and a quiet
+/// hour takes four seconds.
+const PIXELS_PER_SECOND: f64 = 40.0;
+
+/// A recording with a current instant.
+#[derive(Clone, Debug)]
+pub struct Replay {
+    recording: Rc<Recording>,
+    facts: Facts,
+    changes: Vec<u64>,
+    now: Time,
+    /// `now` on the shortened scale. It keeps the fractions that a slow speed adds each frame.
+    position: f64,
+}
+
+impl Replay {
+    /// Starts at the end: the last state that was observed.
+    pub fn new(recording: Rc<Recording>) -> Self {
+        let mut replay =
+            Self { facts: recording.facts(), changes: recording.changes(), recording, now: Time::ZERO, position: 0.0 };
+        replay.seek(replay.end());
+        replay
+    }
+
+    pub const fn recording(&self) -> &Rc<Recording> {
+        &self.recording
+    }
+
+    fn scale(&self) -> Scale<'_> {
+        Scale::new(self.facts.folding(), true, ZOOM_ONE, self.end())
+    }
+}
+
+impl Recording {
+    /// The time of the next or previous event.
+    pub(in crate::view) fn event_beside(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
+        let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
+        beside(events.map(|event| event.at), now, direction)
+    }
+}
+
+fn beside(mut times: impl DoubleEndedIterator<Item = u64>, now: Time, direction: Direction) -> Option<Time> {
+    match direction {
+        Direction::Forward => times.find(|at| *at > now.0),
+        Direction::Back => times.rfind(|at| *at < now.0),
+    }
+    .map(Time)
+}
+
+impl Notes for Replay {
+    fn note(&self, _: &Landmark, _: Lang) -> String {
+        String::new()
+    }
+}
+
+impl Source for Replay {
+    fn now(&self) -> Time {
+        self.now
+    }
+
+    fn end(&self) -> Time {
+        self.recording.end()
+    }
+
+    fn seek(&mut self, to: Time) {
+        self.now = to.min(self.end());
+        self.position = self.scale().x(self.now) as f64;
+    }
+
+    fn advance(&mut self, clock: &mut Clock, real_us: u64) {
+        let seconds = real_us as f64 / 1e6 * f64::from(clock.speed_milli()) / 1e3;
+        self.position += seconds * PIXELS_PER_SECOND * SUB as f64;
+        let (scale, x) = (self.scale(), self.position as i64);
+        self.now = if x > scale.x(self.end()) { self.end() } else { scale.time(x).max(self.now) };
+    }
+
+    fn advance_in_steps(&mut self, clock: &mut Clock, real_us: u64) -> bool {
+        let steps = clock.steps_due(real_us);
+        (0..steps).for_each(|_| self.skip(Stride::Mark, Direction::Forward));
+        steps > 0
+    }
+
+    fn is_stopped(&self) -> bool {
+        self.now >= self.end()
+    }
+
+    fn skip(&mut self, stride: Stride, direction: Direction) {
+        let to = match stride {
+            Stride::Event => beside(self.changes.iter().copied(), self.now, direction),
+            Stride::Election | Stride::Mark => {
+                self.recording.event_beside(self.now, direction, stride == Stride::Election)
+            }
+        };
+        self.seek(to.unwrap_or_else(|| if direction == Direction::Forward { self.end() } else { Time::ZERO }));
+    }
+
+    fn version(&self) -> u64 {
+        until(&self.changes, self.now, |at| *at).len() as u64
+    }
+
+    fn scene(&self) -> Scene {
+        self.recording.scene(self.now)
+    }
+
+    fn provenance(&self) -> Vec<Provenance> {
+        self.recording.provenance(self.now)
+    }
+
+    fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
+        self.recording.verdict(scene, lang)
+    }
+
+    fn clock_text(&self, _: Lang) -> String {
+        match self.recording.origin {
+            Origin::Logs => self.recording.wall_clock().precise_text(self.now),
+            Origin::Status(_) => String::new(),
+        }
+    }
+
+    fn new_facts(&self) -> Facts {
+        self.facts.clone()
+    }
+
+    fn update_facts(&self, facts: &mut Facts) {
+        facts.now = self.now;
+    }
+
+    fn log_rows(&self, mon: Option<MonId>, count: usize, _: Lang) -> (Vec<Told>, usize) {
+        self.recording.log_rows(self.now, mon, count)
+    }
+
+    fn caption(&self, lang: Lang) -> (String, String) {
+        match self.recording.origin {
+            Origin::Logs => {
+                let date = self.recording.wall_clock().date(self.now);
+                (lang.owned(Phrase::RecordedTitle), Phrase::RecordedDate.with("date", date).text(lang))
+            }
+            Origin::Status(_) => (lang.owned(Phrase::PageYourCluster), lang.owned(Phrase::RecordedInLog)),
+        }
+    }
+
+    fn file_name(&self, extension: &str, _: Lang) -> String {
+        match self.recording.origin {
+            Origin::Logs => {
+                let time = self.recording.clock(self.now).replace([':', ' '], "-");
+                format!("logs-{time}.{extension}")
+            }
+            Origin::Status(_) => format!("cluster.{extension}"),
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! The state of a recorded cluster at an instant, and over time.
+
+use std::num::NonZeroU32;
+
+use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status, until};
+use crate::mon::{MonId, Rank, Span, State, Time};
+use crate::sim::EventId;
+use crate::view::timeline::facts::Step;
+use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations};
+use crate::view::{Known, MonScene, Provenance, Scene};
+
+/// On the shortened scale, this much time is as wide as a message of a simulation.
+const TYPICAL_ELECTION: Span = Span::from_secs(2);
+
+impl Monitor {
+    pub(super) fn status(&self, now: Time) -> (Status, Known) {
+        let period = until(&self.periods, now, |period| period.0).last();
+        let (status, known) = period.map_or((Status::Unknown, Known::Unknown), |period| (period.1, period.2));
+        match status {
+            // A monitor that has exited stays in state electing.
+            Status::Outside | Status::Unknown if self.has_exited(now) => (Status::Electing, Known::Concluded),
+            _ => (status, known),
+        }
+    }
+
+    fn has_exited(&self, now: Time) -> bool {
+        until(&self.exits, now, |exit| exit.0).last().is_some_and(|(_, has_exited)| *has_exited)
+    }
+}
+
+impl Recording {
+    pub fn scene(&self, now: Time) -> Scene {
+        let (votes, election) = (self.votes_at(now), self.last_victory(now));
+        let monitors = (0..self.monitors.len()).map(|id| self.mon_scene(id, now, &votes, election));
+        let monitors: Vec<MonScene> = monitors.collect();
+        let outage = until(&self.outages, now, |outage| outage.0).last();
+        let outage = outage.filter(|(_, to)| to.is_none_or(|to| now.0 < to));
+        let may_lead = outage.is_none() && matches!(self.origin, Origin::Logs | Origin::Status(Quorum::Present));
+        // A deposed leader may still report that it leads.
+        let leaders = || monitors.iter().filter(|mon| may_lead && mon.state == Some(State::Leader));
+        let leader = leaders().find(|mon| !mon.quorum.is_empty()).or_else(|| leaders().next());
+        let cuts = until(&self.cuts, now, |change| change.0).last().into_iter().flat_map(|(_, cuts)| cuts);
+        Scene {
+            now,
+            leader: leader.map(|mon| mon.id),
+            // Zero would mean that the cluster is starting.
+            unwritable_since: outage.map(|(from, _)| Time((*from).max(1))),
+            cuts: cuts.flat_map(|&(a, b)| [(MonId(a), MonId(b)), (MonId(b), MonId(a))]).collect(),
+            groups: self.groups.iter().map(|group| group.iter().copied().map(MonId).collect()).collect(),
+            monitors,
+            ..Scene::default()
+        }
+    }
+
+    pub fn provenance(&self, now: Time) -> Vec<Provenance> {
+        let of =
+            |(status, known)| Provenance { known, is_only_out: matches!(status, Status::Outside | Status::Missing) };
+        self.monitors.iter().map(|monitor| of(monitor.status(now))).collect()
+    }
+
+    fn last_victory(&self, now: Time) -> Option<&Election> {
+        let is_won = |it: &&Election| it.winner.is_some() && it.won_at.is_none_or(|at| at <= now.0);
+        until(&self.elections, now, |election| election.at).iter().rfind(is_won)
+    }
+
+    /// Each monitor's last logged vote in the current election.
+    fn votes_at(&self, now: Time) -> Vec<Option<usize>> {
+        let mut votes = vec![None; self.monitors.len()];
+        let since = until(&self.elections, now, |election| election.at).last().map_or(u64::MAX, |last| last.at);
+        for (_, from, to) in until(&self.votes, now, |vote| vote.0).iter().rev().take_while(|vote| vote.0 >= since) {
+            if let Some(vote) = votes.get_mut(usize::from(*from)) {
+                vote.get_or_insert(usize::from(*to));
+            }
+        }
+        votes
+    }
+
+    fn mon_scene(&self, id: usize, now: Time, votes: &[Option<usize>], election: Option<&Election>) -> MonScene {
+        let monitor = &self.monitors[id];
+        let state = monitor.status(now).0.state();
+        let rank = |id: usize| self.monitors.get(id)?.rank.map(Rank);
+        let in_quorum = state.is_some_and(State::in_quorum);
+        let participating = state != Some(State::Electing) || !monitor.has_exited(now);
+        let is_electing = state == Some(State::Electing) && participating;
+        let acked = votes[id].filter(|_| is_electing);
+        let voters: Vec<usize> = (0..votes.len()).filter(|voter| *voter == id || votes[*voter] == Some(id)).collect();
+        // Without a logged vote for it, nothing shows that it is a candidate.
+        let is_candidate = is_electing && acked.is_none() && voters.len() > 1;
+        let election = election.filter(|it| in_quorum && (it.quorum.is_empty() || it.quorum.contains(&(id as u8))));
+        MonScene {
+            id: MonId(id as u8),
+            name: self.names.get(id).cloned().unwrap_or_default(),
+            rank: rank(id),
+            state,
+            epoch: monitor.epoch.or_else(|| election?.epoch),
+            electing_me: is_candidate,
+            acked_me: voters.into_iter().filter(|_| is_candidate).filter_map(rank).collect(),
+            leader_acked: acked.and_then(rank),
+            leader: election.and_then(|election| rank(election.winner?.into())),
+            quorum: election.iter().flat_map(|it| &it.quorum).filter_map(|mon| rank((*mon).into())).collect(),
+            participating,
+            paused: false,
+            active: true,
+            outside_quorum: 0,
+            down: None,
+            timer: None,
+        }
+    }
+
+    pub(in crate::view) fn facts(&self) -> Facts {
+        let mut facts = Facts::new(self.names.clone(), Folding::new(TYPICAL_ELECTION, TYPICAL_ELECTION));
+        for (id, monitor) in (0..).zip(&self.monitors) {
+            for Period(at, status, _) in &monitor.periods {
+                let event = EventId(NonZeroU32::MIN);
+                facts.step(MonId(id), Step { at: Time(*at), event, state: status.state(), epoch: None, boots: false });
+            }
+        }
+        let changes = self.outages.iter().flat_map(|&(from, to)| [(Some(from), false), (to, true)]);
+        facts.set_writable(changes.filter_map(|(at, is_writable)| Some((Time(at?), is_writable))).collect());
+        let elections = self.elections.iter().map(|it| (it.at, it.won_at.unwrap_or(it.at)));
+        let processes = self.monitors.iter().flat_map(|monitor| monitor.starts.iter().chain(&monitor.stops));
+        let instants = processes.copied().chain(self.events.iter().map(|event| event.at));
+        let mut busy: Vec<(u64, u64)> = elections.chain(instants.map(|at| (at, at))).collect();
+        // Opening the scale out of order takes quadratic time.
+        busy.sort_unstable();
+        for (from, to) in busy {
+            facts.open(Time(from), Time(to));
+        }
+        facts.until = self.end();
+        facts.annotate(Annotations {
+            clock: self.wall_clock(),
+            elections: self.elections.iter().map(|it| Time(it.won_at.unwrap_or(it.at))).collect(),
+            lanes: self.monitors.iter().map(|monitor| self.lane_annotations(monitor)).collect(),
+        });
+        facts
+    }
+
+    fn lane_annotations(&self, monitor: &Monitor) -> LaneAnnotations {
+        let ends = monitor.periods.iter().skip(1).map(|next| next.0).chain([self.end_us]);
+        let uncertain = monitor.periods.iter().zip(ends).filter(|(period, _)| period.2 != Known::InLog);
+        LaneAnnotations {
+            uncertain: uncertain.map(|(period, to)| (Time(period.0), Time(to), period.1.state())).collect(),
+            starts: monitor.starts.iter().copied().map(Time).collect(),
+            stops: monitor.stops.iter().copied().map(Time).collect(),
+        }
+    }
+
+    /// Every instant at which the scene or the log changes, in order.
+    pub(super) fn changes(&self) -> Vec<u64> {
+        let monitors = self.monitors.iter();
+        let periods = monitors.clone().flat_map(|monitor| &monitor.periods).map(|period| period.0);
+        let mut changes: Vec<u64> = periods
+            .chain(monitors.flat_map(|monitor| &monitor.exits).map(|exit| exit.0))
+            .chain(self.votes.iter().map(|vote| vote.0))
+            .chain(self.cuts.iter().map(|change| change.0))
+            .chain(self.outages.iter().flat_map(|&(from, to)| [Some(from), to]).flatten())
+            .chain(self.events.iter().map(|event| event.at))
+            .collect();
+        changes.sort_unstable();
+        changes.dedup();
+        changes
+    }
+}

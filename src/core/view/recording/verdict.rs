@@ -1,0 +1,63 @@
+//! The headline over a recorded cluster. Unlike that of a simulation, it never counts on unknown states.
+
+use super::{Origin, Quorum, Recording};
+use crate::mon::{MonId, State};
+use crate::view::stage::label::state_word;
+use crate::view::verdict::{blocked_for, quorum_line};
+use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
+use crate::view::{MonScene, Scene, Verdict};
+
+impl Recording {
+    pub fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
+        let reach = |group: &Vec<MonId>| {
+            Phrase::RecordedReach.with("mons", names(group.iter().filter_map(|id| scene.mon(*id)), lang)).text(lang)
+        };
+        let since = Line::plain(scene.groups.iter().map(reach).collect::<Vec<_>>().join(" "));
+        if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
+            let phrase = if leader.epoch.is_some() { Phrase::VerdictLeader } else { Phrase::RecordedLeader };
+            let headline = phrase.with("mon", &leader.name).with("epoch", leader.epoch.unwrap_or_default().to_string());
+            let line =
+                if leader.quorum.is_empty() { self.states(scene, lang) } else { quorum_line(scene, leader, lang) };
+            return Verdict { headline: headline.toned_line(Tone::Leader, lang), line, since, ..Verdict::default() };
+        }
+        let phrase = match self.origin {
+            Origin::Logs if scene.unwritable_since.is_some() => Phrase::VerdictNone,
+            Origin::Logs => Phrase::RecordedNoLeader,
+            Origin::Status(Quorum::Present) => Phrase::RecordedQuorumUnlisted,
+            Origin::Status(Quorum::Unstable) => Phrase::RecordedQuorumUnstable,
+            Origin::Status(Quorum::Lost) => Phrase::RecordedQuorumLost,
+            Origin::Status(Quorum::Unknown) => Phrase::RecordedQuorumUnknown,
+        };
+        Verdict {
+            headline: Said::from(phrase).line(lang),
+            count: blocked_for(scene.unwritable_since, scene.now, lang),
+            line: self.states(scene, lang),
+            since,
+        }
+    }
+
+    /// `down: mon.a; electing: mon.b and mon.c`
+    fn states(&self, scene: &Scene, lang: Lang) -> Line {
+        let mut groups: Vec<(&str, Vec<&MonScene>)> = Vec::new();
+        for (mon, provenance) in scene.monitors.iter().zip(self.provenance(scene.now)) {
+            let word = match mon.state {
+                _ if provenance.is_only_out => lang.say(Phrase::RecordedOut),
+                None => continue,
+                Some(State::Electing) if mon.participating => lang.state(State::Electing),
+                Some(_) => state_word(mon, lang),
+            };
+            match groups.iter_mut().find(|(known, _)| *known == word) {
+                Some((_, mons)) => mons.push(mon),
+                None => groups.push((word, vec![mon])),
+            }
+        }
+        let part = |(word, mons): (&str, Vec<&MonScene>)| {
+            Phrase::RecordedInState.with("state", word).with("mons", names(mons.into_iter(), lang)).text(lang)
+        };
+        Line::plain(groups.into_iter().map(part).collect::<Vec<_>>().join(" · "))
+    }
+}
+
+fn names<'a>(mons: impl Iterator<Item = &'a MonScene>, lang: Lang) -> String {
+    lang.list(&mons.map(|mon| Phrase::Mon.with("mon", &mon.name).text(lang)).collect::<Vec<_>>())
+}

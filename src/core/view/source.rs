@@ -1,0 +1,232 @@
+//! What stage, timeline, transport and export need from the thing they show: a simulation or a recording.
+
+use serde::{Deserialize, Serialize};
+
+use super::stage::scene::Scene;
+use super::timeline::{Facts, Notes, facts_of};
+use super::wording::{Lang, Phrase, thousandths};
+use super::{Verdict, gather, log, still, verdict};
+use crate::mon::{MonId, Time};
+use crate::player::{Clock, Player, Target, is_mark};
+use crate::sim::Event;
+
+/// How a fact about a real cluster is known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Known {
+    /// Observed: a log line or a command's output states it.
+    InLog,
+    /// Inferred from other observations.
+    Concluded,
+    Unknown,
+}
+
+impl Known {
+    pub const ALL: [Self; 3] = [Self::InLog, Self::Concluded, Self::Unknown];
+
+    pub const fn phrase(self) -> Phrase {
+        match self {
+            Self::InLog => Phrase::RecordedInLog,
+            Self::Concluded => Phrase::RecordedConcluded,
+            Self::Unknown => Phrase::RecordedUnknown,
+        }
+    }
+}
+
+/// How the state of a real monitor is known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Provenance {
+    pub known: Known,
+    /// It is known to be out of quorum, but not in which state.
+    pub is_only_out: bool,
+}
+
+/// A row of the log.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Told {
+    /// Milliseconds from the start.
+    pub at_ms: u64,
+    pub clock: String,
+    pub known: Known,
+    pub text: String,
+    /// What led to it, the direct cause first.
+    pub because: Vec<String>,
+    pub lines: Vec<Proof>,
+}
+
+/// A line of a log file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Proof {
+    pub file: String,
+    pub number: u64,
+    pub text: String,
+}
+
+/// How far one step goes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stride {
+    Event,
+    Election,
+    /// To a fault, a victory or another mark of the timeline.
+    Mark,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    Forward,
+    Back,
+}
+
+/// A cluster over time, with a current instant.
+pub trait Source: Notes {
+    fn now(&self) -> Time;
+
+    /// The last known instant. Time starts at zero.
+    fn end(&self) -> Time;
+
+    fn seek(&mut self, to: Time);
+
+    /// Plays for `real_us` microseconds of wall-clock time.
+    fn advance(&mut self, clock: &mut Clock, real_us: u64);
+
+    /// Like [`Self::advance`], but from event to event, for reduced motion. Returns whether it moved.
+    fn advance_in_steps(&mut self, clock: &mut Clock, real_us: u64) -> bool;
+
+    /// Whether playback has to pause here.
+    fn is_stopped(&self) -> bool;
+
+    fn skip(&mut self, stride: Stride, direction: Direction);
+
+    /// Changes whenever the scene does, apart from its instant.
+    fn version(&self) -> u64;
+
+    fn scene(&self) -> Scene;
+
+    /// One entry for each monitor, by id. Empty for a simulation.
+    fn provenance(&self) -> Vec<Provenance>;
+
+    /// The headline for `scene`, which is the current one.
+    fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict;
+
+    /// The current instant as the transport shows it.
+    fn clock_text(&self, lang: Lang) -> String;
+
+    /// Facts for the timeline, to be kept up to date with [`Self::update_facts`].
+    fn new_facts(&self) -> Facts;
+
+    fn update_facts(&self, facts: &mut Facts);
+
+    /// Up to `count` notable events around the current instant, and how many of them have happened.
+    fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<Told>, usize);
+
+    /// The title of an exported image, and a line of details.
+    fn caption(&self, lang: Lang) -> (String, String);
+
+    /// The name for a file about the current instant.
+    fn file_name(&self, extension: &str, lang: Lang) -> String;
+}
+
+/// Picks up to `count` items around the present, and returns how many come from `past`.
+pub(super) fn around<T>(
+    past: impl DoubleEndedIterator<Item = T>,
+    future: impl Iterator<Item = T>,
+    count: usize,
+) -> (Vec<T>, usize) {
+    let mut items: Vec<T> = past.rev().take(count / 2).collect();
+    items.reverse();
+    let passed = items.len();
+    items.extend(future.take(count - passed));
+    (items, passed)
+}
+
+impl Source for Player {
+    fn now(&self) -> Time {
+        Self::now(self)
+    }
+
+    fn end(&self) -> Time {
+        self.known_until()
+    }
+
+    fn seek(&mut self, to: Time) {
+        Self::seek(self, to);
+    }
+
+    fn advance(&mut self, clock: &mut Clock, real_us: u64) {
+        clock.play(real_us, self);
+    }
+
+    fn advance_in_steps(&mut self, clock: &mut Clock, real_us: u64) -> bool {
+        clock.play_in_steps(real_us, self)
+    }
+
+    fn is_stopped(&self) -> bool {
+        self.stopped().is_some()
+    }
+
+    fn skip(&mut self, stride: Stride, direction: Direction) {
+        match (stride, direction) {
+            (Stride::Event, Direction::Forward) => _ = self.step(),
+            (Stride::Event, Direction::Back) => _ = self.step_back(),
+            (Stride::Election, Direction::Forward) => _ = self.next_of(Target::Election),
+            (Stride::Election, Direction::Back) => _ = self.previous_of(Target::Election),
+            (Stride::Mark, Direction::Forward) => _ = self.next_of(Target::Mark),
+            (Stride::Mark, Direction::Back) => _ = self.previous_of(Target::Mark),
+        }
+    }
+
+    fn version(&self) -> u64 {
+        Self::version(self)
+    }
+
+    fn scene(&self) -> Scene {
+        gather(self)
+    }
+
+    fn provenance(&self) -> Vec<Provenance> {
+        Vec::new()
+    }
+
+    fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
+        verdict(scene, Self::now(self), lang)
+    }
+
+    fn clock_text(&self, lang: Lang) -> String {
+        Phrase::Seconds.with("n", thousandths(Self::now(self).0)).text(lang)
+    }
+
+    fn new_facts(&self) -> Facts {
+        facts_of(self)
+    }
+
+    fn update_facts(&self, facts: &mut Facts) {
+        facts.read(self);
+    }
+
+    fn log_rows(&self, mon: Option<MonId>, count: usize, lang: Lang) -> (Vec<Told>, usize) {
+        let is_wanted = |event: &&Event| is_mark(event) && mon.is_none_or(|mon| event.mon == Some(mon));
+        let (past, future) =
+            self.known().split_at(self.known().partition_point(|event| event.id.get() <= self.world().last_event()));
+        let (events, passed) = around(past.iter().filter(is_wanted), future.iter().filter(is_wanted), count);
+        let row = |event: &Event| {
+            let line = log::line(self, event, lang);
+            Told {
+                at_ms: event.at.0 / 1_000,
+                clock: Phrase::Seconds.with("n", line.at).text(lang),
+                known: Known::InLog,
+                text: line.words.text(),
+                because: Vec::new(),
+                lines: Vec::new(),
+            }
+        };
+        (events.into_iter().map(row).collect(), passed)
+    }
+
+    fn caption(&self, lang: Lang) -> (String, String) {
+        (still::title(self.scenario(), lang).to_owned(), still::facts(self.scenario(), lang).join(" · "))
+    }
+
+    fn file_name(&self, extension: &str, lang: Lang) -> String {
+        still::file_name(self, extension, lang)
+    }
+}

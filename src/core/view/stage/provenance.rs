@@ -1,0 +1,83 @@
+//! Marks how the state of each real monitor is known: inferred states get a hatched rim.
+
+use super::display::{DEAD, Disc, REST, StagePicture, label_shapes};
+use super::label::{Detail, Label, state_word};
+use super::layout::Layout;
+use super::scene::{MonScene, Scene};
+use crate::mon::{MonId, State};
+use crate::view::draw::{Pen, Shape};
+use crate::view::wording::{Lang, Line, Phrase, Role};
+use crate::view::{Known, Provenance};
+
+impl StagePicture {
+    /// Like [`Self::new`]. `provenance` has an entry for each monitor of a recording, and none for a simulation.
+    pub fn with_provenance(scene: &Scene, provenance: &[Provenance], layout: &Layout, lang: Lang) -> Self {
+        let mut picture = Self::new(scene, layout, lang);
+        if provenance.is_empty() {
+            return picture;
+        }
+        for disc in &mut picture.discs {
+            if let Some((mon, provenance)) = scene.mon(disc.id).zip(provenance.get(disc.id.index())) {
+                mark(disc, mon, *provenance, layout, lang);
+            }
+        }
+        for link in picture.links.iter_mut().filter(|link| !is_seen_working(scene, link.a, link.b)) {
+            link.shapes.iter_mut().filter(|shape| shape.pen == REST).for_each(|shape| shape.pen = DEAD);
+        }
+        picture
+    }
+}
+
+/// The rim of a disc whose state is inferred.
+const fn hatching(hue: &'static str, width: f32) -> Pen {
+    Pen::line(hue, width).dashed(2.0, 3.0)
+}
+
+fn is_seen_working(scene: &Scene, a: MonId, b: MonId) -> bool {
+    let Some((one, other)) = scene.mon(a).zip(scene.mon(b)) else { return false };
+    let in_quorum = |mon: &MonScene| mon.state.is_some_and(State::in_quorum);
+    let has_acked = |from: &MonScene, to: &MonScene| from.leader_acked.is_some() && from.leader_acked == to.rank;
+    in_quorum(one) && in_quorum(other)
+        || has_acked(one, other)
+        || has_acked(other, one)
+        || scene.groups.iter().any(|group| group.contains(&a) && group.contains(&b))
+}
+
+fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
+    if provenance.known == Known::Concluded {
+        let rim = hatching(disc.look.hues()[0], if layout.small() { 5.0 } else { 7.0 });
+        disc.shapes[0].pen.stroke = "";
+        disc.shapes.insert(1, Shape::circle(rim, disc.at, disc.r));
+    }
+    let (known, out) = (lang.say(provenance.known.phrase()), lang.say(Phrase::RecordedOut));
+    if provenance.is_only_out {
+        disc.name = disc.name.replacen(&[" ", state_word(mon, lang)].concat(), &[" ", out].concat(), 1);
+    }
+    if mon.state.is_some() {
+        disc.name = Phrase::RecordedKnownAs.with("what", &disc.name).with("known", known).text(lang);
+    }
+    // The last line of a simulated label has timers and counts that no log reports.
+    let has_votes = disc.label.ballot.is_some() || mon.leader_acked.is_some();
+    if has_votes || disc.label.lines.len() < 2 {
+        return;
+    }
+    let is_tiny = layout.detail == Detail::Tiny;
+    let mut lines: Vec<Line> = disc.label.lines.iter().map(|line| line.line.clone()).collect();
+    if !is_tiny {
+        lines.truncate(2);
+    }
+    if provenance.is_only_out {
+        lines[1] = lang.plain(if is_tiny { Phrase::RecordedOutShort } else { Phrase::RecordedOut });
+    }
+    let has_room = lines.len() == 2 && (layout.detail == Detail::Full || layout.spots.len() <= 5);
+    if has_room && mon.state.is_some() {
+        let mut caption = Line::default();
+        caption.push(Role::Dim, known);
+        lines.push(caption);
+    }
+    disc.label = Label::default();
+    for (index, line) in lines.into_iter().enumerate() {
+        disc.label.add(index == 0, line);
+    }
+    disc.words = label_shapes(&disc.label, disc.place, layout.detail);
+}

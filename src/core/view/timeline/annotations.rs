@@ -1,0 +1,133 @@
+//! What only the timeline of a recording has: hatched and unknown periods, numbered elections, restarts, and the time
+//! of day.
+
+use super::{Strip, WallClock};
+use crate::mon::{MonId, State, Time};
+use crate::view::draw::text_width::text_width;
+use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
+use crate::view::wording::Line;
+
+/// Distances in pixels.
+const HATCH_STEP: f32 = 5.0;
+const MIN_PERIOD_WIDTH: f32 = 6.0;
+const MIN_TICK_STEP: f32 = 110.0;
+const MIN_NUMBER_GAP: f32 = 6.0;
+const MIN_ELECTION_STEP: f32 = 4.0;
+
+#[derive(Clone, Debug)]
+pub(in crate::view) struct Annotations {
+    pub clock: WallClock,
+    pub elections: Vec<Time>,
+    pub lanes: Vec<LaneAnnotations>,
+}
+
+#[derive(Clone, Debug)]
+pub(in crate::view) struct LaneAnnotations {
+    /// The periods whose state is inferred, or unknown (`None`).
+    pub uncertain: Vec<(Time, Time, Option<State>)>,
+    pub starts: Vec<Time>,
+    pub stops: Vec<Time>,
+}
+
+impl Strip<'_> {
+    pub(super) fn annotations(&self, annotations: &Annotations, out: &mut Vec<Shape>) {
+        for (id, lane) in (0..).zip(&annotations.lanes) {
+            self.uncertain_periods(lane, self.heights.lane(MonId(id)), out);
+        }
+        self.elections(&annotations.elections, out);
+        let radius = (self.heights.pitch / 2.0).clamp(2.0, 4.0);
+        for (id, lane) in (0..).zip(&annotations.lanes) {
+            let y = self.heights.lane(MonId(id));
+            let cross = |(_, x): (usize, f32)| {
+                [[x - radius, y - radius, x + radius, y + radius], [x + radius, y - radius, x - radius, y + radius]]
+            };
+            let stops = self.spaced(&lane.stops, radius).flat_map(cross).collect();
+            let starts = self.spaced(&lane.starts, radius).map(|(_, x)| [x, y, radius + 0.5, 1.0]).collect();
+            out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), stops));
+            out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), starts));
+        }
+        self.time_of_day(annotations.clock, out);
+        out.retain(|shape| !shape.at.is_empty());
+    }
+
+    fn visible_range(&self) -> (Time, Time) {
+        (self.time(-MIN_PERIOD_WIDTH), self.time(self.room.width + MIN_PERIOD_WIDTH))
+    }
+
+    /// The index and position of the visible times, leaving out those within `step` pixels of the previous one.
+    fn spaced(&self, times: &[Time], step: f32) -> impl Iterator<Item = (usize, f32)> {
+        let (from, to) = self.visible_range();
+        let mut index = times.partition_point(|at| *at < from);
+        std::iter::from_fn(move || {
+            let found = (index, self.x(*times.get(index).filter(|at| **at <= to)?));
+            let next = self.time(found.1 + step);
+            index = times.partition_point(|at| *at < next).max(index + 1);
+            Some(found)
+        })
+    }
+
+    fn uncertain_periods(&self, lane: &LaneAnnotations, y: f32, out: &mut Vec<Shape>) {
+        let (from, to) = self.visible_range();
+        let periods = &lane.uncertain[lane.uncertain.partition_point(|period| period.1 < from)..];
+        let (mut hatching, mut x) = (Vec::new(), 0.0_f32);
+        for (start, end, state) in periods.iter().take_while(|period| period.0 <= to) {
+            let (left, right) = self.in_sight((self.x(*start), self.x(*end)));
+            let height = match state {
+                None if right - left >= 2.0 * MIN_PERIOD_WIDTH && self.heights.pitch >= 10.0 => {
+                    let look = Type::new("ink-2", 12.0).weight(600).anchor(Anchor::Middle);
+                    let mut mark = Shape::text(Line::plain("?"), ((left + right) / 2.0, y + 4.0), look);
+                    mark.pen = mark.pen.edged("panel", 6.0);
+                    out.push(mark);
+                    continue;
+                }
+                Some(State::Peon) => self.heights.thin,
+                Some(State::Leader | State::Electing) => self.heights.bar,
+                _ => continue,
+            };
+            let half = height / 2.0 + 1.0;
+            x = x.max((left / HATCH_STEP).ceil() * HATCH_STEP);
+            while x < right {
+                hatching.push([x - half / 2.0, y + half, x + half / 2.0, y - half]);
+                x += HATCH_STEP;
+            }
+        }
+        out.push(Shape::new(Form::Lines, Pen::line("panel", 1.75), hatching));
+    }
+
+    fn elections(&self, elections: &[Time], out: &mut Vec<Shape>) {
+        let look = Type::new("electing-ink", 12.0).weight(600).anchor(Anchor::Middle);
+        let (top, bottom) = (self.heights.top, self.heights.bottom);
+        let (mut lines, mut free) = (Vec::new(), 0.0);
+        for (index, x) in self.spaced(elections, MIN_ELECTION_STEP) {
+            lines.push([x, top - 3.0, x, bottom]);
+            let number = (index + 1).to_string();
+            let half = text_width(&number, 12.0, true, self.room.text) / 2.0;
+            if x - half >= free && x + half <= self.room.width {
+                out.push(Shape::text(Line::plain(number), (x, top - 6.0), look));
+                free = x + half + MIN_NUMBER_GAP;
+            }
+        }
+        out.push(Shape::new(Form::Lines, Pen::line("electing", 1.5), lines));
+    }
+
+    fn time_of_day(&self, clock: WallClock, out: &mut Vec<Shape>) {
+        let (y, width) = (self.heights.axis(), self.x(self.facts.until).clamp(1.0, self.room.width.max(1.0)));
+        let ticks: Vec<(f32, Time)> = if self.scale.is_squeezed() {
+            let count = ((width / MIN_TICK_STEP / 1.3) as u16).max(1);
+            (0..=count).map(|index| f32::from(index) * width / f32::from(count)).map(|x| (x, self.time(x))).collect()
+        } else {
+            let (from, to) = (self.time(0.0), self.time(width));
+            let min_step_us = (to.since(from).0 as f32 * MIN_TICK_STEP / width) as u64;
+            clock.ticks(from, to, min_step_us).map(|at| (self.x(at), at)).collect()
+        };
+        let mut lines = vec![[0.0, y, width, y]];
+        for (x, at) in ticks {
+            let text = clock.text(at);
+            let half = text_width(&text, 11.0, false, self.room.text) / 2.0;
+            lines.push([x, y, x, y + 4.0]);
+            let look = Type::new("ink-2", 11.0).anchor(Anchor::Middle);
+            out.push(Shape::text(Line::plain(text), (x.min(self.room.width - half).max(half), y + 15.0), look));
+        }
+        out.push(Shape::new(Form::Lines, Pen::line("edge", 1.0), lines));
+    }
+}

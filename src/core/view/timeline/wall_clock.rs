@@ -1,0 +1,58 @@
+//! Times of a recording as time of day, in UTC.
+
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+use jiff::tz::Offset;
+
+use crate::mon::Time;
+
+const DAY_US: u64 = 86_400_000_000;
+
+/// Round intervals between ticks, in seconds.
+const TICK_SECONDS: [u64; 17] =
+    [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200];
+
+#[derive(Clone, Copy, Debug)]
+pub(in crate::view) struct WallClock {
+    /// Microseconds since 1970 at time zero.
+    start_us: i64,
+    shows_day: bool,
+}
+
+impl WallClock {
+    pub const fn new(start_us: i64, end: Time) -> Self {
+        Self { start_us, shows_day: end.0 > DAY_US }
+    }
+
+    fn civil(self, at: Time) -> DateTime {
+        let timestamp = Timestamp::from_microsecond(self.start_us.saturating_add_unsigned(at.0));
+        Offset::UTC.to_datetime(timestamp.unwrap_or_default())
+    }
+
+    /// `09:14:23` or `12-25 09:14:23`
+    pub fn text(self, at: Time) -> String {
+        let at = self.civil(at);
+        let time = format!("{:02}:{:02}:{:02}", at.hour(), at.minute(), at.second());
+        if self.shows_day { format!("{:02}-{:02} {time}", at.month(), at.day()) } else { time }
+    }
+
+    /// `09:14:23.4`
+    pub fn precise_text(self, at: Time) -> String {
+        format!("{}.{}", self.text(at), self.civil(at).millisecond() / 100)
+    }
+
+    /// `2026-12-25`
+    pub fn date(self, at: Time) -> String {
+        let at = self.civil(at);
+        format!("{}-{:02}-{:02}", at.year(), at.month(), at.day())
+    }
+
+    /// The round times of day from `from` to `to`, at least `min_step_us` apart.
+    pub(super) fn ticks(self, from: Time, to: Time, min_step_us: u64) -> impl Iterator<Item = Time> {
+        let step = TICK_SECONDS.into_iter().map(|seconds| seconds * 1_000_000).find(|step| *step >= min_step_us);
+        let step = step.unwrap_or_else(|| min_step_us.next_multiple_of(DAY_US));
+        let late = self.start_us.saturating_add_unsigned(from.0).rem_euclid(step as i64) as u64;
+        let first = from.0 + (step - late) % step;
+        (0..).map(move |index| Time(first + index * step)).take_while(move |at| *at <= to)
+    }
+}

@@ -1,0 +1,73 @@
+//! The clock that drives a source: its speed, and the animation frames.
+
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+
+use gloo_render::{AnimationFrame, request_animation_frame};
+
+use monscope_core::player::Clock;
+
+use super::refresh_rate::Rhythm;
+
+/// The most time that one frame may advance, so that a tab that was hidden does not catch up.
+const MAX_FRAME_US: u64 = 100_000;
+
+/// An animation frame.
+#[derive(Clone, Copy)]
+pub(super) struct Frame {
+    pub now_ms: f64,
+    /// The time since the previous frame. It is zero for the first frame after a pause.
+    pub elapsed_ms: f64,
+}
+
+impl Frame {
+    pub fn elapsed_us(self) -> u64 {
+        ((self.elapsed_ms * 1000.0) as u64).min(MAX_FRAME_US)
+    }
+}
+
+/// What a [`Playback`] drives.
+pub(super) trait Driven {
+    fn playback(&self) -> &Playback;
+
+    /// Whether time has to stand still for a reason of its own.
+    fn is_busy(&self) -> bool;
+
+    fn advance(&self, frame: Frame);
+}
+
+#[derive(Default)]
+pub(super) struct Playback {
+    pub clock: RefCell<Clock>,
+    pub playing: Cell<bool>,
+    pub is_off_screen: Cell<bool>,
+    /// The number of `Held` guards.
+    pub holds: Cell<u32>,
+
+    pub rhythm: Rhythm,
+    request: RefCell<Option<AnimationFrame>>,
+    last_frame_ms: Cell<Option<f64>>,
+}
+
+/// Starts or stops the frame loop to match the current state. No frame is requested while time stands still.
+pub(super) fn reschedule(driven: &Rc<impl Driven + 'static>) {
+    driven.playback().last_frame_ms.set(None);
+    request_frame(driven);
+}
+
+fn request_frame(driven: &Rc<impl Driven + 'static>) {
+    let playback = driven.playback();
+    let is_running =
+        playback.playing.get() && !playback.is_off_screen.get() && playback.holds.get() == 0 && !driven.is_busy();
+    let weak = Rc::downgrade(driven);
+    let on_frame = move |now_ms: f64| {
+        if let Some(driven) = Weak::upgrade(&weak) {
+            let last_ms = driven.playback().last_frame_ms.replace(Some(now_ms)).unwrap_or(now_ms);
+            if driven.playback().playing.get() {
+                driven.advance(Frame { now_ms, elapsed_ms: now_ms - last_ms });
+            }
+            request_frame(&driven);
+        }
+    };
+    *playback.request.borrow_mut() = is_running.then(|| request_animation_frame(on_frame));
+}

@@ -1,0 +1,85 @@
+//! Which source the page shows: the simulation, or a recording in front of it.
+
+use std::rc::Rc;
+
+use monscope_core::mon::Time;
+use monscope_core::view::still::Window;
+use monscope_core::view::{Recording, Replay, Source};
+
+use super::{Inner, RunHandle};
+
+impl RunHandle {
+    /// Pauses and shows the end of a recording. The simulation is kept as it is, and `None` returns to it.
+    pub fn show_recording(&self, recording: Option<Rc<Recording>>) {
+        if self.recording().as_ref().map(Rc::as_ptr) == recording.as_ref().map(Rc::as_ptr) {
+            return;
+        }
+        self.finish_journey();
+        let inner = &self.0;
+        inner.playback.playing.set(false);
+        inner.replay_section.take();
+        *inner.replay.borrow_mut() = recording.map(Replay::new);
+        inner.count(|revision| revision.sources += 1);
+        inner.scene.take();
+        inner.past_changed();
+        super::reschedule(inner);
+    }
+
+    pub fn recording(&self) -> Option<Rc<Recording>> {
+        self.0.replay.borrow().as_ref().map(|replay| replay.recording().clone())
+    }
+
+    pub fn is_recorded(&self) -> bool {
+        self.0.is_recorded()
+    }
+
+    /// False for a recording of a single instant.
+    pub fn has_duration(&self) -> bool {
+        self.0.replay.borrow().as_ref().is_none_or(|replay| replay.recording().has_duration())
+    }
+
+    /// Reads the source that is shown.
+    pub fn source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
+        self.0.source(read)
+    }
+
+    pub fn now(&self) -> Time {
+        self.source(|source| source.now())
+    }
+
+    /// The last known instant of the source that is shown.
+    pub fn end(&self) -> Time {
+        self.source(|source| source.end())
+    }
+
+    /// The range that the timeline shows, and the width of an image that matches it.
+    pub fn timeline_view(&self) -> Option<(Window, f32)> {
+        self.0.timeline_view.get()
+    }
+
+    pub fn set_timeline_view(&self, view: Option<(Window, f32)>) {
+        self.0.timeline_view.set(view);
+    }
+}
+
+impl Inner {
+    pub(super) fn is_recorded(&self) -> bool {
+        self.replay.borrow().is_some()
+    }
+
+    pub(super) fn source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
+        match &*self.replay.borrow() {
+            Some(replay) => read(replay),
+            None => read(&*self.player.borrow()),
+        }
+    }
+
+    pub(super) fn source_mut<T>(&self, change: impl FnOnce(&mut dyn Source) -> T) -> T {
+        if self.is_recorded()
+            && let Some(replay) = &mut *self.replay.borrow_mut()
+        {
+            return change(replay);
+        }
+        change(&mut *self.player.borrow_mut())
+    }
+}
