@@ -6,9 +6,27 @@ use monscope_core::view::{Verdict, note};
 use yew::prelude::*;
 
 use super::svg::line;
+use crate::page::state::PageHandle;
 
 /// The verdict, and what the author says at this time.
 pub fn view(v: &Verdict, note: Option<&str>, lang: Lang) -> Html {
+    with_children(v, note.map(|text| html! { <p class="note">{ line(&note::line(text)) }</p> }), lang)
+}
+
+/// The verdict. With `has_notes` also the current note, in a box that fits the longest one.
+pub fn with_note(page: &PageHandle, verdict: &Verdict, has_notes: bool) -> Html {
+    let note = has_notes.then(|| {
+        let longest = page.run.look(|player| {
+            let notes = player.scenario().notes.iter().map(|note| page.lang.told(&note.text));
+            notes.max_by_key(|text| text.len()).map(str::to_owned)
+        });
+        let current = super::prose::note(page).map(|text| line(&note::line(&text)));
+        html! { <p class="note" data-longest={longest}><span>{ current }</span></p> }
+    });
+    with_children(verdict, note, page.lang)
+}
+
+fn with_children(v: &Verdict, note: Option<Html>, lang: Lang) -> Html {
     let headline = v.headline.text();
     let calm = v.headline.0.len() == 1;
     // What a word means is no part of the headline, for those who listen.
@@ -26,15 +44,13 @@ pub fn view(v: &Verdict, note: Option<&str>, lang: Lang) -> Html {
             if !v.since.is_empty() {
                 <p class="since">{ line(&v.since) }</p>
             }
-            if let Some(text) = note {
-                <p class="note">{ line(&note::line(text)) }</p>
-            }
+            { note }
         </div>
     }
 }
 
 /// The headline and its details for the current instant.
-pub fn current(page: &crate::page::state::PageHandle) -> Verdict {
+pub fn current(page: &PageHandle) -> Verdict {
     let scene = page.run.scene();
     page.run.source(|source| source.verdict(&scene, page.lang))
 }

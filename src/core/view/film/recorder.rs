@@ -64,13 +64,16 @@ pub(super) struct Recorder<'a> {
     /// By kind, as the page draws them, and in the order in which they were sent.
     flown: BTreeMap<(Kind, u32), Flown>,
     /// When messages of a kind are held at a place, whichever of a queue is there just then.
-    held: BTreeMap<(u32, u32, Kind, Queue), (Vec<Shape>, Seen)>,
+    held: BTreeMap<HeldKey, (Vec<Shape>, Seen)>,
     /// The timers, by the place of their monitor and their colour.
     timers: BTreeMap<(u32, u32, &'static str), (f32, Steps<f32>)>,
     /// The instant of the note that is shown.
     told: Option<Time>,
     still: Option<Vec<Shape>>,
 }
+
+/// The bits of a held message's coordinates, its kind and its queue.
+type HeldKey = (u32, u32, Kind, Queue);
 
 impl<'a> Recorder<'a> {
     pub fn new(player: &Player, shot: &'a Shot) -> Self {
