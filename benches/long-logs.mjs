@@ -48,12 +48,12 @@ export async function measureLongLogs(browser, sizes) {
     const path = await generated(megabytes);
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     page.setDefaultTimeout(0);
-    await page.goto(`${server.origin}/docs/monscope/?autoplay=0`);
-    await page.getByRole("region", { name: "Monitor cluster" }).press("o");
+    await page.goto(`${server.origin}/docs/monscope/?mode=troubleshoot`);
+    await page.getByLabel("Open a file").waitFor();
     const before = await mostMemory();
     const begin = performance.now();
     await page.locator("input[type=file]").first().setInputFiles(path);
-    await page.getByRole("region", { name: "Your logs" }).waitFor();
+    await page.getByRole("region", { name: "Diagnosis" }).waitFor();
     const seconds = (performance.now() - begin) / 1000;
     console.log(`a log of ${megabytes} MB`, {
       "MB/s": Math.round(megabytes / seconds),

@@ -5,13 +5,13 @@
 
 use std::net::SocketAddr;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 const MSGR1_PORT: u16 = 6789;
 const MSGR2_PORT: u16 = 3300;
 
 /// How Ceph was deployed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum Method {
@@ -21,6 +21,10 @@ pub enum Method {
     Rook,
     MicroCeph,
     Proxmox,
+}
+
+impl Method {
+    pub const ALL: [Self; 5] = [Self::Packages, Self::Cephadm, Self::Rook, Self::MicroCeph, Self::Proxmox];
 }
 
 /// What the suggested commands must fit.

@@ -6,6 +6,7 @@ mod cases;
 mod causes;
 mod faults;
 mod oracle;
+mod page;
 mod safety;
 
 use std::fs;

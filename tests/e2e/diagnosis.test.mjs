@@ -1,21 +1,20 @@
 // What the page says of a cluster that Ceph printed.
 import assert from "node:assert/strict";
-import { readFile, readdir } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
-import { monStat, openLogs } from "./states.mjs";
+import { diagnose, monStat, openLogs, pasted, recorded, reportOf, submit } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
 
 test("a healthy cluster is told what it can lose, and what a restart costs", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
-    const diagnosis = await page.diagnose(monStat("0,1,2,3,4 a,b,c,d,e"));
+    const diagnosis = await diagnose(page, monStat("0,1,2,3,4 a,b,c,d,e"));
     await diagnosis.getByRole("heading", { name: /^Quorum: 5 of 5 \(mon\.a/ }).waitFor();
     await diagnosis.getByText("It tolerates the loss of 2 monitors.").waitFor();
     const costs = diagnosis.getByRole("listitem").filter({ hasText: /a restart blocks map updates for \d+ to \d+ s/ });
     assert.equal(await costs.count(), 5);
-    assert.match(await costs.last().textContent(), /^mon\.a/, "the leader last");
+    assert.match(await costs.last().textContent(), /^Stop mon\.a/, "the leader last");
     assert.equal(await page.overhang(), 0);
     page.assertNoComplaints();
   }));
@@ -28,16 +27,18 @@ test("what keeps a monitor out is shown, and still known after a reload", () =>
       return JSON.stringify({ name, rank, state, quorum, outside_quorum: [], election_epoch: 12, monmap });
     };
     const answers = [answer("a", 0, "leader", [0, 1], "10.9.0.3"), answer("c", 2, "electing", [], "10.20.0.3")];
-    const diagnosis = await page.diagnose(answers.join("\n"));
+    const diagnosis = await diagnose(page, answers.join("\n"));
     const sentence = "mon.c is listening on 10.20.0.3, but the other monitors expect it at 10.9.0.3.";
     const reason = diagnosis.getByText(sentence);
     await reason.waitFor();
-    await diagnosis.getByRole("button", { name: "Show me: Watch mon.c" }).click();
+    await diagnosis.getByRole("button", { name: "Simulate: Watch mon.c" }).click();
     await page.button("Pause the run").press("Enter");
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(20_000));
     await page.expectMonitor("a", "leader");
     await page.expectMonitor("c", "candidate");
     await page.page.reload();
+    await diagnosis.getByRole("heading", { name: /^Quorum: 2 of 3/ }).waitFor();
+    await page.button("Back to the report").click();
     await reason.waitFor();
     page.assertNoComplaints();
   }));
@@ -45,19 +46,23 @@ test("what keeps a monitor out is shown, and still known after a reload", () =>
 test("what can't be read is refused, and nothing on the stage is lost", () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0&scenario=cold-start");
-    await (await page.gallery()).getByRole("menuitem", { name: "Paste or open" }).press("Enter");
-    const dialog = page.region.getByRole("dialog");
-    await dialog.getByRole("textbox", { name: "Document" }).fill("HEALTH_WARN 1/3 mons down, quorum a,b");
-    await dialog.getByRole("button", { name: "Run it" }).press("Enter");
-    await dialog.getByRole("alert").filter({ hasText: "ceph quorum_status -f json" }).waitFor();
-    await dialog.getByRole("button", { name: "Close" }).press("Enter");
-    await page.region.getByRole("button", { name: "Cold start" }).waitFor();
+    const health = "HEALTH_OK";
+    await page.drop(health);
+    await page.region.getByRole("alert").filter({ hasText: "ceph daemon mon.X mon_status" }).waitFor();
+    await page.monitor("a").waitFor();
+    await submit(page, health);
+    const alert = page.region.getByRole("alert").filter({ hasText: "The input could not be read." });
+    assert.match(await alert.innerText(), /ceph daemon mon\.X mon_status/);
+    assert.doesNotMatch(await alert.innerText(), /`/);
+    assert.equal(await page.region.getByRole("textbox", { name: "Document" }).inputValue(), health);
+    const title = await page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario().title);
+    assert.equal(title, "Cold start");
     page.assertNoComplaints();
   }));
 
 test("a link can go into a public ticket: one press takes all names out", () =>
   withPage({}, async (page) => {
-    await page.diagnose(monStat("0,1 a,b").replaceAll(/\b([a-e])=/g, "acme-$1=").replace(" a,b", " acme-a,acme-b"));
+    await diagnose(page, monStat("0,1 a,b").replaceAll(/\b([a-e])=/g, "acme-$1=").replace(" a,b", " acme-a,acme-b"));
     await page.button("Share").click();
     const dialog = page.region.getByRole("dialog");
     await dialog.getByRole("button", { name: "Replace all names, addresses and sites" }).click();
@@ -78,27 +83,29 @@ test("a log says who called elections and why, and a run like it stands on the s
     await page.open("?autoplay=0");
     const log = "08-octopus-ceph.log-third-comes-and-goes.log";
     await page.drop(await readFile(new URL(`../logs/fragments/${log}`, import.meta.url), "utf8"), "ceph.log");
-    const logs = page.page.getByRole("region", { name: "Your logs" });
-    await logs.getByRole("heading", { name: /elections? in/ }).waitFor();
+    const logs = reportOf(page);
+    await logs.getByRole("heading", { level: 2, name: /elections? in/ }).waitFor();
     await logs.getByRole("button", { name: "Simulate a run like this" }).click();
+    await logs.getByText("Simulation: A run like your logs").waitFor();
     await page.monitor("oak0").waitFor();
     page.assertNoComplaints();
   }));
 
-const fixture = (name) => readFile(new URL(`../pasted/${name}`, import.meta.url), "utf8");
+
 
 test("the view of a firewalled monitor does not lead to monmap surgery", () =>
   withPage({}, async (page) => {
-    const diagnosis = await page.diagnose(await fixture("advice/firewalled.json"));
-    assert.doesNotMatch(await diagnosis.textContent(), /lost for good|inject-monmap|isn't running/);
+    const diagnosis = await diagnose(page, await pasted("advice/firewalled.json"));
+    assert.doesNotMatch(await diagnosis.innerText(), /lost for good|isn't running/);
+    assert.doesNotMatch(await diagnosis.textContent(), /inject-monmap/);
     await diagnosis.getByText("mon.c could not reach mon.a and mon.b, which may be down, hung or cut off").waitFor();
-    await diagnosis.getByText("The picture and the tabs are a simulation.").waitFor();
+    await page.expectMonitor("a", "unknown");
     page.assertNoComplaints();
   }));
 
 test("a bare monmap is not called healthy, also after a reload", () =>
   withPage({}, async (page) => {
-    const diagnosis = await page.diagnose(await fixture("mon_dump.txt"));
+    const diagnosis = await diagnose(page, await pasted("mon_dump.txt"));
     const verdict = diagnosis.getByRole("heading", { level: 2 });
     assert.equal(await verdict.textContent(), "The input does not show the quorum.");
     await page.page.reload();
@@ -111,18 +118,11 @@ test("a crafted fsid in a link does not reach a command", () =>
     const scenario = 'monitors 3\nfsid "x; echo HELLO #"\nimported "ceph status" outside a\nmon a starts down';
     await page.open(`?autoplay=0&s=${encodeURIComponent(scenario)}`);
     const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
-    await diagnosis.getByRole("radio", { name: "cephadm" }).check();
+    await diagnosis.getByRole("combobox", { name: "Commands for" }).selectOption("cephadm");
     assert.doesNotMatch(await diagnosis.textContent(), /HELLO/);
     await diagnosis.getByText(/; systemctl start ceph-FSID@mon\.a$/).waitFor();
     page.assertNoComplaints();
   }));
-
-/** The files of a recorded fault whose names match. */
-async function recorded(fault, pattern) {
-  const folder = new URL(`../diagnosis/faults/${fault}/`, import.meta.url);
-  const names = (await readdir(folder)).filter((name) => pattern.test(name));
-  return names.map((name) => fileURLToPath(new URL(name, folder)));
-}
 
 test("several status files are diagnosed together, and an empty one counts", () =>
   withPage({}, async (page) => {
@@ -146,8 +146,60 @@ test("status output and logs are diagnosed together", () =>
 test("a health check is shown, and a cluster with a full disk gets no restart plan", () =>
   withPage({}, async (page) => {
     const status = "health: HEALTH_ERR\nmon c is very low on available space\nmon: 3 daemons, quorum a,b,c (age 5m)";
-    const diagnosis = await page.diagnose(status);
+    const diagnosis = await diagnose(page, status);
     await diagnosis.getByText("The disk of mon.c is almost full.").waitFor();
     assert.doesNotMatch(await diagnosis.textContent(), /To restart all/);
     page.assertNoComplaints();
+  }));
+
+test("a link to a moment stays in the simulation, which repeats the observed verdict", () =>
+  withPage({}, async (page) => {
+    const scenario = 'monitors 3\nimported "ceph status" outside a\nmon a starts down';
+    await page.open(`?autoplay=0&t=20000&s=${encodeURIComponent(scenario)}`);
+    await reportOf(page).getByText("Simulation of your cluster").waitFor();
+    await reportOf(page).getByRole("heading", { level: 2 }).waitFor();
+    await page.expectMonitor("b", "leader");
+    await page.button("Back to the report").click();
+    await reportOf(page).getByRole("heading", { name: "Monitors" }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("evidence that is dropped outside its case starts a new one, which can take the old evidence", () =>
+  withPage({}, async (page) => {
+    const report = await diagnose(page, monStat("0,1,2 a,b,c"));
+    await page.region.getByRole("link", { name: "Stories" }).click();
+    await page.drop(await pasted("mon_dump.txt"), "dump.txt");
+    await report.getByText("This is a new case.").waitFor();
+    await report.getByText("Read: dump.txt.").waitFor();
+    await page.button("Add the previous case's evidence").click();
+    await report.getByText("Read: paste 1 and dump.txt.").waitFor();
+    await page.button("Remove paste 1").click();
+    await report.getByText("Read: dump.txt.").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("a scenario that is submitted as evidence opens in the player", () =>
+  withPage({}, async (page) => {
+    await submit(page, "title Mine\nmonitors 3");
+    await page.monitor("c").waitFor();
+    assert.equal(await reportOf(page).count(), 0);
+    assert.equal(await page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario().title), "Mine");
+    page.assertNoComplaints();
+  }));
+
+test("a page that cannot start a worker diagnoses on its own thread", () =>
+  withPage({}, async (page) => {
+    await page.page.addInitScript(() => delete window.Worker);
+    const report = await diagnose(page, monStat("0,1,2 a,b,c"));
+    await report.getByRole("heading", { name: /^Quorum: 3 of 5/ }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("if the engine cannot be fetched, the text stays and a second try works", () =>
+  withPage({}, async (page) => {
+    await page.page.context().route("**/monscope-files_bg.wasm", (route) => route.abort(), { times: 1 });
+    await submit(page, monStat("0,1,2 a,b,c"));
+    await page.region.getByRole("alert").filter({ hasText: "The diagnosis engine failed" }).waitFor();
+    await page.button("Diagnose").click();
+    await reportOf(page).getByRole("heading", { name: /^Quorum: 3 of 5/ }).waitFor();
   }));

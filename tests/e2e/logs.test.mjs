@@ -1,24 +1,59 @@
 // Logs of real monitors, opened on the page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
-import { LOGS, openLogs } from "./states.mjs";
+import { LOGS, openLogs, recorded } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
 const QUIET = "?autoplay=0&scenario=cold-start";
 
-test("more logs tell more, and closing them leaves the run that was there", () =>
+test("more logs join the case, and the report is still there after a simulation", () =>
   withPage({}, async (page) => {
     await page.open(QUIET);
     const view = await openLogs(page, LOGS.slice(0, 1));
     await view.getByText("Read: mon.a.log.gz.").waitFor();
-    await view.getByLabel("Add logs").setInputFiles(LOGS.slice(1));
-    await view.getByText("Read: mon.a.log.gz, mon.b.log.gz and mon.c.log.gz.").waitFor();
-    await view.press("Escape");
-    await page.region.waitFor();
-    assert.equal(await page.region.getByRole("dialog").count(), 0);
-    const title = await page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario().title);
-    assert.equal(title, "Cold start");
+    await openLogs(page, LOGS.slice(1));
+    const read = view.getByText("Read: mon.a.log.gz, mon.b.log.gz and mon.c.log.gz.");
+    await read.waitFor();
+    await page.button("Simulate a run like this").click();
+    await page.button("Back to the report").click();
+    await read.waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("Show me seeks the recording, which keeps its position during a simulation", () =>
+  withPage({}, async (page) => {
+    const view = await openLogs(page, await recorded("leader-killed", /^ceph-mon\.[bc]/));
+    await page.expectMonitor("b", "leader");
+    const leader = page.region.getByRole("button", { name: /^mon\.b,.*leader/ });
+    await view.getByRole("button", { name: "Show me" }).last().click();
+    await leader.waitFor({ state: "detached" });
+    const label = await page.monitor("b").getAttribute("aria-label");
+    await page.button("Simulate a run like this").click();
+    await page.button("Back to the report").click();
+    await page.region.getByRole("button", { name: label, exact: true }).waitFor();
+    await page.monitor("b").click();
+    await view.getByRole("button", { name: "Event log", pressed: true }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("two elements keep their own logs", () =>
+  withPage({ viewport: { width: 1280, height: 1800 } }, async (page) => {
+    await page.openFixture("two.html");
+    const [left, right] = ["#left", "#right"].map((id) => page.page.locator(id));
+    const oak = new URL("../logs/fragments/08-octopus-ceph.log-third-comes-and-goes.log", import.meta.url);
+    for (const [element, files] of /** @type {const} */ ([[left, LOGS], [right, fileURLToPath(oak)]])) {
+      await element.getByRole("link", { name: "Troubleshoot" }).click();
+      await element.getByLabel("Open a file").setInputFiles(files);
+      await element.getByRole("heading", { level: 2, name: /elections? in/ }).waitFor();
+    }
+    await left.getByRole("button", { name: "Show me" }).first().click();
+    await left.getByRole("button", { name: "Event log" }).click();
+    await left.getByText("mon.b won epoch 14").first().waitFor();
+    await right.getByRole("button", { name: /^mon\.oak0,/ }).waitFor();
+    assert.doesNotMatch(await left.getByRole("region", { name: "Monitor cluster" }).innerHTML(), /oak/);
+    assert.equal(await page.page.evaluate(() => sessionStorage.getItem("monscope-case")), null);
     page.assertNoComplaints();
   }));
 
@@ -26,18 +61,16 @@ test("on a telephone nothing of a recorded run is cut off", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open(QUIET);
     const view = await openLogs(page);
-    await view.getByRole("heading", { name: "5 elections in 65 s." }).waitFor();
+    await view.getByRole("heading", { level: 2, name: "2026-11-23: 5 elections in 65 s." }).waitFor();
     assert.equal(await page.overhang(), 0);
     page.assertNoComplaints();
   }));
 
 /**
  * Runs in the worker. Serves the first chunk of a file, and withholds the others until the page sends its next message,
- * which is the request to stop. Every chunk appears to take a second, so the worker reports its progress.
+ * which is the request to stop.
  */
 function withholdChunks() {
-  let now = 0;
-  performance.now = () => (now += 1_000);
   let stopped;
   const { slice } = Blob.prototype;
   Blob.prototype.slice = function (start, end) {
@@ -66,9 +99,12 @@ test("a long log reports its progress, and can be stopped", () =>
     await status.waitFor();
     await page.settle();
     await status.getByRole("button", { name: "Stop" }).click();
-    await view.getByText("Reading was stopped: what comes later is missing.").waitFor();
+    await view.getByText("Reading was stopped, so the report covers only part of the input.").waitFor();
     const lines = Number(/(\d+) lines/.exec(await view.getByText("Read: mon.a.log.").innerText())[1]);
     assert.ok(lines > 0 && lines < 90_000, `${lines} lines were read`);
+    await view.getByText("This evidence cannot be kept across a reload").waitFor();
+    await page.page.reload();
+    await page.region.getByRole("alert").filter({ hasText: "too large to keep across the reload" }).waitFor();
     page.assertNoComplaints();
   }));
 

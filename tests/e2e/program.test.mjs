@@ -9,7 +9,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
-import { LOGS } from "./states.mjs";
+import { LOGS } from "./states/troubleshoot.mjs";
 
 const inRepository = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 const read = (name) => readFile(inRepository(name), "utf8");

@@ -18,7 +18,7 @@ pub const INPUTS: [&str; 9] = [
     "docs/clinic.md",
     "docs/clinic.zh.md",
     "index.html",
-    "src/files",
+    "src/worker",
     "src/lib.rs",
     "src/main.rs",
     "src/page",

@@ -1,15 +1,14 @@
 //! `monscope why`: diagnoses a cluster from its status output and logs.
 
-mod markdown;
 mod text;
 
 use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::{self, Confidence, Method, Options, QuorumState, Quote, Severity};
+use monscope_core::diagnosis::{self, Method, Options, QuorumState};
 use monscope_core::input::{Input, Instant, Window};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
 use crate::evidence::{self, Loaded};
@@ -99,12 +98,11 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let mut report = diagnosis::diagnose(&input.evidence, &options);
     // The scenario and the remarks have the real names.
     if !args.anonymize {
-        input.cluster.iter().for_each(|cluster| report.predict(&cluster.scenario, lang));
-        report.notes.extend(input.assumptions().map(|note| note.text(lang)));
+        report.complete(&input, lang);
     }
     match args.format {
         Format::Text => text::render(&report, lang).print()?,
-        Format::Markdown => output::print_raw(markdown::render(&report, lang).as_bytes())?,
+        Format::Markdown => output::print_raw(report.to_markdown(lang).as_bytes())?,
         Format::Json => {
             let json = serde_json::to_string_pretty(&report).unwrap_or_default() + "\n";
             output::print_raw(output::escape_lines(&json).as_bytes())?;
@@ -168,33 +166,4 @@ fn unusable(input: &Input, window: Window, lang: Lang) -> Error {
     };
     problems.for_each(output::error);
     Error::new(last)
-}
-
-fn severity_label(severity: Severity, lang: Lang) -> &'static str {
-    lang.say(match severity {
-        Severity::Error => Phrase::ReportError,
-        Severity::Warning => Phrase::ReportWarning,
-        _ => Phrase::ReportNote,
-    })
-}
-
-fn confidence_label(confidence: Confidence, lang: Lang) -> &'static str {
-    lang.say(match confidence {
-        Confidence::Observed => Phrase::ReportObserved,
-        Confidence::Inferred => Phrase::ReportInferred,
-        _ => Phrase::ReportPossible,
-    })
-}
-
-/// `ceph-mon.c.log:212`
-fn location(quote: &Quote) -> String {
-    quote.line.map_or_else(|| quote.file.clone(), |line| format!("{}:{line}", quote.file))
-}
-
-fn repetitions(quote: &Quote, lang: Lang) -> Option<String> {
-    (quote.count > 1).then(|| Phrase::ReportTimes.with("count", u64::from(quote.count)).text(lang))
-}
-
-fn has_no_fault(report: &diagnosis::Report) -> bool {
-    !report.quorum.members.is_empty() && report.findings.iter().all(|finding| finding.severity == Severity::Note)
 }

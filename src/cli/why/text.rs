@@ -1,10 +1,9 @@
 //! A report for the terminal.
 
 use clap::builder::styling::Style;
-use monscope_core::diagnosis::{self, Finding, NextStep, Severity};
+use monscope_core::diagnosis::{self, Finding, NextStep, Quote, Severity};
 use monscope_core::text::{Lang, Phrase};
 
-use super::{confidence_label, has_no_fault, location, repetitions, severity_label};
 use crate::output::{BAD, BOLD, LITERAL, PLAIN, Report, WARNING};
 
 /// The columns of the indent and the label, as in `  evidence  `.
@@ -13,7 +12,7 @@ const MARGIN: usize = 12;
 pub(super) fn render(report: &diagnosis::Report, lang: Lang) -> Report {
     let mut out = Report::default();
     out.line(BOLD, &report.quorum.text);
-    if has_no_fault(report) {
+    if report.has_no_fault() {
         out.line(PLAIN, lang.say(Phrase::ReportNoFault));
     }
     for finding in &report.findings {
@@ -26,7 +25,7 @@ pub(super) fn render(report: &diagnosis::Report, lang: Lang) -> Report {
         out.newline().line(BOLD, lang.say(Phrase::ReportMonitors));
         let label_width = report.monitors.iter().map(|monitor| width(&monitor.label)).max().unwrap_or_default();
         for monitor in &report.monitors {
-            let source = monitor.source.as_ref().map(location).filter(|source| !source.is_empty());
+            let source = monitor.source.as_ref().map(Quote::location).filter(|source| !source.is_empty());
             let source = source.map(|source| format!("  ({source})")).unwrap_or_default();
             out.line(PLAIN, format!("  {}  {}{source}", pad(&monitor.label, label_width), monitor.text));
         }
@@ -62,16 +61,16 @@ fn write_finding(out: &mut Report, finding: &Finding, lang: Lang) {
         Severity::Warning => WARNING,
         _ => LITERAL,
     };
-    out.span(style, format!("{}:", severity_label(finding.severity, lang))).line(BOLD, format!(" {}", finding.title));
+    out.span(style, format!("{}:", finding.severity.label(lang))).line(BOLD, format!(" {}", finding.title));
     for (index, quote) in finding.evidence.iter().enumerate() {
-        let parts = [Some(location(quote)), Some(quote.text.clone()), repetitions(quote, lang)];
+        let parts = [Some(quote.location()), Some(quote.text.clone()), quote.repetitions(lang)];
         let text: Vec<String> = parts.into_iter().flatten().filter(|part| !part.is_empty()).collect();
         row(out, if index == 0 { lang.say(Phrase::ReportEvidence) } else { "" }, PLAIN, &text.join("  "));
     }
     let rows = [
         (Phrase::ReportLikely, finding.likely.as_deref()),
         (Phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),
-        (Phrase::ReportConfidence, Some(confidence_label(finding.confidence, lang))),
+        (Phrase::ReportConfidence, Some(finding.confidence.label(lang))),
     ];
     for (label, text) in rows {
         text.into_iter().for_each(|text| row(out, lang.say(label), PLAIN, text));

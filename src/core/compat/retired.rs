@@ -45,4 +45,10 @@ retired! {
     StepLink: LogsCheckLink;
     StepMemory: LogsCheckMemory;
     StepLoad: LogsCheckStore;
+    CaseStartTitle: PasteTitle;
+    CaseStartPaste: PasteHint;
+    CaseDiagnose: PasteRun;
+    CaseReading: PasteReading;
+    CaseRefused: PasteFolder PasteUnreadable;
+    CaseOneScenario: PasteFirst;
 }

@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::cluster::Cluster;
 use super::report::Options;
@@ -39,13 +39,18 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// The title and the likely cause as running text.
-    pub fn sentences(&self, lang: Lang) -> String {
+    /// The title as a sentence.
+    pub(crate) fn title_sentence(&self) -> Said {
         let mut title = self.title.clone();
         if let Some(first) = title.get_mut(..1).filter(|_| !self.title.starts_with("mon.")) {
             first.make_ascii_uppercase();
         }
-        let title = Phrase::ReportSentence.with("text", title);
+        Phrase::ReportSentence.with("text", title)
+    }
+
+    /// The title and the likely cause as running text.
+    pub fn sentences(&self, lang: Lang) -> String {
+        let title = self.title_sentence();
         match &self.likely {
             Some(likely) => Phrase::ReportWithLikely.with("title", title).with("likely", likely).text(lang),
             None => title.text(lang),
@@ -67,7 +72,7 @@ pub struct Occurrence {
     pub(crate) span: When,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Quote {
     pub file: String,
@@ -77,7 +82,18 @@ pub struct Quote {
     pub count: u32,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+impl Quote {
+    /// `ceph-mon.c.log:212`
+    pub fn location(&self) -> String {
+        self.line.map_or_else(|| self.file.clone(), |line| format!("{}:{line}", self.file))
+    }
+
+    pub fn repetitions(&self, lang: Lang) -> Option<String> {
+        (self.count > 1).then(|| Phrase::ReportTimes.with("count", u64::from(self.count)).text(lang))
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct NextStep {
     pub text: String,

@@ -5,6 +5,7 @@
 
 mod cluster;
 mod finding;
+pub(crate) mod markdown;
 mod monitor;
 pub(crate) mod observed;
 pub(crate) mod prediction;

@@ -1,6 +1,6 @@
 //! The diagnosis as a whole.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::cluster::Cluster;
 use super::finding::{Finding, NextStep, Quote, Writer, next_step};
@@ -10,8 +10,8 @@ use super::quorum::QuorumState;
 use super::rules::{self, COLLECT, RESTART_PLAN, Severity};
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
-use crate::input::Evidence;
 use crate::input::observation::{Fact, Observation};
+use crate::input::{Evidence, Input};
 use crate::scenario::Scenario;
 use crate::shell::{Install, Method};
 use crate::text::{Lang, Phrase, Said};
@@ -50,7 +50,7 @@ pub struct Report {
     pub notes: Vec<String>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct MonitorStatus {
     pub name: String,
@@ -62,7 +62,7 @@ pub struct MonitorStatus {
     pub source: Option<Quote>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RestartPlan {
     /// The leader is last.
@@ -96,6 +96,17 @@ pub fn diagnose(evidence: &Evidence, options: &Options) -> Report {
 }
 
 impl Report {
+    /// Adds the predictions and the assumptions about the logs. Both use the cluster's real names.
+    pub fn complete(&mut self, input: &Input, lang: Lang) {
+        input.cluster.iter().for_each(|cluster| self.predict(&cluster.scenario, lang));
+        self.notes.extend(input.assumptions().map(|note| note.text(lang)));
+    }
+
+    /// Whether the input shows a quorum, and nothing that is wrong.
+    pub fn has_no_fault(&self) -> bool {
+        !self.quorum.members.is_empty() && self.findings.iter().all(|finding| finding.severity == Severity::Note)
+    }
+
     /// Adds what the simulator predicts for `scenario`, which was imported from the same input.
     pub fn predict(&mut self, scenario: &Scenario, lang: Lang) {
         self.predictions = prediction::for_report(self, scenario, lang);
@@ -189,8 +200,7 @@ fn notes(cluster: &Cluster<'_>, is_quiet_journal: bool, options: &Options) -> Ve
     if let Some(other) = cluster.all.iter().find(is_foreign) {
         notes.push(Phrase::NoteOtherCluster.with("mons", names(&other.monitors)));
     }
-    let has_status =
-        cluster.all.iter().any(|it| it.period.is_none() && matches!(it.fact, Fact::Quorum(_) | Fact::Answer(_)));
+    let has_status = cluster.all.iter().any(Observation::is_status);
     if let Some(end) = cluster.logs_end {
         let phrase = if has_status { Phrase::NoteStatusIsNewer } else { Phrase::NoteLogsEnd };
         notes.push(phrase.with("time", end.in_zone(options.zone)));

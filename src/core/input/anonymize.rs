@@ -38,7 +38,8 @@ impl Numbering {
 
 impl Evidence {
     /// Replaces monitor names, addresses, fsids, file names and the namespace, and drops the text of quoted lines.
-    pub fn anonymize(&mut self) {
+    /// Returns the original names: the monitor at index `n` is now called `default_name(n)`.
+    pub fn anonymize(&mut self) -> Vec<String> {
         let [mut names, mut hosts, mut fsids] = [(); 3].map(|()| Numbering::default());
         // Name the monitors in order of rank.
         let monmap = self.observations.iter().filter_map(|it| it.monmap()).max_by_key(|monmap| monmap.members.len());
@@ -64,5 +65,6 @@ impl Evidence {
         }
         self.files.iter_mut().enumerate().for_each(|(index, name)| *name = format!("file{}", index + 1));
         self.install.namespace = self.install.namespace.take().map(|_| "NAMESPACE".to_owned());
+        names.0
     }
 }

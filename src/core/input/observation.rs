@@ -22,6 +22,11 @@ impl Evidence {
         self.observations.is_empty()
     }
 
+    /// Whether status output shows a quorum or the state of a monitor.
+    pub(crate) fn has_status(&self) -> bool {
+        self.observations.iter().any(Observation::is_status)
+    }
+
     /// Whether it has a message of Ceph or of a host, with or without a timestamp.
     pub fn has_log_messages(&self) -> bool {
         self.observations.iter().any(|it| matches!(it.fact, Fact::Message(..) | Fact::State(_)))
@@ -225,6 +230,10 @@ impl Observation {
 
     pub fn at(&self) -> Option<Instant> {
         self.period.map(|period| period.last)
+    }
+
+    pub fn is_status(&self) -> bool {
+        self.period.is_none() && matches!(self.fact, Fact::Quorum(_) | Fact::Answer(_))
     }
 
     pub fn is_about(&self, monitor: &str) -> bool {

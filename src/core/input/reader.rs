@@ -101,6 +101,11 @@ impl Reader {
         }
     }
 
+    /// How many files were begun. Each member of an archive counts.
+    pub fn file_count(&self) -> usize {
+        self.collector.evidence.files.len()
+    }
+
     pub fn progress(&self) -> Progress {
         Progress { events: self.collector.logs.event_count(), ..self.collector.progress }
     }

@@ -6,10 +6,12 @@
 //! ```
 
 pub mod announcements;
+pub mod case;
 pub mod diagnosis;
 pub mod draw;
 pub mod film;
 pub mod inspect;
+pub mod job;
 pub mod log;
 pub mod menu;
 pub mod note;

@@ -1,10 +1,12 @@
-//! What the element's script brings: where the page's files are, and who paints.
+//! The services of the element's script: file URLs, the painter and the worker.
 
 use std::cell::RefCell;
 
+use js_sys::Uint8Array;
 use monscope_core::text::Lang;
+use monscope_core::view::job::{Job, Progress, Request, Response};
 use wasm_bindgen::prelude::*;
-use web_sys::{Blob, Element, HtmlCanvasElement, HtmlElement};
+use web_sys::{AbortController, AbortSignal, File, HtmlCanvasElement};
 
 #[wasm_bindgen]
 extern "C" {
@@ -18,42 +20,14 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn painter(this: &Kit, canvas: &HtmlCanvasElement, at_hand: bool) -> Option<JsValue>;
 
-    #[wasm_bindgen(method, catch)]
-    async fn open(
+    /// See `run` in `www/workers/files.js`.
+    #[wasm_bindgen(method, catch, js_name = run)]
+    async fn run_job(
         this: &Kit,
-        source: &JsValue,
-        nameless: bool,
-        at: Option<&Element>,
-        lang: &str,
-    ) -> Result<Opened, JsValue>;
-
-    #[wasm_bindgen(method)]
-    fn diagnose(this: &Kit, section: &HtmlElement, document: &str, show: &Closure<dyn Fn(String, f64)>);
-
-    #[wasm_bindgen(method)]
-    fn question(this: &Kit, section: &HtmlElement, playing: bool, loads: u32);
-
-    /// What a document became.
-    pub type Opened;
-
-    /// As the page reads it; `None`: it can't be read.
-    #[wasm_bindgen(method, getter)]
-    pub fn document(this: &Opened) -> Option<String>;
-
-    /// What there is to say of it.
-    #[wasm_bindgen(method, getter)]
-    pub fn says(this: &Opened) -> Vec<String>;
-
-    #[wasm_bindgen(method, catch)]
-    async fn make(
-        this: &Kit,
-        moving: bool,
-        document: &str,
-        name: &str,
-        text: f32,
-        page: &Element,
-        hues: &str,
-        lang: &str,
+        request: Vec<u8>,
+        files: Vec<File>,
+        progress: &Closure<dyn Fn(Vec<u8>)>,
+        signal: AbortSignal,
     ) -> Result<JsValue, JsValue>;
 }
 
@@ -76,33 +50,22 @@ pub fn painter<T: JsCast>(canvas: &HtmlCanvasElement, at_hand: bool) -> Option<T
     KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, at_hand)?.unchecked_into()))
 }
 
-/// Reads a text or files in whatever form they are; with neutral names if that is wanted. Logs are shown over the page
-/// of which `at` is a part. `None`: what could do that can't be had.
-pub async fn open(source: &JsValue, nameless: bool, at: Option<&Element>, lang: Lang) -> Option<Opened> {
-    let kit = KIT.with_borrow(Clone::clone)?;
-    kit.open(source, nameless, at, lang.tag()).await.ok()
-}
-
-/// Fills a part of the page with what is wrong with a cluster; `show` plays a run from an instant on.
-pub fn diagnose(section: &HtmlElement, document: &str, show: &Closure<dyn Fn(String, f64)>) {
-    KIT.with_borrow(|kit| kit.iter().for_each(|kit| kit.diagnose(section, document, show)));
-}
-
-/// Fills a part of the page with what a run asks now, and what is said of the answers. `loads`: which run it is.
-pub fn ask(section: &HtmlElement, playing: bool, loads: u32) {
-    KIT.with_borrow(|kit| kit.iter().for_each(|kit| kit.question(section, playing, loads)));
-}
-
-/// Pictures of a document's run: see `make` of `files.js`. `None`: they can't be made here.
-pub async fn make(
-    moving: bool,
-    document: &str,
-    name: &str,
-    text: f32,
-    page: &Element,
-    hues: &str,
+/// Runs a job in the worker. Aborting `controller` asks it to finish early. `None` if the worker cannot be loaded or
+/// crashes.
+pub async fn run_job(
+    job: Job,
+    files: Vec<File>,
     lang: Lang,
-) -> Option<Blob> {
+    controller: &AbortController,
+    on_progress: impl Fn(Progress) + 'static,
+) -> Option<Response> {
     let kit = KIT.with_borrow(Clone::clone)?;
-    kit.make(moving, document, name, text, page, hues, lang.tag()).await.ok()?.dyn_into().ok()
+    let request = postcard::to_allocvec(&Request { lang: lang.tag().to_owned(), job }).ok()?;
+    let progress = Closure::<dyn Fn(Vec<u8>)>::new(move |response: Vec<u8>| {
+        if let Ok(Response::Progress(progress)) = postcard::from_bytes(&response) {
+            on_progress(progress);
+        }
+    });
+    let response = kit.run_job(request, files, &progress, controller.signal()).await.ok()?;
+    postcard::from_bytes(&response.dyn_into::<Uint8Array>().ok()?.to_vec()).ok()
 }

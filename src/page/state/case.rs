@@ -1,18 +1,200 @@
 //! The cluster that is being diagnosed.
 
+use std::ops::Deref;
+use std::rc::Rc;
+
+use monscope_core::diagnosis::Method;
+use monscope_core::view::Recording;
+use monscope_core::view::case::{Case, CaseReport, Symptom, Variant};
+use monscope_core::view::job::Progress;
+use web_sys::File;
+
+/// Compared by identity, because the UI state is compared after every change.
+pub struct Shared<T>(Rc<T>);
+
+impl<T> Shared<T> {
+    pub fn new(value: T) -> Self {
+        Self(Rc::new(value))
+    }
+}
+
+impl<T> Clone for Shared<T> {
+    fn clone(&self) -> Self {
+        Self(self.0.clone())
+    }
+}
+
+impl<T> PartialEq for Shared<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl<T> Deref for Shared<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
+
+/// Why evidence is being read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Cause {
+    NewCase,
+    /// So many of the files were already part of the case.
+    Added(usize),
+    Removed,
+    Example(Symptom),
+    /// A link or the element's own document has an imported cluster.
+    Document,
+}
+
+/// The complete evidence of a case, for the worker to read.
+pub struct Submission {
+    pub cause: Cause,
+    pub files: Vec<File>,
+    /// The evidence of the case that this one replaces.
+    pub previous: Vec<File>,
+    /// Whether it was saved before a reload.
+    pub is_restored: bool,
+}
+
+impl Submission {
+    pub const fn new(cause: Cause, files: Vec<File>) -> Self {
+        Self { cause, files, previous: Vec::new(), is_restored: false }
+    }
+
+    /// Whether the page started reading by itself.
+    pub const fn is_automatic(&self) -> bool {
+        self.is_restored || matches!(self.cause, Cause::Document)
+    }
+
+    /// Whether the user brought the evidence, so that more can be added to it.
+    pub const fn is_users(&self) -> bool {
+        !matches!(self.cause, Cause::Example(_) | Cause::Document)
+    }
+}
+
+pub struct OpenCase {
+    pub evidence: Shared<Submission>,
+    pub case: Case,
+    /// With names, then without.
+    recordings: [Option<Rc<Recording>>; 2],
+    /// Whether a reload would lose it, although this page normally keeps its case.
+    pub is_unsaved: bool,
+}
+
+impl OpenCase {
+    pub fn new(evidence: Shared<Submission>, mut case: Case, is_unsaved: bool) -> Shared<Self> {
+        let recordings = [&mut case.named, &mut case.anonymous].map(|variant| variant.recording.take().map(Rc::new));
+        Shared::new(Self { evidence, case, recordings, is_unsaved })
+    }
+}
+
 #[derive(Clone, Default, PartialEq)]
-pub struct CaseState {}
+pub struct CaseState {
+    pub open: Option<Shared<OpenCase>>,
+    /// What the worker is reading. The open case stays until that succeeds.
+    pub pending: Option<Shared<Submission>>,
+    pub progress: Option<Progress>,
+    pub is_stopping: bool,
+    /// Whether files are being fetched from the CLI's server.
+    pub is_downloading: bool,
+    pub errors: Vec<String>,
+    /// The deployment method, if the user chose one.
+    pub chosen_method: Option<Method>,
+    pub is_anonymous: bool,
+    /// The label of the simulation that was started last, and the run's load count at that time.
+    pub simulation: Option<(String, u32)>,
+    /// A document was loaded and has not been examined yet. `true` if its run should stay in view.
+    pub loaded_document: Option<bool>,
+}
 
 #[derive(Clone, PartialEq)]
-pub enum CaseChange {}
+pub enum CaseChange {
+    /// The player has a new document from a URL or from the element. `keeps_run`: a moment in it was asked for.
+    DocumentLoaded {
+        keeps_run: bool,
+    },
+    DocumentExamined,
+    Downloading,
+    Submit(Shared<Submission>),
+    Progress(Progress),
+    /// Diagnoses what has been read so far.
+    Stop,
+    Open(Shared<OpenCase>),
+    /// Reading ended without a case, with these errors if any.
+    Finish(Vec<String>),
+    DismissErrors,
+    Method(Method),
+    Anonymize(bool),
+    Simulate(String, u32),
+    Close,
+}
 
 impl CaseState {
     pub fn apply(&mut self, change: CaseChange) {
-        match change {}
+        match change {
+            CaseChange::DocumentLoaded { keeps_run } => self.loaded_document = Some(keeps_run),
+            CaseChange::DocumentExamined => self.loaded_document = None,
+            CaseChange::Downloading => self.is_downloading = true,
+            CaseChange::Submit(submission) => {
+                self.finish(Vec::new());
+                self.pending = Some(submission);
+            }
+            CaseChange::Progress(progress) => self.progress = Some(progress),
+            CaseChange::Stop => self.is_stopping = true,
+            CaseChange::Open(open) => {
+                self.finish(Vec::new());
+                if !open.evidence.is_restored && !matches!(open.evidence.cause, Cause::Added(_) | Cause::Removed) {
+                    self.is_anonymous = false;
+                }
+                (self.open, self.simulation) = (Some(open), None);
+            }
+            CaseChange::Finish(errors) => self.finish(errors),
+            CaseChange::DismissErrors => self.errors.clear(),
+            CaseChange::Method(method) => self.chosen_method = Some(method),
+            CaseChange::Anonymize(is_anonymous) => self.is_anonymous = is_anonymous,
+            CaseChange::Simulate(label, loads) => self.simulation = Some((label, loads)),
+            CaseChange::Close => *self = Self::default(),
+        }
+    }
+
+    fn finish(&mut self, errors: Vec<String>) {
+        (self.pending, self.progress, self.is_stopping, self.is_downloading) = (None, None, false, false);
+        self.errors = errors;
     }
 
     /// Whether there is a cluster to draw beside the report.
     pub fn has_cluster(&self) -> bool {
-        false
+        self.recording().is_some()
+    }
+
+    pub const fn is_busy(&self) -> bool {
+        self.pending.is_some() || self.is_downloading
+    }
+
+    pub fn method(&self) -> Method {
+        self.chosen_method.or_else(|| Some(self.open.as_ref()?.case.method)).unwrap_or_default()
+    }
+
+    pub fn variant(&self) -> Option<&Variant> {
+        let case = &self.open.as_ref()?.case;
+        Some(if self.is_anonymous { &case.anonymous } else { &case.named })
+    }
+
+    pub fn report(&self) -> Option<&CaseReport> {
+        Some(self.variant()?.report(self.method()))
+    }
+
+    pub fn recording(&self) -> Option<&Rc<Recording>> {
+        self.open.as_ref()?.recordings[usize::from(self.is_anonymous)].as_ref()
+    }
+}
+
+impl From<Submission> for CaseChange {
+    fn from(submission: Submission) -> Self {
+        Self::Submit(Shared::new(submission))
     }
 }

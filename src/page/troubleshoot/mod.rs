@@ -1,36 +1,82 @@
 //! Troubleshooting: symptoms, evidence and the report on a real cluster.
 
-mod filled;
-mod paste;
+mod banner;
+mod evidence;
+mod finding;
+mod intake;
+mod lifecycle;
+mod local_files;
+mod parts;
+mod report;
+mod start;
+mod storage;
 
-use web_sys::{DataTransfer, Element};
+use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::state::PageHandle;
-pub use paste::opened;
+use super::browser::icon;
+use super::state::case::CaseChange;
+use super::state::{Change, PageHandle, use_page};
+use super::widgets::icon_button;
+pub use banner::{SimulationBanner, is_simulating};
+pub use intake::{opened, take};
+#[allow(unused_imports, reason = "for start-up")]
+pub use lifecycle::opens_report;
+pub use lifecycle::use_case;
 
 /// The text column: the symptoms, or the report once there is evidence.
 #[component]
 pub fn Troubleshoot() -> Html {
-    Html::default()
+    let page = &use_page();
+    // The symptoms would only flash up before a case that the user did not just submit.
+    let is_arriving = page.case.is_downloading || page.case.pending.as_ref().is_some_and(|it| it.is_automatic());
+    html! {
+        <div class="troubleshoot">
+            <div class="case-notices">
+                <div role="status">{ progress(page) }</div>
+                <div role="alert">{ errors(page) }</div>
+            </div>
+            if page.case.open.is_some() {
+                <report::Report />
+            } else if !is_arriving {
+                <start::Start />
+            }
+        </div>
+    }
 }
 
-/// Says that the run is a simulation of the user's cluster, and leads back to the report.
-#[component]
-pub fn SimulationBanner() -> Html {
-    Html::default()
+fn progress(page: &PageHandle) -> Html {
+    if !page.case.is_busy() {
+        return Html::default();
+    }
+    let Some(progress) = &page.case.progress else {
+        return html! { <div class="case-notice">{ page.lang.say(Phrase::CaseReading) }</div> };
+    };
+    let [done, total] = [progress.bytes_read, progress.bytes_total].map(|bytes| bytes / 1_000_000);
+    let text = Phrase::CaseProgress.with("name", &progress.file).with("done", done).with("total", total);
+    html! {
+        // Announcing every update would drown out everything else.
+        <div class="case-notice" aria-live="off">
+            <p>{ text.text(page.lang) }</p>
+            <button type="button" class="line" onclick={page.press(Change::Case(CaseChange::Stop))}>
+                { page.lang.say(Phrase::CaseStop) }
+            </button>
+        </div>
+    }
 }
 
-/// Whether the run on the stage is a simulation of the user's cluster.
-pub fn is_simulating(page: &PageHandle) -> bool {
-    filled::is_diagnosed(page)
-}
-
-/// Keeps the case in step with the rest of the page. `App` calls it once.
-#[hook]
-pub fn use_case(_page: &PageHandle, _standalone: bool) {}
-
-/// Opens files or text that were dropped or pasted on the page.
-pub fn take(page: &PageHandle, data: &DataTransfer, at: Option<Element>) {
-    paste::take_dropped(page, data, at);
+fn errors(page: &PageHandle) -> Html {
+    if page.case.errors.is_empty() {
+        return Html::default();
+    }
+    let dismiss = page.press(Change::Case(CaseChange::DismissErrors));
+    html! {
+        <div class="case-notice failed">
+            <div>
+                <b>{ page.lang.say(Phrase::CaseRefused) }</b>
+                { for page.case.errors.iter().map(|error| html! { <p>{ parts::prose(error) }</p> }) }
+            </div>
+            { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), dismiss) }
+        </div>
+    }
 }

@@ -2,6 +2,7 @@
 
 mod commands;
 mod embed;
+mod page;
 mod picture;
 mod server;
 mod snapshots;

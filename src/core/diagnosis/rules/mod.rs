@@ -12,13 +12,13 @@ mod process;
 mod startup;
 mod steps;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::cluster::Cluster;
 use super::monitor::Monitor;
 use crate::input::logs::Instant;
 use crate::input::observation::{Message, Observation};
-use crate::text::{Arg, Phrase};
+use crate::text::{Arg, Lang, Phrase};
 pub(super) use steps::{Applies, COLLECT, RESTART_PLAN, Scope, Step, for_incident};
 
 /// Rules run in this order, and a monitor that is out of quorum gets only the first explanation that fits.
@@ -34,7 +34,7 @@ const TABLES: &[&[Rule]] = &[
 ];
 
 /// How a finding is known.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Confidence {
@@ -46,7 +46,7 @@ pub enum Confidence {
     Possible,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Severity {
@@ -55,6 +55,26 @@ pub enum Severity {
     Warning,
     /// It is not a fault.
     Note,
+}
+
+impl Confidence {
+    pub fn label(self, lang: Lang) -> &'static str {
+        lang.say(match self {
+            Self::Observed => Phrase::ReportObserved,
+            Self::Inferred => Phrase::ReportInferred,
+            Self::Possible => Phrase::ReportPossible,
+        })
+    }
+}
+
+impl Severity {
+    pub fn label(self, lang: Lang) -> &'static str {
+        lang.say(match self {
+            Self::Error => Phrase::ReportError,
+            Self::Warning => Phrase::ReportWarning,
+            Self::Note => Phrase::ReportNote,
+        })
+    }
 }
 
 pub(super) struct Rule {

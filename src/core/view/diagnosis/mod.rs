@@ -1,4 +1,4 @@
-//! A report in the form of the page's diagnosis panel and of the `diagnosis` line of `monscope run`.
+//! A report in the form of the `diagnosis` line of `monscope run`.
 //!
 //! The findings come from [`crate::diagnosis`]. This adds simulated runs that the page can replay.
 
@@ -121,7 +121,7 @@ fn checks(evidence: &Evidence, lang: Lang) -> Vec<Check> {
 }
 
 /// The guide to monmap surgery is never offered: no input proves that the other monitors are lost for good.
-fn guides(report: &Report) -> [Phrase; 3] {
+pub(super) fn guides(report: &Report) -> [Phrase; 3] {
     match report.quorum.state {
         QuorumState::Shown if report.restart_plan.is_some() => {
             [Phrase::ClinicRestart, Phrase::ClinicComesAndGoes, Phrase::ClinicAgain]

@@ -1,18 +1,41 @@
-//! Pictures of a whole run, which take a while to draw.
+//! Exports of a whole run, which the worker draws.
 
-use monscope_core::view::draw::HUES;
+use js_sys::{Array, Uint8Array};
+use monscope_core::view::job::{Drawing, Job, Response};
 use monscope_core::view::still::run_name;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 
 use super::{file, scenario};
 use crate::page::browser::scripts;
 use crate::page::stage::canvas::{text_scale, theme_of};
 use crate::page::state::{RunHandle, UiHandle};
 
-/// Saves a picture that moves, or one picture for each step. `None`: the browser refuses.
+/// Saves an animated SVG, or one PNG for each step. `None` if that fails.
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, moving: bool, page: &Element) -> Option<()> {
     let name = run.look(|player| run_name(player, ui.lang));
-    let text = text_scale(&theme_of(page)?.font);
-    let made = scripts::make(moving, &scenario(run), &name, text, page, &HUES.join(" "), ui.lang).await?;
-    file::save_blob(&made, &(name + if moving { ".svg" } else { ".zip" }))
+    let theme = theme_of(page)?;
+    let run = Drawing { scenario: scenario(run), text_scale: text_scale(&theme.font), font: theme.font };
+    let (job, extension, media_type) = if moving {
+        (Job::Animation { run, light: colours(page, "light")?, dark: colours(page, "dark")? }, "svg", "image/svg+xml")
+    } else {
+        (Job::Slides { run, colours: theme.colours, name: name.clone() }, "zip", "application/zip")
+    };
+    let response = scripts::run_job(job, Vec::new(), ui.lang, &AbortController::new().ok()?, |_| {}).await?;
+    let Response::File(bytes) = response else { return None };
+    let options = BlobPropertyBag::new();
+    options.set_type(media_type);
+    let blob = Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(&bytes[..])), &options);
+    file::save_blob(&blob.ok()?, &format!("{name}.{extension}"))
+}
+
+/// The colours that the page would have in a colour scheme.
+fn colours(page: &Element, scheme: &str) -> Option<Vec<String>> {
+    let probe: HtmlElement = page.owner_document()?.create_element("i").ok()?.unchecked_into();
+    probe.set_hidden(true);
+    probe.style().set_property("color-scheme", scheme).ok()?;
+    page.append_child(&probe).ok()?;
+    let theme = theme_of(&probe);
+    probe.remove();
+    Some(theme?.colours)
 }

@@ -60,6 +60,11 @@ impl Instant {
         format!("{} {} {}", local.civil().date(), local.time_of_day(), zone_name(zone_minutes))
     }
 
+    /// `2026-12-25`
+    pub(crate) fn date(self) -> String {
+        self.civil().date().to_string()
+    }
+
     /// `09:14:24`
     pub fn time_of_day(self) -> String {
         format!("{:.0}", self.civil().time())

@@ -1,15 +1,23 @@
 //! A report for a ticket. Text from the input is escaped or fenced, so that it cannot add markup.
 
-use monscope_core::diagnosis::{Finding, NextStep, Report};
-use monscope_core::text::{Lang, Phrase};
+use super::{Finding, NextStep, Report};
+use crate::text::{Lang, Phrase};
 
-use super::{confidence_label, has_no_fault, location, repetitions, severity_label};
-use crate::output::escape;
+impl Report {
+    pub fn to_markdown(&self, lang: Lang) -> String {
+        render(self, lang)
+    }
+}
 
-pub(super) fn render(report: &Report, lang: Lang) -> String {
+/// A heading and a list, to append to a report.
+pub(crate) fn section(title: &str, items: impl Iterator<Item = String>) -> String {
+    format!("\n### {title}\n\n{}\n", list(items))
+}
+
+fn render(report: &Report, lang: Lang) -> String {
     let heading = |phrase| format!("### {}", lang.say(phrase));
     let mut blocks = vec![format!("**{}**", prose(&report.quorum.text))];
-    blocks.extend(has_no_fault(report).then(|| lang.say(Phrase::ReportNoFault).to_owned()));
+    blocks.extend(report.has_no_fault().then(|| lang.say(Phrase::ReportNoFault).to_owned()));
     blocks.extend(report.findings.iter().flat_map(|finding| finding_blocks(finding, lang)));
     blocks.extend(step_blocks(&report.next));
     if !report.monitors.is_empty() {
@@ -31,15 +39,15 @@ fn finding_blocks(finding: &Finding, lang: Lang) -> Vec<String> {
     let facts = [
         (Phrase::ReportLikely, finding.likely.as_deref()),
         (Phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),
-        (Phrase::ReportConfidence, Some(confidence_label(finding.confidence, lang))),
+        (Phrase::ReportConfidence, Some(finding.confidence.label(lang))),
     ];
     let quotes = finding.evidence.iter().map(|quote| {
-        format!("{}  {}  {}", location(quote), quote.text, repetitions(quote, lang).unwrap_or_default())
+        format!("{}  {}  {}", quote.location(), quote.text, quote.repetitions(lang).unwrap_or_default())
             .trim()
             .to_owned()
     });
     let mut blocks = vec![
-        format!("### {}: {}", severity_label(finding.severity, lang), prose(&finding.title)),
+        format!("### {}: {}", finding.severity.label(lang), prose(&finding.title)),
         list(facts.into_iter().filter_map(|(label, text)| Some(format!("{}: {}", lang.say(label), text?)))),
         fence("text", quotes),
     ];
@@ -80,4 +88,8 @@ fn prose(text: &str) -> String {
         out.push(c);
     }
     out
+}
+
+fn escape(text: &str) -> String {
+    text.chars().map(|c| if c.is_control() { format!("\\u{:04x}", u32::from(c)) } else { c.into() }).collect()
 }

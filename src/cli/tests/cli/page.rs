@@ -1,0 +1,49 @@
+//! The page shows the same report as `monscope why`.
+
+use std::fs;
+use std::path::Path;
+
+use monscope_core::diagnosis::Method;
+use monscope_core::text::Lang;
+use monscope_core::view::case::{Outcome, Session};
+use serde_json::{Value, json};
+
+use super::{capture, monscope};
+
+#[test]
+fn the_case_has_the_report_of_why() {
+    let faults = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis/faults");
+    for fault in ["healthy", "majority-killed", "wrong-key", "link-cut"] {
+        let folder = faults.join(fault);
+        let mut paths: Vec<_> = fs::read_dir(&folder).expect("a folder").flatten().map(|it| it.path()).collect();
+        paths.sort();
+        let mut session = Session::new(2026, Lang::En);
+        for path in &paths {
+            session.reader().begin(&path.file_name().expect("a name").to_string_lossy());
+            session.reader().feed(&fs::read(path).expect("a file"));
+        }
+        let Outcome::Case(case) = session.finish(|_| Vec::new()) else { panic!("{fault} is not a case") };
+        for (options, report) in [
+            ("", case.named.report(case.method)),
+            ("--install rook", case.named.report(Method::Rook)),
+            ("--anonymize", case.anonymous.report(case.method)),
+        ] {
+            let why = |format| capture(monscope(&format!("why --format {format} {options}")).args(&paths)).stdout;
+            let markdown = why("markdown");
+            assert!(markdown.starts_with("**") && report.markdown.starts_with(&markdown), "{fault} {options}");
+
+            let printed: Value = serde_json::from_str(&why("json")).expect("JSON");
+            assert!(printed["quorum"]["text"].as_str().is_some_and(|text| text.starts_with(&report.verdict)));
+            let shown = json!(report);
+            for field in ["next", "monitors", "restart_plan", "notes"] {
+                assert_eq!(shown[field], printed[field], "{fault} {options}: {field}");
+            }
+            let findings = |report: &Value| -> Vec<Value> {
+                let fields =
+                    |it: &Value| json!(["severity", "confidence", "likely", "evidence", "next"].map(|k| &it[k]));
+                report["findings"].as_array().into_iter().flatten().map(fields).collect()
+            };
+            assert_eq!(findings(&shown), findings(&printed), "{fault} {options}");
+        }
+    }
+}

@@ -1,0 +1,214 @@
+//! Turns files into a case, a scenario or a refusal.
+
+use super::report::{CaseReport, Context};
+use super::simulations::{self, Simulation, cluster_key};
+use super::{Block, Case, Guide, Outcome, Variant};
+use crate::diagnosis::{self, Method, Options, Report};
+use crate::input::logs::{Run, like_this};
+use crate::input::{Assumed, Evidence, Input, Reader, Window};
+use crate::mon::rank::MONITORS_MAX;
+use crate::player::what_if::as_printed;
+use crate::scenario::{Led, Origin, Scenario, default_name};
+use crate::text::{Lang, Phrase, Said};
+use crate::view::Recording;
+use crate::view::diagnosis::guides;
+use crate::view::recorded::Recorded;
+
+/// The summary counts the files instead of naming more than this.
+const MAX_NAMED_FILES: usize = 4;
+
+/// Reads the files of one case.
+pub struct Session {
+    reader: Reader,
+    lang: Lang,
+    /// The index of the first file that is new to the case.
+    first_new_file: usize,
+    warnings: Vec<String>,
+}
+
+impl Session {
+    /// `year` is assumed for timestamps that have none.
+    pub fn new(year: i64, lang: Lang) -> Self {
+        let reader = Reader::new(Assumed { year, zone: 0 }, Window::default());
+        Self { reader, lang, first_new_file: 0, warnings: Vec::new() }
+    }
+
+    pub const fn reader(&mut self) -> &mut Reader {
+        &mut self.reader
+    }
+
+    /// Marks the files read so far as known. The following ones are refused if none of them is usable.
+    pub fn begin_new_files(&mut self) {
+        self.reader.end();
+        self.first_new_file = self.reader.file_count();
+    }
+
+    /// Records that some input is missing.
+    pub fn warn(&mut self, warning: impl Into<Said>) {
+        self.warnings.push(warning.into().text(self.lang));
+    }
+
+    /// `guide` returns the text of the troubleshooting guide with a title.
+    pub fn finish(self, guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
+        let Self { reader, lang, first_new_file, mut warnings } = self;
+        let input = reader.finish();
+        let is_empty = input.evidence.is_empty() && input.run.is_empty();
+        if let Some(opened) = input.cluster.as_ref().ok().filter(|it| is_empty && it.scenario.origin == Origin::Written)
+        {
+            let mut remarks: Vec<String> = opened.scenario.import_remarks.iter().map(|it| it.text(lang)).collect();
+            if input.evidence.files.len() > 1 {
+                remarks.push(Phrase::CaseOneScenario.with("count", input.evidence.files.len() as u64).text(lang));
+            }
+            return Outcome::Scenario { text: opened.scenario.to_text(), remarks };
+        }
+        let adds_evidence = input.evidence.observations.iter().any(|it| it.source.file >= first_new_file);
+        let problems = refusal(&input, first_new_file, lang);
+        let has_new_files = input.evidence.files.len() > first_new_file;
+        if is_empty || first_new_file > 0 && !adds_evidence && (!problems.is_empty() || !has_new_files) {
+            warnings.extend(problems);
+            if warnings.is_empty() {
+                warnings.push(lang.owned(Phrase::RecordedNothing));
+            }
+            return Outcome::Refused(warnings);
+        }
+        Outcome::Case(Box::new(case(input, warnings, lang, guide)))
+    }
+}
+
+/// What is wrong with the files from index `first` on.
+fn refusal(input: &Input, first: usize, lang: Lang) -> Vec<String> {
+    let files = &input.evidence.files[first..];
+    let problems = input.problems.iter().filter(|(file, _)| files.contains(file));
+    let describe = |(file, problem): &(String, crate::DocError)| match files {
+        [_] => problem.text(lang),
+        _ => format!("{file}: {}", problem.text(lang)),
+    };
+    problems.map(describe).collect()
+}
+
+fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phrase) -> Vec<Block>) -> Case {
+    let mut report = diagnosis::diagnose(&input.evidence, &Options::new(&input.evidence, lang));
+    report.complete(&input, lang);
+    let recorded = Recorded::new(std::mem::take(&mut input.run));
+    let run = recorded.run();
+    let has_status = input.evidence.has_status();
+    // A few log lines beside status output would show less than the status does.
+    let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
+    let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario);
+    let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
+    let parts = Parts {
+        evidence: input.evidence.clone(),
+        timeline: has_timeline.then(|| Recording::of_logs(&recorded, lang)),
+        imported: imported.cloned(),
+        like_logs: has_timeline.then(|| like_logs(run, lang)),
+        is_anonymous: false,
+    };
+    let mut anonymous = parts.anonymized().into_variant(run, None, lang);
+    let mut named = parts.into_variant(run, Some(&report), lang);
+    let problems = input.problems.iter().map(|(file, problem)| format!("{file}: {}", problem.text(lang)));
+    named.warnings = warnings.into_iter().chain(problems).collect();
+    // Remarks about a file that the problems do not already cover.
+    let is_new = |remark: &&Said| {
+        remark.value("file").is_some_and(|file| input.problems.iter().all(|(known, _)| *file != known.into()))
+    };
+    named.warnings.extend(run.remarks.iter().filter(is_new).map(|remark| remark.text(lang)));
+    anonymous.warnings.extend((!named.warnings.is_empty()).then(|| lang.owned(Phrase::CaseIncomplete)));
+    let guides = guides(&report).map(|title| Guide { title: lang.owned(title), blocks: guide(title) });
+    Case { method: report.install, named, anonymous, guides: guides.into() }
+}
+
+/// Everything in a case that has names.
+struct Parts {
+    evidence: Evidence,
+    timeline: Option<Recording>,
+    imported: Option<Scenario>,
+    like_logs: Option<Scenario>,
+    is_anonymous: bool,
+}
+
+impl Parts {
+    fn anonymized(&self) -> Self {
+        let mut evidence = self.evidence.clone();
+        let mut names = evidence.anonymize();
+        let scenarios = self.imported.iter().chain(&self.like_logs);
+        let simulated = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
+        for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated) {
+            // Logs identify some monitors only by rank.
+            if !names.contains(name) && name.parse::<u8>().is_err() {
+                names.push(name.clone());
+            }
+        }
+        let rename = |name: &str| names.iter().position(|known| known == name).map_or(name.to_owned(), default_name);
+        let neutral = |scenario: &Scenario| {
+            let mut neutral = scenario.without_names();
+            neutral.monitors.iter_mut().zip(&scenario.monitors).for_each(|(to, from)| to.name = rename(&from.name));
+            neutral
+        };
+        let mut timeline = self.timeline.clone();
+        timeline.iter_mut().for_each(|timeline| timeline.anonymize(rename));
+        let [imported, like_logs] = [&self.imported, &self.like_logs].map(|scenario| scenario.as_ref().map(neutral));
+        Self { evidence, timeline, imported, like_logs, is_anonymous: true }
+    }
+
+    /// `complete` has the predictions and notes, which are the same for every method.
+    fn into_variant(self, run: &Run, complete: Option<&Report>, lang: Lang) -> Variant {
+        let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
+        let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status(), is_anonymous };
+        let mut options = Options::new(&evidence, lang);
+        let snapshot = Recording::of_report(&diagnosis::diagnose(&evidence, &options), &evidence, lang);
+        let reports = Method::ALL.map(|method| {
+            options.install.method = method;
+            let mut report = diagnosis::diagnose(&evidence, &options);
+            if let Some(complete) = complete {
+                (report.predictions, report.notes) = (complete.predictions.clone(), complete.notes.clone());
+            }
+            CaseReport::new(&report, &context, &options)
+        });
+        let of_status = imported.iter().flat_map(|scenario| simulations::of_status(scenario, &evidence, lang));
+        Variant {
+            summary: summary(&evidence.files, run, lang),
+            warnings: Vec::new(),
+            reports,
+            recording: timeline.or(snapshot),
+            scenario: imported.as_ref().or(like_logs.as_ref()).map(Scenario::to_text),
+            keys: imported.iter().chain(&like_logs).map(cluster_key).collect(),
+            simulations: of_status.chain(like_logs.iter().map(|it| Simulation::of_logs(it, lang))).collect(),
+            assumptions: imported.iter().filter(|_| !is_anonymous).flat_map(|it| assumptions(it, lang)).collect(),
+        }
+    }
+}
+
+fn like_logs(run: &Run, lang: Lang) -> Scenario {
+    let mut scenario = like_this(run).unwrap_or_else(|| Scenario::of(run.members().len().clamp(1, MONITORS_MAX)));
+    scenario.title = Phrase::LogsLikeThis.with("mons", scenario.monitors.len() as u64).text(lang);
+    scenario
+}
+
+fn summary(files: &[String], run: &Run, lang: Lang) -> String {
+    let files = match files.len() {
+        ..=MAX_NAMED_FILES => lang.list(files),
+        count => Phrase::CaseFileCount.with("count", count as u64).text(lang),
+    };
+    let summary = match run.from.zip(run.to).filter(|_| !run.is_empty()) {
+        Some((from, to)) => {
+            let lines: u64 = run.files.iter().map(|file| file.lines).sum();
+            let time = |at: crate::input::Instant| if from.date() == to.date() { at.time_of_day() } else { at.date() };
+            Phrase::CaseReadLogs.with("lines", lines).with("from", time(from)).with("to", time(to))
+        }
+        None => Phrase::CaseRead.into(),
+    };
+    summary.with("files", files).text(lang)
+}
+
+/// Where the simulated cluster may differ from the real one.
+fn assumptions(scenario: &Scenario, lang: Lang) -> Vec<String> {
+    let mut remarks = scenario.import_remarks.clone();
+    if let Origin::Ceph { led: Led::Mon(observed), .. } = scenario.origin
+        && let Some((_, simulated)) = as_printed(&mut scenario.clone())
+        && observed != simulated
+    {
+        let [led, leads] = [observed, simulated].map(|mon| format!("mon.{}", scenario.monitors[mon.index()].name));
+        remarks.push(Phrase::GivenLed.with("led", led).with("leads", leads));
+    }
+    remarks.iter().map(|remark| remark.text(lang)).collect()
+}

@@ -1,0 +1,81 @@
+//! A case: everything that the Troubleshoot page shows about one real cluster, as plain data.
+//!
+//! The worker builds it and then forgets the evidence. Reading large logs again would be slow, so a case has the report
+//! for every deployment method, both with and without names.
+
+mod build;
+mod report;
+mod simulations;
+mod symptom;
+
+use serde::{Deserialize, Serialize};
+
+use super::Recording;
+use crate::diagnosis::Method;
+pub use build::Session;
+pub use report::{CaseReport, Entry};
+pub use simulations::{Simulation, SimulationKind, cluster_key};
+pub use symptom::Symptom;
+
+/// What some files turned out to be.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Outcome {
+    Case(Box<Case>),
+    /// A written scenario, in the text format.
+    Scenario {
+        text: String,
+        remarks: Vec<String>,
+    },
+    /// Why the files are of no use.
+    Refused(Vec<String>),
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Case {
+    /// The deployment method that the evidence shows.
+    pub method: Method,
+    pub named: Variant,
+    pub anonymous: Variant,
+    /// The troubleshooting guides that apply.
+    pub guides: Vec<Guide>,
+}
+
+/// A case with the cluster's own names, or with neutral ones.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Variant {
+    /// Which files were read, and the period of the logs.
+    pub summary: String,
+    /// Input that was skipped or read only in part.
+    pub warnings: Vec<String>,
+    /// In the order of [`Method::ALL`].
+    reports: [CaseReport; Method::ALL.len()],
+    /// What was observed, for the stage.
+    pub recording: Option<Recording>,
+    /// The cluster as a scenario, in the text format.
+    pub scenario: Option<String>,
+    /// The [`cluster_key`] of the scenario and of the simulations.
+    pub keys: Vec<String>,
+    pub simulations: Vec<Simulation>,
+    /// What the simulations assume.
+    pub assumptions: Vec<String>,
+}
+
+impl Variant {
+    pub fn report(&self, method: Method) -> &CaseReport {
+        &self.reports[Method::ALL.iter().position(|known| *known == method).unwrap_or_default()]
+    }
+}
+
+/// A section of `docs/clinic.md`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Guide {
+    pub title: String,
+    pub blocks: Vec<Block>,
+}
+
+/// As in all texts of a report, code is enclosed in backticks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Block {
+    Paragraph(String),
+    List { is_numbered: bool, items: Vec<String> },
+}

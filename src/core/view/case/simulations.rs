@@ -1,0 +1,73 @@
+//! The simulated runs that a case offers.
+
+use serde::{Deserialize, Serialize};
+
+use crate::input::Evidence;
+use crate::mon::MonId;
+use crate::scenario::{Origin, Scenario, Starts};
+use crate::text::{Lang, Phrase};
+use crate::view::diagnosis::{Show, diagnose_input};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Simulation {
+    pub kind: SimulationKind,
+    /// What is done in it, such as "Start mon.c".
+    pub label: String,
+    /// Its predicted result.
+    pub result: Option<String>,
+    pub scenario: String,
+    /// Where playback starts.
+    pub at_ms: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SimulationKind {
+    /// Starts monitors to restore the quorum.
+    Fix,
+    /// Starts, stops or watches one monitor.
+    Monitor,
+    /// Follows the timing of the logs.
+    Logs,
+}
+
+impl Simulation {
+    pub(super) fn of_logs(scenario: &Scenario, lang: Lang) -> Self {
+        let (label, result) = (lang.owned(Phrase::CaseLikeLogs), Some(lang.owned(Phrase::CaseLikeLogsResult)));
+        Self { kind: SimulationKind::Logs, label, result, scenario: scenario.to_text(), at_ms: 0 }
+    }
+
+    fn new(kind: SimulationKind, Show { label, scenario, at_ms }: Show, result: Option<String>) -> Self {
+        Self { kind, label, result, scenario, at_ms }
+    }
+}
+
+/// The fixes first, then the monitors that are out of quorum, then the loss of each member.
+pub(super) fn of_status(scenario: &Scenario, evidence: &Evidence, lang: Lang) -> Vec<Simulation> {
+    let Some(found) = diagnose_input(scenario, evidence, lang) else { return Vec::new() };
+    let fixes = found.cures.into_iter().map(|cure| Simulation::new(SimulationKind::Fix, cure.show, Some(cure.text)));
+    let mut simulations: Vec<Simulation> = fixes.collect();
+    for outside in found.outside {
+        let Some(show) = outside.show.filter(|show| simulations.iter().all(|known| known.label != show.label)) else {
+            continue;
+        };
+        // The simulator has no disks or keys, so a start always succeeds.
+        let is_started = scenario.monitors.iter().any(|it| it.name == outside.mon && it.starts == Starts::Down);
+        let result = is_started.then(|| lang.owned(Phrase::CaseAssumesFixed));
+        simulations.push(Simulation::new(SimulationKind::Monitor, show, result));
+    }
+    let losses = found.losses.into_iter();
+    simulations.extend(losses.map(|loss| Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text))));
+    simulations
+}
+
+/// Identifies the cluster that a scenario simulates, whatever is done to it.
+pub fn cluster_key(scenario: &Scenario) -> String {
+    let name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("", |monitor| &monitor.name);
+    let mut words: Vec<&str> = match &scenario.origin {
+        Origin::Ceph { command, down, .. } => [*command].into_iter().chain(down.iter().map(name)).collect(),
+        Origin::Written => vec![&scenario.title],
+    };
+    words.extend(scenario.fsid.as_deref());
+    words.extend(scenario.monitors.iter().flat_map(|monitor| [monitor.name.as_str(), &monitor.addr]));
+    words.join(" ")
+}

@@ -1,0 +1,68 @@
+//! Starts simulations of the user's cluster, and labels them as such.
+
+use monscope_core::mon::Time;
+use monscope_core::scenario::{Origin, read};
+use monscope_core::view::case::{Simulation, cluster_key};
+use monscope_core::view::wording::Phrase;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::lifecycle::diagnose_run;
+use crate::page::browser::use_element;
+use crate::page::state::case::CaseChange;
+use crate::page::state::{Change, PageHandle, View, use_page};
+use crate::page::widgets::focus;
+
+/// Whether the run on the stage is a simulation of the user's cluster.
+pub fn is_simulating(page: &PageHandle) -> bool {
+    page.view == View::Run
+        && (page.run.look(|player| player.scenario().origin != Origin::Written) || belongs_to_case(page))
+}
+
+fn belongs_to_case(page: &PageHandle) -> bool {
+    page.case.open.as_ref().is_some_and(|open| {
+        let key = page.run.look(|player| cluster_key(player.scenario()));
+        [&open.case.named, &open.case.anonymous].iter().any(|variant| variant.keys.contains(&key))
+    })
+}
+
+pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
+    let Ok(scenario) = read(&simulation.scenario) else { return };
+    page.run.show_recording(None);
+    page.show(scenario, Time::from_ms(simulation.at_ms));
+    page.dispatch(Change::Case(CaseChange::Simulate(simulation.label.clone(), page.run.revision().loads)));
+}
+
+/// Says that the run is a simulation of the user's cluster, and leads back to the report.
+#[component]
+pub fn SimulationBanner() -> Html {
+    let page = &use_page();
+    let lang = page.lang;
+    let started = page.case.simulation.clone().filter(|(_, loads)| *loads == page.run.revision().loads);
+    let button = use_node_ref();
+    let takes_focus = started.is_some();
+    use_element(&button, started.clone(), move |button: Element| focus(takes_focus.then_some(button)));
+    let title = match &started {
+        Some((label, _)) => Phrase::CaseSimulationOf.with("label", label).text(lang),
+        None => lang.owned(Phrase::CaseSimulation),
+    };
+    let report = page.case.report().filter(|_| belongs_to_case(page));
+    let back = page.on(|page, _: MouseEvent| {
+        if page.case.open.is_none() && !page.case.is_busy() {
+            diagnose_run(page);
+        }
+        page.dispatch(Change::View(View::Troubleshoot));
+    });
+    html! {
+        <section class="story simulation" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)}>
+            <p class="simulation-title">{ title }</p>
+            <p class="dim">{ lang.say(Phrase::CaseSimulationNote) }</p>
+            if let Some(report) = report {
+                <div class="simulation-verdict">
+                    <span>{ lang.say(Phrase::CaseObserved) }</span><h2>{ &report.verdict }</h2>
+                </div>
+            }
+            <button type="button" class="line" ref={button} onclick={back}>{ lang.say(Phrase::CaseBack) }</button>
+        </section>
+    }
+}

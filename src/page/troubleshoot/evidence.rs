@@ -1,0 +1,128 @@
+//! The form that takes evidence, and the list of what a case has.
+
+use monscope_core::view::wording::Phrase;
+use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::intake::{list, take_files, take_text};
+use crate::page::browser::use_element;
+use crate::page::state::case::{CaseChange, Cause, OpenCase, Submission};
+use crate::page::state::{Change, PageHandle, use_page};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct EvidenceFormProps {
+    pub rows: u8,
+}
+
+#[component]
+pub(super) fn EvidenceForm(props: &EvidenceFormProps) -> Html {
+    let page = &use_page();
+    let lang = page.lang;
+    let field = use_node_ref();
+    // The text stays until it has become part of a case.
+    let submitted = use_mut_ref(String::new);
+    {
+        let submitted = submitted.clone();
+        use_element(&field, page.case.open.clone(), move |field: HtmlTextAreaElement| {
+            if field.value() == submitted.take() {
+                field.set_value("");
+            }
+        });
+    }
+    let onsubmit = {
+        let field = field.clone();
+        page.on(move |page, event: SubmitEvent| {
+            event.prevent_default();
+            let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+            take_text(page, &text);
+            submitted.replace(text);
+        })
+    };
+    let onchange = page.on(|page, event: Event| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            take_files(page, input.files().as_ref().map(list).unwrap_or_default());
+            // Otherwise choosing the same file again would do nothing.
+            input.set_value("");
+        }
+    });
+    html! {
+        <form class="case-form" {onsubmit}>
+            <textarea ref={field} rows={props.rows.to_string()} aria-label={lang.say(Phrase::PasteLabel)}
+                placeholder={lang.say(Phrase::CasePlaceholder)} spellcheck="false" autocapitalize="off" />
+            <div class="case-row">
+                <button type="submit" class="solid">{ lang.say(Phrase::CaseDiagnose) }</button>
+                <label class="button line">
+                    { lang.say(Phrase::PasteFile) }
+                    <input type="file" multiple=true {onchange} />
+                </label>
+                <p class="dim">{ lang.say(Phrase::CasePrivacy) }</p>
+            </div>
+        </form>
+    }
+}
+
+pub(super) fn section(page: &PageHandle, open: &OpenCase) -> Html {
+    let evidence = &open.evidence;
+    // File names can identify a cluster.
+    let is_listed = evidence.is_users() && !page.case.is_anonymous;
+    let files = evidence.files.iter().enumerate().filter(|_| is_listed);
+    let (title, hint) = match evidence.is_users() {
+        true => (Phrase::CaseEvidence, Phrase::CaseEvidenceHint),
+        false => (Phrase::CaseOwnEvidence, Phrase::CaseOwnEvidenceHint),
+    };
+    html! {
+        <div class="case-evidence">
+            <h3>{ page.lang.say(title) }</h3>
+            if is_listed {
+                <ul>{ for files.map(|(index, file)| row(page, &evidence.files, index, file)) }</ul>
+            }
+            <p class="dim">{ page.lang.say(hint) }</p>
+            if open.is_unsaved {
+                <p class="dim">{ page.lang.say(Phrase::CaseUnsaved) }</p>
+            }
+            <EvidenceForm rows={3} />
+        </div>
+    }
+}
+
+fn row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Html {
+    let files = files.to_vec();
+    let onclick = page.on(move |page, _: MouseEvent| {
+        let mut rest = files.clone();
+        rest.remove(index);
+        let change = if rest.is_empty() { CaseChange::Close } else { Submission::new(Cause::Removed, rest).into() };
+        page.dispatch(Change::Case(change));
+    });
+    let label = Phrase::CaseRemoveFile.with("file", file.name()).text(page.lang);
+    html! {
+        <li class="case-row">
+            <span>{ file.name() }</span>
+            <button type="button" class="link" aria-label={label} {onclick}>
+                { page.lang.say(Phrase::CaseRemove) }
+            </button>
+        </li>
+    }
+}
+
+/// Says whether the latest evidence joined the case or started a new one.
+pub(super) fn outcome(page: &PageHandle, open: &OpenCase) -> Html {
+    let (evidence, lang) = (&open.evidence, page.lang);
+    let phrase = match evidence.cause {
+        Cause::Example(_) => Phrase::CaseIsExample,
+        Cause::Added(_) => Phrase::CaseAdded,
+        _ if !evidence.previous.is_empty() => Phrase::CaseStarted,
+        _ => return Html::default(),
+    };
+    let files = [&evidence.previous[..], &evidence.files].concat();
+    let merge = page.on(move |page, _: MouseEvent| {
+        page.dispatch(Change::Case(Submission::new(Cause::Added(0), files.clone()).into()));
+    });
+    html! {
+        <>
+            <b>{ lang.say(phrase) }</b>{ " " }
+            if !evidence.previous.is_empty() {
+                <button type="button" class="link" onclick={merge}>{ lang.say(Phrase::CaseMerge) }</button>{ " " }
+            }
+        </>
+    }
+}

@@ -1,0 +1,77 @@
+//! One finding or event: what happened, how that is known, and what to do.
+
+use monscope_core::diagnosis::{Confidence, Quote, Severity};
+use monscope_core::view::Known;
+use monscope_core::view::case::Entry;
+use monscope_core::view::wording::{Lang, Phrase};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::parts::{prose, steps};
+use crate::page::browser::into_sight;
+use crate::page::stage::svg::known_mark;
+use crate::page::state::PageHandle;
+
+pub(super) fn list(page: &PageHandle, entries: &[Entry]) -> Html {
+    html! { if !entries.is_empty() { <ul class="findings">{ for entries.iter().map(|it| entry(page, it)) }</ul> } }
+}
+
+fn entry(page: &PageHandle, entry: &Entry) -> Html {
+    let lang = page.lang;
+    let known = match entry.confidence {
+        Confidence::Observed => Known::InLog,
+        Confidence::Inferred => Known::Concluded,
+        _ => Known::Unknown,
+    };
+    let severity = entry.severity.map(|severity| {
+        let class = (severity == Severity::Error).then_some("c-fault");
+        html! { <><span {class}>{ severity.label(lang) }</span>{ " · " }</> }
+    });
+    let show = entry.at().map(|at| {
+        let onclick = page.on(move |page, event: MouseEvent| {
+            page.run.set_playing(false);
+            page.run.go_to(at);
+            // On a narrow page the stage is below the report.
+            let root = event.target_dyn_into::<Element>().and_then(|button| button.closest(".monscope").ok()?);
+            root.and_then(|root| root.query_selector(".stage").ok()?).iter().for_each(into_sight);
+        });
+        html! { <button type="button" class="link" {onclick}>{ lang.say(Phrase::DiagnosisShow) }</button> }
+    });
+    html! {
+        <li>
+            <div class="finding-title">
+                { known_mark(known, None) }
+                <p class={entry.severity.map(|_| "strong")}>{ prose(&entry.title) }</p>
+                { show }
+            </div>
+            <p class="dim">
+                { severity }{ entry.confidence.label(lang) }
+                if let Some(when) = &entry.when { { " · " }{ when } }
+            </p>
+            if let Some(likely) = &entry.likely {
+                <p>{ prose(&Phrase::CaseLikely.with("likely", likely).text(lang)) }</p>
+            }
+            { quotes(&entry.evidence, lang) }
+            { steps(&entry.next) }
+        </li>
+    }
+}
+
+/// The summary previews the first line.
+fn quotes(quotes: &[Quote], lang: Lang) -> Html {
+    let Some(first) = quotes.first() else { return Html::default() };
+    let quote = |quote: &Quote| {
+        html! {
+            <li><small>{ quote.location() }{ " " }{ quote.repetitions(lang) }</small><code>{ &quote.text }</code></li>
+        }
+    };
+    html! {
+        <details class="quotes">
+            <summary>
+                { Phrase::CaseQuotes.with("count", quotes.len() as u64).text(lang) }
+                <code aria-hidden="true">{ &first.text }</code>
+            </summary>
+            <ul>{ for quotes.iter().map(quote) }</ul>
+        </details>
+    }
+}

@@ -1,0 +1,117 @@
+//! Receives pasted text and files. A written scenario opens in the player; everything else goes to the worker.
+
+use js_sys::Array;
+use monscope_core::mon::Time;
+use monscope_core::player::trial::NOBODY_LEADS;
+use monscope_core::player::what_if::as_printed;
+use monscope_core::scenario::limits::DOCUMENT_MAX;
+use monscope_core::scenario::{ENGINE, Origin, Scenario, read};
+use monscope_core::view::wording::{Lang, Line, Phrase};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{DataTransfer, Element, File, FileList};
+
+use super::is_simulating;
+use crate::page::state::case::{CaseChange, Cause, Submission};
+use crate::page::state::{Change, Notice, PageHandle, View};
+
+/// Opens files or text that were dropped or pasted on the page.
+pub fn take(page: &PageHandle, data: &DataTransfer, _target: Option<Element>) {
+    match data.files().filter(|files| files.length() > 0) {
+        Some(files) => take_files(page, list(&files)),
+        None => data.get_data("text/plain").iter().filter(|it| !it.is_empty()).for_each(|it| take_text(page, it)),
+    }
+}
+
+pub(super) fn list(files: &FileList) -> Vec<File> {
+    (0..files.length()).filter_map(|index| files.get(index)).collect()
+}
+
+pub(super) fn take_text(page: &PageHandle, text: &str) {
+    if open_if_written(page, text) {
+        return;
+    }
+    let known = known_files(page);
+    let name = |number: u64| Phrase::CasePasted.with("number", number).text(page.lang);
+    let name = (1..).map(name).find(|name| known.iter().all(|file| file.name() != *name)).unwrap_or_default();
+    submit(page, text_file(&name, text).into_iter().collect());
+}
+
+pub(super) fn take_files(page: &PageHandle, files: Vec<File>) {
+    let page = page.clone();
+    spawn_local(async move {
+        // Only the worker reads large files, because the page's memory never shrinks.
+        let text = match &files[..] {
+            [] => return,
+            [file] if file.size() <= DOCUMENT_MAX as f64 => JsFuture::from(file.text()).await.ok(),
+            _ => None,
+        };
+        let text = text.and_then(|text| text.as_string()).filter(|text| !text.contains(char::REPLACEMENT_CHARACTER));
+        if !text.is_some_and(|text| open_if_written(&page, &text)) {
+            submit(&page, files);
+        }
+    });
+}
+
+pub(super) fn text_file(name: &str, text: &str) -> Option<File> {
+    File::new_with_str_sequence(&Array::of1(&text.into()), name).ok()
+}
+
+/// A valid scenario does not have to wait for the worker.
+fn open_if_written(page: &PageHandle, text: &str) -> bool {
+    let scenario = read(text).ok().filter(|scenario| scenario.origin == Origin::Written);
+    scenario.map(|scenario| open_scenario(page, scenario, Vec::new())).is_some()
+}
+
+pub(super) fn open_scenario(page: &PageHandle, mut scenario: Scenario, remarks: Vec<String>) {
+    let (at, notice) = opened(&mut scenario, page.lang);
+    let mut lines = notice.map_or_else(Vec::new, |notice| notice.lines);
+    lines.extend(remarks.into_iter().map(Line::plain));
+    page.run.show_recording(None);
+    page.open(scenario, at);
+    page.dispatch(Change::Case(CaseChange::Finish(Vec::new())));
+    page.dispatch(Change::Say((!lines.is_empty()).then_some(Notice { bad: false, lines })));
+}
+
+/// The user's evidence, including what is still being read.
+pub(super) fn users_files(page: &PageHandle) -> &[File] {
+    let open = page.case.open.as_ref().map(|open| &open.evidence);
+    let latest = page.case.pending.as_ref().or(open).filter(|evidence| evidence.is_users());
+    latest.map_or(&[], |evidence| &evidence.files)
+}
+
+/// The files that new evidence joins. It starts a new case unless the user is looking at the current one.
+fn known_files(page: &PageHandle) -> &[File] {
+    if page.view == View::Troubleshoot || is_simulating(page) { users_files(page) } else { &[] }
+}
+
+fn submit(page: &PageHandle, new: Vec<File>) {
+    let is_same =
+        |a: &File, b: &File| (a.name(), a.size(), a.last_modified()) == (b.name(), b.size(), b.last_modified());
+    let known = known_files(page);
+    let submission = if known.is_empty() {
+        Submission { previous: users_files(page).to_vec(), ..Submission::new(Cause::NewCase, new) }
+    } else {
+        let mut files: Vec<File> =
+            known.iter().filter(|file| !new.iter().any(|it| is_same(it, file))).cloned().collect();
+        let cause = Cause::Added(files.len());
+        files.extend(new);
+        Submission::new(cause, files)
+    };
+    page.dispatch(Change::Case(submission.into()));
+}
+
+/// Returns the instant at which to open a document, and any remarks about it. An imported cluster opens in the state
+/// that Ceph printed.
+pub fn opened(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
+    let remarks = scenario.remarks();
+    let at = as_printed(scenario).map(|(at, _)| at);
+    let mut lines: Vec<Line> = remarks.iter().map(|said| Line::plain(said.text(lang))).collect();
+    let engine = scenario.engine.unwrap_or(ENGINE);
+    if engine != ENGINE {
+        let phrase = if engine > ENGINE { Phrase::NoticeNewer } else { Phrase::NoticeOlder };
+        lines.push(lang.plain(phrase));
+    }
+    let notice = (!lines.is_empty()).then_some(Notice { bad: false, lines });
+    let is_new = matches!(scenario.origin, Origin::Ceph { .. }) && scenario.engine.is_none();
+    (at.unwrap_or(if is_new { NOBODY_LEADS } else { Time::ZERO }), notice)
+}

@@ -1,0 +1,51 @@
+//! Fetches the files named in `monscope FILE...` from the CLI's server.
+
+use js_sys::Array;
+use monscope_core::view::wording::Phrase;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{File, Response, window};
+
+use super::intake::take_files;
+use crate::page::state::case::CaseChange;
+use crate::page::state::{Change, PageHandle};
+
+const TOKEN_LENGTH: usize = 32;
+
+/// The token in `#open=TOKEN`. Nothing else is accepted, so that a link cannot make the page fetch another URL.
+pub(super) fn token() -> Option<String> {
+    let hash = window()?.location().hash().ok()?;
+    let token = hash.split(['#', '&']).find_map(|option| option.strip_prefix("open="))?;
+    (token.len() == TOKEN_LENGTH && token.bytes().all(|byte| byte.is_ascii_hexdigit())).then(|| token.to_owned())
+}
+
+pub(super) fn open(page: &PageHandle, token: String) {
+    page.dispatch(Change::Case(CaseChange::Downloading));
+    let page = page.clone();
+    spawn_local(async move {
+        match download(&token).await {
+            Ok(files) if !files.is_empty() => take_files(&page, files),
+            failed => {
+                let message = failed.err().and_then(|error| error.as_string());
+                let message = message.unwrap_or_else(|| page.lang.owned(Phrase::CaseNoServer));
+                page.dispatch(Change::Case(CaseChange::Finish(vec![message])));
+            }
+        }
+    });
+}
+
+async fn download(token: &str) -> Result<Vec<File>, JsValue> {
+    let names: Array = JsFuture::from(fetch(&format!("open/{token}/")).await?.json()?).await?.dyn_into()?;
+    let mut files = Vec::new();
+    for (index, name) in names.iter().enumerate() {
+        let blob = JsFuture::from(fetch(&format!("open/{token}/{index}")).await?.blob()?).await?;
+        files.push(File::new_with_blob_sequence(&Array::of1(&blob), &name.as_string().unwrap_or_default())?);
+    }
+    Ok(files)
+}
+
+/// If the server refuses, the error is its message as a string.
+async fn fetch(url: &str) -> Result<Response, JsValue> {
+    let response: Response = JsFuture::from(window().ok_or(JsValue::NULL)?.fetch_with_str(url)).await?.dyn_into()?;
+    if response.ok() { Ok(response) } else { Err(JsFuture::from(response.text()?).await?) }
+}

@@ -1,0 +1,86 @@
+//! Small pieces that the start screen and the report share.
+
+use monscope_core::diagnosis::{Method, NextStep};
+use monscope_core::view::wording::Phrase;
+use yew::prelude::*;
+
+use crate::page::browser::write_to_clipboard;
+use crate::page::state::case::CaseChange;
+use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::widgets::select;
+
+/// Splits a text at its backticks, and marks the parts that are code. Unpaired backticks are ordinary text.
+pub(super) fn spans(text: &str) -> impl Iterator<Item = (&str, bool)> {
+    let is_balanced = text.matches('`').count().is_multiple_of(2);
+    text.split(move |c| c == '`' && is_balanced).zip([false, true].into_iter().cycle())
+}
+
+pub(super) fn prose(text: &str) -> Html {
+    spans(text)
+        .map(|(part, is_code)| {
+            if is_code {
+                html! { <code>{ part }</code> }
+            } else {
+                part.into()
+            }
+        })
+        .collect()
+}
+
+pub(super) fn steps(steps: &[NextStep]) -> Html {
+    let step = |step: &NextStep| html! { <li><p>{ prose(&step.text) }</p>{ commands(&step.commands) }</li> };
+    html! { if !steps.is_empty() { <ol class="next-steps">{ for steps.iter().map(step) }</ol> } }
+}
+
+/// Each command has its own button, because they may belong on different hosts.
+pub(super) fn commands(commands: &[String]) -> Html {
+    let command = |command: &String| {
+        html! {
+            <div class="command">
+                <code>{ command }</code>
+                <CopyButton text={command.clone()} label={Phrase::CephCopy} class="link" />
+            </div>
+        }
+    };
+    commands.iter().map(command).collect()
+}
+
+/// Chooses the deployment method that all commands fit.
+pub(super) fn method_choice(page: &PageHandle) -> Html {
+    let name = |method| match method {
+        Method::Cephadm => "cephadm",
+        Method::Rook => "Rook",
+        Method::MicroCeph => "MicroCeph",
+        Method::Proxmox => "Proxmox",
+        _ => page.lang.say(Phrase::DiagnosisPackages),
+    };
+    let chosen = Method::ALL.iter().position(|method| *method == page.case.method()).unwrap_or_default();
+    let choose = page.on(|page, index: usize| page.dispatch(Change::Case(CaseChange::Method(Method::ALL[index]))));
+    let label = page.lang.say(Phrase::CaseMethod);
+    let names = Method::ALL.map(|method| name(method).to_owned());
+    html! { <label class="method">{ label }{ select("", label, names, chosen, choose) }</label> }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct CopyButtonProps {
+    pub text: AttrValue,
+    pub label: Phrase,
+    pub class: &'static str,
+}
+
+#[component]
+pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
+    let lang = use_page().lang;
+    // The text that was copied, and whether that worked.
+    let copied = use_state(|| None::<(AttrValue, bool)>);
+    let label = match copied.as_ref().filter(|(text, _)| *text == props.text) {
+        Some((_, true)) => Phrase::CephCopied,
+        Some((_, false)) => Phrase::CaseCopyFailed,
+        None => props.label,
+    };
+    let (text, on_copy, on_leave) = (props.text.clone(), copied.setter(), copied.setter());
+    html! {
+        <button type="button" class={props.class} onblur={move |_| on_leave.set(None)}
+            onclick={move |_| on_copy.set(Some((text.clone(), write_to_clipboard(&text))))}>{ lang.say(label) }</button>
+    }
+}

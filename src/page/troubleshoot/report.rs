@@ -1,0 +1,233 @@
+//! The report on the open case, and the log of its events.
+
+use gloo_events::EventListener;
+use monscope_core::diagnosis::MonitorStatus;
+use monscope_core::view::case::{Block, CaseReport, Guide, Simulation, SimulationKind, Variant};
+use monscope_core::view::wording::{Lang, Phrase};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Element, window};
+use yew::prelude::*;
+
+use super::banner::simulate;
+use super::parts::{CopyButton, method_choice, prose, steps};
+use super::{evidence, finding};
+use crate::page::browser::{into_sight, use_element};
+use crate::page::panels::recorded_log::RecordedLog;
+use crate::page::state::case::{CaseChange, OpenCase};
+use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::widgets::{choice, focus};
+
+#[component]
+pub(super) fn Report() -> Html {
+    let page = &use_page();
+    let lang = page.lang;
+    let root = use_node_ref();
+    let shows_log = use_state_eq(|| false);
+    {
+        let shows_log = shows_log.setter();
+        use_effect_with((page.selected, page.case.open.clone()), move |(selected, _)| {
+            if selected.is_some() {
+                shows_log.set(true);
+            }
+        });
+    }
+    {
+        let (shows_log, open) = (shows_log.setter(), page.case.open.clone());
+        let is_requested = open.as_ref().is_some_and(|open| !open.evidence.is_automatic());
+        use_element(&root, open, move |root: Element| {
+            shows_log.set(false);
+            // An embedded element must not take the focus from its host page.
+            if is_requested || root.closest(".monscope:focus-within").is_ok_and(|page| page.is_some()) {
+                // The report may be hidden until the next render.
+                spawn_local(async move {
+                    root.query_selector(".case-head").ok().flatten().iter().for_each(into_sight);
+                    focus(root.query_selector("h2").ok().flatten());
+                });
+            }
+        });
+    }
+    use_element(&root, (), |root: Element| open_quotes_for_printing(&root));
+    let (Some(open), Some(variant), Some(report)) = (&page.case.open, page.case.variant(), page.case.report()) else {
+        return Html::default();
+    };
+    let has_log = page.case.recording().is_some_and(|recording| recording.has_duration());
+    let is_log = has_log && *shows_log;
+    let tabs = [(false, lang.say(Phrase::CaseReportTab)), (true, lang.say(Phrase::CaseLogTab))];
+    let choose = page.on(move |page, log: bool| {
+        shows_log.set(log);
+        if !log {
+            page.dispatch(Change::Select(None));
+        }
+    });
+    html! {
+        <section class="case" part="diagnosis" aria-label={lang.say(Phrase::DiagnosisTitle)} ref={root.clone()}>
+            <div class="case-head">
+                <p class="dim">{ evidence::outcome(page, open) }<span>{ &variant.summary }</span></p>
+                if has_log { { choice(&tabs, is_log, &choose) } }
+            </div>
+            <div class={classes!("case-report", is_log.then_some("behind-log"))}>
+
+                { body(page, open, variant, report) }
+                { evidence::section(page, open) }
+            </div>
+            if is_log {
+                <div class="case-log"><RecordedLog /></div>
+            } else {
+                { actions(page, report, &root) }
+            }
+        </section>
+    }
+}
+
+fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseReport) -> Html {
+    let lang = page.lang;
+    let heading = |phrase| html! { <h3>{ lang.say(phrase) }</h3> };
+    let paragraphs = |texts: &[String], class: &'static str| -> Html {
+        texts.iter().map(|text| html! { <p {class}>{ prose(text) }</p> }).collect()
+    };
+    let details = [
+        report.headline.is_some().then_some(report.verdict.as_str()),
+        report.detail.as_deref(),
+        report.has_no_fault.then(|| lang.say(Phrase::ReportNoFault)),
+    ];
+    html! {
+        <>
+            <h2 tabindex="-1" class={report.headline.is_some().then_some("long")}>
+                { report.headline.as_ref().unwrap_or(&report.verdict) }
+            </h2>
+            <p class="case-detail">{ details.into_iter().flatten().collect::<Vec<_>>().join(" ") }</p>
+            { paragraphs(&variant.warnings, "case-warning") }
+            <div class="case-row case-section">
+                { heading(if report.findings.is_empty() { Phrase::CaseNextSteps } else { Phrase::CaseFindings }) }
+                { method_choice(page) }
+            </div>
+            { finding::list(page, &report.findings) }
+            { steps(&report.next) }
+            if let Some(plan) = &report.restart_plan {
+                if !report.findings.is_empty() { { heading(Phrase::ReportRestartPlan) } }
+                <p>{ &plan.text }</p>
+                { steps(&plan.steps) }
+            } else if report.findings.is_empty() && report.next.is_empty() {
+                <p>{ lang.say(Phrase::CaseNothingToDo) }</p>
+            }
+            { simulations(page, variant, report) }
+            if let Some(elections) = &report.elections {
+                { heading(Phrase::CaseEvents) }
+                <p>{ prose(elections) }</p>
+                { finding::list(page, &report.events) }
+            }
+            if !report.monitors.is_empty() {
+                { heading(Phrase::ReportMonitors) }
+                <dl class="case-monitors">{ for report.monitors.iter().map(monitor) }</dl>
+            }
+            if !report.notes.is_empty() {
+                { heading(Phrase::CaseNotes) }
+                { paragraphs(&report.notes, "") }
+            }
+            <div class="case-guides">
+                { heading(Phrase::CaseGuides) }
+                { for open.case.guides.iter().map(guide) }
+            </div>
+        </>
+    }
+}
+
+fn monitor(monitor: &MonitorStatus) -> Html {
+    html! {
+        <>
+            <dt>{ &monitor.label }</dt>
+            <dd>{ &monitor.text }{ " " }<small>{ monitor.source.as_ref().map(|source| source.location()) }</small></dd>
+        </>
+    }
+}
+
+fn simulations(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Html {
+    let lang = page.lang;
+    let is_listed = |text: &&String| variant.simulations.iter().any(|it| it.result.as_ref() == Some(text));
+    let predictions: Vec<&String> = report.predictions.iter().filter(|text| !is_listed(text)).collect();
+    if variant.simulations.is_empty() && predictions.is_empty() {
+        return Html::default();
+    }
+    let row = |simulation: &Simulation| {
+        let (text, label) = button_text(simulation, lang);
+        let chosen = simulation.clone();
+        html! {
+            <li class="case-row">
+                <p><b>{ &simulation.label }</b><br />{ simulation.result.clone() }</p>
+                <button type="button" class={if simulation.kind == SimulationKind::Fix { "solid" } else { "line" }}
+                    aria-label={label} onclick={page.on(move |page, _| simulate(page, &chosen))}>{ text }</button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h3>{ lang.say(Phrase::CaseSimulations) }</h3>
+            { for predictions.into_iter().map(|text| html! { <p>{ text }</p> }) }
+            <ul class="simulations">{ for variant.simulations.iter().map(row) }</ul>
+            { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ prose(text) }</p> }) }
+        </>
+    }
+}
+
+/// The text of a button, and an accessible name that tells it from the others.
+fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<String>) {
+    let text = lang.say(match simulation.kind {
+        SimulationKind::Fix => Phrase::CaseSimulateFix,
+        SimulationKind::Monitor => Phrase::CaseSimulate,
+        SimulationKind::Logs => return (lang.say(Phrase::CaseSimulateLogs), None),
+    });
+    (text, Some(Phrase::CaseLabelled.with("label", text).with("text", &simulation.label).text(lang)))
+}
+
+fn guide(guide: &Guide) -> Html {
+    let block = |block: &Block| match block {
+        Block::Paragraph(text) => html! { <p>{ prose(text) }</p> },
+        Block::List { is_numbered, items } => html! {
+            <@{if *is_numbered { "ol" } else { "ul" }}>
+                { for items.iter().map(|item| html! { <li>{ prose(item) }</li> }) }
+            </@>
+        },
+    };
+    html! { <details><summary>{ &guide.title }</summary>{ for guide.blocks.iter().map(block) }</details> }
+}
+
+fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
+    let lang = page.lang;
+    let is_anonymous = page.case.is_anonymous;
+    let field = root.clone();
+    let add = move |_| focus(field.cast::<Element>().and_then(|root| root.query_selector("textarea").ok()?));
+    let print = |_| window().iter().for_each(|window| _ = window.print());
+    html! {
+        <div class="case-actions">
+            <button type="button" class="line" onclick={add}>{ lang.say(Phrase::CaseAddEvidence) }</button>
+            <CopyButton text={report.markdown.clone()} label={Phrase::CaseCopyMarkdown} class="line" />
+            <button type="button" class={if is_anonymous { "solid" } else { "line" }}
+                aria-pressed={is_anonymous.to_string()} title={lang.say(Phrase::CaseAnonymizeTip)}
+                onclick={page.press(Change::Case(CaseChange::Anonymize(!is_anonymous)))}>
+                { lang.say(Phrase::CaseAnonymize) }
+            </button>
+            <button type="button" class="line" onclick={print}>{ lang.say(Phrase::CasePrint) }</button>
+            <button type="button" class="line" onclick={page.press(Change::Case(CaseChange::Close))}>
+                { lang.say(Phrase::CaseNew) }
+            </button>
+        </div>
+    }
+}
+
+/// Browsers do not print the contents of a closed `<details>`.
+fn open_quotes_for_printing(root: &Element) -> Option<[EventListener; 2]> {
+    let window = window()?;
+    let listen = |event: &'static str, selector: &'static str, is_open: bool| {
+        let root = root.clone();
+        EventListener::new(&window, event, move |_| {
+            let Ok(found) = root.query_selector_all(selector) else { return };
+            for details in (0..found.length()).filter_map(|index| found.item(index)?.dyn_into::<Element>().ok()) {
+                ["open", "data-printing"]
+                    .iter()
+                    .for_each(|name| _ = details.toggle_attribute_with_force(name, is_open));
+            }
+        })
+    };
+    Some([listen("beforeprint", ".quotes:not([open])", true), listen("afterprint", "[data-printing]", false)])
+}

@@ -1,0 +1,103 @@
+//! Keeps the standalone page's case across reloads. Session storage belongs to one tab, and is deleted with it.
+
+use js_sys::{Array, Uint8Array};
+use monscope_core::diagnosis::Method;
+use monscope_core::view::case::{Case, Symptom};
+use monscope_core::view::wording::Phrase;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{File, FilePropertyBag, Storage, window};
+
+use crate::page::state::case::{CaseChange, Cause, Submission};
+use crate::page::state::{Change, PageHandle};
+
+const EVIDENCE_KEY: &str = "monscope-case";
+const OPTIONS_KEY: &str = "monscope-case-options";
+/// Browsers allow about 5 MB, and may use two bytes for each character.
+const MAX_SAVED_BYTES: f64 = 2e6;
+
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Saved {
+    /// The keys of the case's scenarios.
+    pub keys: Vec<String>,
+    example: Option<Symptom>,
+    is_document: bool,
+    /// Name, modification time and contents. Empty if the evidence was too large.
+    files: Vec<(String, f64, Vec<u8>)>,
+}
+
+impl Saved {
+    pub fn restore(self, page: &PageHandle) {
+        let dispatch = |change| page.dispatch(Change::Case(change));
+        if self.files.is_empty() && self.example.is_none() {
+            clear();
+            return dispatch(CaseChange::Finish(vec![page.lang.owned(Phrase::CaseLost)]));
+        }
+        let cause =
+            if self.is_document { Cause::Document } else { self.example.map_or(Cause::NewCase, Cause::Example) };
+        let file = |(name, modified, bytes): &(String, f64, Vec<u8>)| {
+            let options = FilePropertyBag::new();
+            options.set_last_modified(*modified);
+            File::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(&bytes[..])), name, &options)
+                .ok()
+        };
+        let files = self.files.iter().filter_map(file).collect();
+        dispatch(Submission { is_restored: true, ..Submission::new(cause, files) }.into());
+        let (method, is_anonymous): (Option<Method>, bool) = read(OPTIONS_KEY).unwrap_or_default();
+        method.into_iter().for_each(|method| dispatch(CaseChange::Method(method)));
+        dispatch(CaseChange::Anonymize(is_anonymous));
+    }
+}
+
+pub(super) fn load() -> Option<Saved> {
+    read(EVIDENCE_KEY)
+}
+
+/// Returns `false` if the evidence could not be kept.
+pub(super) async fn save(evidence: &Submission, case: &Case) -> bool {
+    let example = if let Cause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
+    let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
+    let mut saved = Saved { keys, example, is_document: evidence.cause == Cause::Document, files: Vec::new() };
+    // This replaces the previous case even if the files do not fit.
+    write(EVIDENCE_KEY, &saved);
+    if evidence.files.iter().map(|file| file.size()).sum::<f64>() > MAX_SAVED_BYTES {
+        return false;
+    }
+    for file in &evidence.files {
+        // The report already says which files are unreadable.
+        if let Ok(buffer) = JsFuture::from(file.array_buffer()).await {
+            saved.files.push((file.name(), file.last_modified(), Uint8Array::new(&buffer).to_vec()));
+        }
+    }
+    write(EVIDENCE_KEY, &saved)
+}
+
+pub(super) fn save_options(method: Option<Method>, is_anonymous: bool) {
+    write(OPTIONS_KEY, &(method, is_anonymous));
+}
+
+pub(super) fn clear() {
+    storage()
+        .iter()
+        .for_each(|storage| [EVIDENCE_KEY, OPTIONS_KEY].iter().for_each(|key| _ = storage.remove_item(key)));
+}
+
+/// Storage holds only text, so each byte becomes one character.
+fn write(key: &str, value: &impl Serialize) -> bool {
+    let text = postcard::to_allocvec(value).map(|bytes| bytes.into_iter().map(char::from).collect::<String>());
+    text.ok().zip(storage()).is_some_and(|(text, storage)| storage.set_item(key, &text).is_ok())
+}
+
+fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
+    let bytes: Vec<u8> = storage()?.get_item(key).ok()??.chars().map(|c| c as u8).collect();
+    postcard::from_bytes(&bytes).ok()
+}
+
+/// Frames get none, because all frames in a tab would share it.
+fn storage() -> Option<Storage> {
+    let window = window()?;
+    let is_top = JsValue::from(window.top().ok()??) == JsValue::from(window.clone());
+    window.session_storage().ok()?.filter(|_| is_top)
+}

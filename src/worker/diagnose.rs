@@ -1,0 +1,78 @@
+//! Streams files of any size through the core's reader.
+
+use js_sys::{Date, Promise, Uint8Array};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::case::{Outcome, Session, Symptom};
+use monscope_core::view::job::{Progress, Response};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
+
+use crate::{Host, examples, guides};
+
+/// Streams deliver smaller chunks, and take three times as long.
+const CHUNK_BYTES: u64 = 4 << 20;
+
+pub async fn files(files: &[File], known_files: usize, host: &Host, lang: Lang) -> Outcome {
+    let mut session = session(lang);
+    let bytes_total = files.iter().map(size).sum();
+    for (index, file) in files.iter().enumerate() {
+        if index == known_files {
+            session.begin_new_files();
+        }
+        let is_complete = match read(file, &mut session, bytes_total, host).await {
+            Ok(is_complete) => is_complete,
+            // A dropped folder looks like a file until it is read.
+            Err(_) => {
+                session.warn(Phrase::CaseUnreadable.with("file", file.name()));
+                true
+            }
+        };
+        if !is_complete || host.is_cancelled() && index + 1 < files.len() {
+            session.warn(Phrase::CaseStopped);
+            break;
+        }
+    }
+    session.finish(|title| guides::text(title, lang))
+}
+
+pub fn example(symptom: Symptom, lang: Lang) -> Outcome {
+    let mut session = session(lang);
+    for (name, bytes) in examples::files(symptom) {
+        session.reader().begin(name);
+        session.reader().feed(bytes);
+    }
+    session.finish(|title| guides::text(title, lang))
+}
+
+fn session(lang: Lang) -> Session {
+    Session::new(Date::new_0().get_utc_full_year().into(), lang)
+}
+
+/// Returns `false` if the job was cancelled before the end of the file.
+async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host) -> Result<bool, JsValue> {
+    let mut chunk = JsFuture::from(fetch(file, 0)?).await?;
+    let reader = session.reader();
+    reader.begin(&file.name());
+    for offset in (CHUNK_BYTES..size(file)).step_by(CHUNK_BYTES as usize) {
+        // The browser reads the next chunk while this one is parsed.
+        let next = fetch(file, offset)?;
+        reader.feed(&Uint8Array::new(&chunk).to_vec());
+        let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
+        host.progress(postcard::to_allocvec(&Response::Progress(progress)).unwrap_or_default());
+        chunk = JsFuture::from(next).await?;
+        if host.is_cancelled() {
+            return Ok(false);
+        }
+    }
+    reader.feed(&Uint8Array::new(&chunk).to_vec());
+    Ok(true)
+}
+
+fn fetch(file: &File, offset: u64) -> Result<Promise, JsValue> {
+    Ok(file.slice_with_f64_and_f64(offset as f64, (offset + CHUNK_BYTES) as f64)?.array_buffer())
+}
+
+fn size(file: &File) -> u64 {
+    file.size() as u64
+}

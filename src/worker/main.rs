@@ -1,0 +1,50 @@
+//! The worker: runs the page's long jobs, off the main thread where the browser allows it. It is fetched on first use.
+//!
+//! `www/workers/files.js` carries the messages of [`monscope_core::view::job`] in both directions.
+
+mod diagnose;
+mod examples;
+mod guides;
+mod pictures;
+
+use js_sys::{Float32Array, Promise};
+use monscope_core::text::Lang;
+use monscope_core::view::job::{Job, Request, Response};
+use wasm_bindgen::prelude::*;
+use web_sys::File;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The services that `www/workers/files-worker.js` provides for one job.
+    pub type Host;
+
+    /// Sends an encoded [`Response::Progress`].
+    #[wasm_bindgen(method)]
+    fn progress(this: &Host, response: Vec<u8>);
+
+    #[wasm_bindgen(method, js_name = isCancelled)]
+    fn is_cancelled(this: &Host) -> bool;
+
+    /// Paints a display list, and resolves to the bytes of a PNG.
+    #[wasm_bindgen(method)]
+    fn paint(this: &Host, numbers: Float32Array, words: &str, colours: Vec<String>, font: &str) -> Promise;
+}
+
+/// Runs an encoded [`Request`], and returns the encoded [`Response`].
+#[wasm_bindgen]
+pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u8>, JsError> {
+    let Request { lang, job } = postcard::from_bytes(&request)?;
+    let lang = Lang::from_tag(&lang).unwrap_or_default();
+    let exported = |file: Result<Vec<u8>, String>| file.map_or_else(Response::Failed, Response::File);
+    let response = match job {
+        Job::Diagnose { known_files } => Response::Diagnosed(diagnose::files(&files, known_files, &host, lang).await),
+        Job::Example(symptom) => Response::Diagnosed(diagnose::example(symptom, lang)),
+        Job::Animation { run, light, dark } => exported(pictures::animation(&run, light, dark, lang)),
+        Job::Slides { run, colours, name } => {
+            exported(pictures::slide_archive(&run, &colours, &name, &host, lang).await)
+        }
+    };
+    Ok(postcard::to_allocvec(&response)?)
+}
+
+const fn main() {}

@@ -1,0 +1,72 @@
+//! Pictures of a whole run.
+
+use std::io::{Cursor, Write};
+
+use js_sys::{Float32Array, Uint8Array};
+use monscope_core::scenario::{self, Scenario};
+use monscope_core::view::draw::Palette;
+use monscope_core::view::draw::canvas::Commands;
+use monscope_core::view::draw::film::{Colours, svg};
+use monscope_core::view::film::{Shot, busiest, film, slides, whole_story};
+use monscope_core::view::job::Drawing;
+
+use monscope_core::view::wording::Lang;
+use wasm_bindgen_futures::JsFuture;
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
+
+use crate::Host;
+
+/// The width of a film, as on a page of text, in pixels.
+const WIDTH: f32 = 760.0;
+
+/// So many pixels of a slide for one of its layout: 1920 × 1080 in all.
+const FINE: f32 = 2.4;
+
+/// Parses the scenario, and chooses the part of its run to draw.
+fn read(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
+    let scenario = scenario::read(&run.scenario).map_err(|error| error.text(lang))?;
+    let (from, to) = whole_story(&scenario);
+    let shot = Shot {
+        from,
+        to,
+        notes: !scenario.notes.is_empty(),
+        as_on_page: false,
+        width: WIDTH,
+        height: None,
+        text: run.text_scale,
+        still: busiest(&scenario).clamp(from, to),
+        lang,
+    };
+    Ok((scenario, shot))
+}
+
+/// An animated SVG, with colours for light and dark pages.
+pub fn animation(run: &Drawing, light: Vec<String>, dark: Vec<String>, lang: Lang) -> Result<Vec<u8>, String> {
+    let (scenario, shot) = read(run, lang)?;
+    let [light, dark] = [light, dark].map(|colours| Palette { colours, font: run.font.clone() });
+    Ok(svg(&film(&scenario, &shot), Colours::Own(&light, Some(&dark))).into_bytes())
+}
+
+/// A ZIP file with one PNG for each step of the run.
+pub async fn slide_archive(
+    run: &Drawing,
+    colours: &[String],
+    name: &str,
+    host: &Host,
+    lang: Lang,
+) -> Result<Vec<u8>, String> {
+    let (scenario, shot) = read(run, lang)?;
+    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    // PNG files are already compressed.
+    let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
+    for (picture, number) in slides(&scenario, &shot).into_iter().zip(1..) {
+        let mut commands = Commands::new(picture.size, FINE, (0.0, picture.size.0));
+        commands.add(&picture.shapes);
+        let png = host.paint(Float32Array::from(&commands.numbers[..]), &commands.words, colours.to_vec(), &run.font);
+        let png = JsFuture::from(png).await.map_err(|error| format!("{error:?}"))?;
+        archive.start_file(format!("{name}-{number:02}.png"), stored).map_err(|error| error.to_string())?;
+        archive.write_all(&Uint8Array::new(&png).to_vec()).map_err(|error| error.to_string())?;
+    }
+    Ok(archive.finish().map_err(|error| error.to_string())?.into_inner())
+}

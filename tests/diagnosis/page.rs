@@ -1,0 +1,76 @@
+//! The case that the Troubleshoot page shows.
+
+use monscope_core::diagnosis::Method;
+use monscope_core::scenario;
+use monscope_core::text::Lang;
+use monscope_core::view::case::{Case, Outcome, Session, cluster_key};
+
+use super::{File, load, pasted};
+
+fn outcome(known: &[File], new: &[File]) -> Outcome {
+    let mut session = Session::new(2026, Lang::En);
+    for (index, (name, bytes)) in known.iter().chain(new).enumerate() {
+        if index == known.len() {
+            session.begin_new_files();
+        }
+        session.reader().begin(name);
+        session.reader().feed(bytes);
+    }
+    session.finish(|_| Vec::new())
+}
+
+fn case(files: &[File]) -> Case {
+    match outcome(&[], files) {
+        Outcome::Case(case) => *case,
+        other => panic!("{other:?}"),
+    }
+}
+
+#[test]
+fn an_anonymous_case_has_no_name_or_address() {
+    let status = "e3: 3 mons at {acme-x=10.9.8.1:6789/0,acme-y=10.9.8.2:6789/0,acme-z=10.9.8.3:6789/0}, \
+                  election epoch 8, quorum 0,1 acme-x,acme-y";
+    let log = load("../logs/fragments/08-octopus-ceph.log-third-comes-and-goes.log");
+    for (files, secrets) in [(pasted(status), &["acme", "10.9.8."][..]), (log, &["oak", "octopus"])] {
+        let case = case(&files);
+        let [named, anonymous] = [&case.named, &case.anonymous].map(|variant| format!("{variant:?}"));
+        assert!(case.anonymous.recording.is_some() && !case.anonymous.simulations.is_empty());
+        for secret in secrets {
+            assert!(named.contains(secret), "{secret}");
+            assert!(!anonymous.contains(secret), "{secret} in {anonymous}");
+        }
+    }
+}
+
+#[test]
+fn every_simulation_belongs_to_its_case() {
+    for fault in ["healthy", "majority-killed", "link-cut", "wrong-key"] {
+        let case = case(&load(&format!("faults/{fault}")));
+        for variant in [case.named, case.anonymous] {
+            assert!(!variant.simulations.is_empty(), "{fault}");
+            for text in variant.simulations.iter().map(|it| &it.scenario).chain(&variant.scenario) {
+                let scenario = scenario::read(text).expect("a valid scenario");
+                assert!(variant.keys.contains(&cluster_key(&scenario)), "{fault}: {text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn events_are_in_order_of_time() {
+    let case = case(&load("../logs/field/S8"));
+    let times: Vec<_> = case.named.report(Method::Packages).events.iter().map(|event| event.at()).collect();
+    assert!(times.len() > 1 && times[0].is_some() && times.is_sorted(), "{times:?}");
+}
+
+#[test]
+fn useless_files_are_refused_and_scenarios_pass_through() {
+    let known = load("faults/healthy/ceph-s.txt.gz");
+    for known in [&known[..], &[]] {
+        for text in ["", "hello"] {
+            assert!(matches!(outcome(known, &pasted(text)), Outcome::Refused(why) if why.len() == 1), "{text:?}");
+        }
+    }
+    assert!(matches!(outcome(&known, &load("faults/frozen/mon_status.a.txt.gz")), Outcome::Case(_)));
+    assert!(matches!(outcome(&[], &pasted("MONITORS 3")), Outcome::Scenario { .. }));
+}

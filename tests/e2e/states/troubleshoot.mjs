@@ -1,0 +1,121 @@
+// The states of Troubleshoot, and how tests get there.
+import { readFile, readdir } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+
+/** @typedef {import("../monscope-page.mjs").MonscopePage} MonscopePage */
+
+export const TROUBLESHOOT = "?mode=troubleshoot";
+
+/** What three of five monitors logged. Their leader, mon.b, was killed at 03:24:42. */
+export const LOGS = ["a", "b", "c"].map((mon) =>
+  fileURLToPath(new URL(`../../logs/field/S14/mon.${mon}.log.gz`, import.meta.url)),
+);
+
+/** The output of `ceph mon stat` for five monitors. @param {string} quorum */
+export const monStat = (quorum) =>
+  `e3: 5 mons at {a=10.0.0.1:6789/0,b=10.0.0.2:6789/0,c=10.0.0.3:6789/0,d=10.0.0.4:6789/0,e=10.0.0.5:6789/0}, ` +
+  `election epoch 8, quorum ${quorum}`;
+
+/** A file of tests/pasted. @param {string} name */
+export const pasted = (name) => readFile(new URL(`../../pasted/${name}`, import.meta.url), "utf8");
+
+/**
+ * The paths of the files of a recorded fault whose names match.
+ * @param {string} fault
+ * @param {RegExp} pattern
+ */
+export async function recorded(fault, pattern) {
+  const folder = new URL(`../../diagnosis/faults/${fault}/`, import.meta.url);
+  const names = (await readdir(folder)).filter((name) => pattern.test(name));
+  return names.map((name) => fileURLToPath(new URL(name, folder)));
+}
+
+/** @param {MonscopePage} page */
+export const reportOf = (page) => page.region.getByRole("region", { name: "Diagnosis" });
+
+/** Goes to Troubleshoot from wherever the page is. @param {MonscopePage} page */
+async function enter(page) {
+  if (page.page.url() === "about:blank") await page.open(TROUBLESHOOT);
+  if (!(await page.region.getByRole("textbox", { name: "Document" }).count())) await page.region.press("o");
+}
+
+/**
+ * Chooses files in Troubleshoot. Returns the report, without waiting for it.
+ * @param {MonscopePage} page
+ * @param {Parameters<import("playwright-core").Locator["setInputFiles"]>[0]} files
+ */
+export async function openLogs(page, files = LOGS) {
+  await enter(page);
+  await page.region.getByLabel("Open a file").setInputFiles(files);
+  return reportOf(page);
+}
+
+/**
+ * Submits a text in Troubleshoot, without waiting for the result.
+ * @param {MonscopePage} page
+ * @param {string} text
+ */
+export async function submit(page, text) {
+  await enter(page);
+  await page.region.getByRole("textbox", { name: "Document" }).fill(text);
+  await page.region.getByRole("button", { name: "Diagnose", exact: true }).press("Enter");
+}
+
+/**
+ * Submits a text in Troubleshoot, and returns its report.
+ * @param {MonscopePage} page
+ * @param {string} text
+ */
+export async function diagnose(page, text) {
+  await submit(page, text);
+  await reportOf(page).getByRole("heading", { level: 2 }).waitFor();
+  return reportOf(page);
+}
+
+/** @type {{ name: string, part?: string, search?: string, enter: (page: MonscopePage) => any }[]} */
+export const STATES = [
+  { name: "the symptoms", part: ".column", search: TROUBLESHOOT, enter: () => {} },
+  {
+    name: "evidence that was refused",
+    part: ".column",
+    search: TROUBLESHOOT,
+    enter: async (page) => {
+      await submit(page, "hello");
+      await page.region.getByRole("alert").getByText("The input could not be read.").waitFor();
+    },
+  },
+  {
+    name: "a report on status output, with its evidence and a guide",
+    search: TROUBLESHOOT,
+    enter: async (page) => {
+      const report = await openLogs(page, await recorded("majority-killed", /^mon_status/));
+      await report.getByText(/^Evidence \(/).first().click();
+      await report.getByText("Too few monitors are left").first().click();
+    },
+  },
+  {
+    name: "a report on logs",
+    search: TROUBLESHOOT,
+    enter: async (page) => (await openLogs(page)).getByRole("heading", { level: 2 }).waitFor(),
+  },
+  {
+    name: "the event log of a case",
+    part: ".column",
+    search: TROUBLESHOOT,
+    enter: async (page) => {
+      const report = await openLogs(page);
+      await report.getByRole("button", { name: "Event log" }).click();
+      await report.getByText("mon.b won epoch 14").first().waitFor();
+    },
+  },
+  {
+    name: "a simulated fix",
+    part: ".simulation",
+    search: TROUBLESHOOT,
+    enter: async (page) => {
+      const report = await diagnose(page, await pasted("mon_status.no_quorum.json"));
+      await report.getByRole("button", { name: /^Simulate this fix/ }).first().click();
+      await page.button("Pause the run").click();
+    },
+  },
+];

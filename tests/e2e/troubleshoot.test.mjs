@@ -1,0 +1,109 @@
+// Troubleshoot from the symptom to the simulated fix. diagnosis.test.mjs and logs.test.mjs have the slower cases.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+import { TROUBLESHOOT, diagnose, monStat, openLogs, recorded, reportOf, submit } from "./states/troubleshoot.mjs";
+
+const withPage = harness();
+
+/** @param {import("playwright-core").Locator} locator */
+const isFocused = (locator) => locator.evaluate((element) => element.matches(":focus"));
+
+for (const viewport of [{ width: 1366, height: 768 }, { width: 360, height: 740 }]) {
+  test(`each example shows its verdict, first finding and next step without scrolling (${viewport.width} px)`, () =>
+    withPage({ viewport, hasTouch: viewport.width < 500 }, async (page) => {
+      await page.open(TROUBLESHOOT);
+      const report = reportOf(page);
+      /** @type {[string, RegExp, RegExp][]} */
+      const examples = [
+        ["ceph -s hangs", /^No quorum/, /mon\.b and mon\.c are not running/],
+        ["One monitor is out of quorum", /^Quorum: 2 of 3/, /mon\.c/],
+        ["Repeated elections", /^\d{4}-\d\d-\d\d: \d+ elections .*mon\.a and mon\.b/, /mon\.a and mon\.b/],
+      ];
+      for (const [symptom, verdict, finding] of examples) {
+        await page.button(`Show an example: ${symptom}`).click();
+        const heading = report.getByRole("heading", { level: 2, name: verdict });
+        await heading.waitFor();
+        await page.until(() => isFocused(heading), "the verdict has the focus");
+        const first = report.getByRole("listitem").first();
+        assert.match(await first.innerText(), finding);
+        for (const part of [heading, first.getByRole("button", { name: "Copy" }).first()]) {
+          const { y, height } = await part.boundingBox();
+          assert.ok(y >= 0 && y + height <= viewport.height, `${symptom}: ${await part.innerText()} is at ${y}`);
+        }
+        assert.doesNotMatch(await report.textContent(), /`/);
+        assert.equal(await page.overhang(), 0);
+        await page.button("New case").click();
+      }
+      page.assertNoComplaints();
+    }));
+}
+
+test("a fix is labelled as a simulation, and leads back to what was observed", () =>
+  withPage({}, async (page) => {
+    const report = await openLogs(page, await recorded("majority-killed", /^mon_status/));
+    await page.expectMonitor("a", "probing");
+    await report.getByRole("button", { name: "Simulate this fix: Start mon.b" }).press("Enter");
+    await report.getByText("Simulation: Start mon.b").waitFor();
+    await report.getByRole("heading", { name: /^No quorum/ }).waitFor();
+    await page.until(() => isFocused(page.button("Back to the report")), "the way back has the focus");
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(90_000));
+    await page.expectMonitor("a", "leader");
+    await page.button("Back to the report").press("Enter");
+    await page.expectMonitor("a", "probing");
+    await report.getByRole("heading", { name: "Findings" }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("evidence is added to the case, bad input changes nothing, and a reload keeps the case out of the URL", () =>
+  withPage({}, async (page) => {
+    const report = await openLogs(page, await recorded("wrong-key", /^ceph-s/));
+    await report.getByText("Read: ceph-s.txt.gz.").waitFor();
+    await openLogs(page, await recorded("wrong-key", /^ceph-mon\.c/));
+    const cause = report.getByText("mon.c is running but cannot authenticate with the other monitors.");
+    await cause.waitFor();
+    await report.getByText("The evidence was added to this case.").waitFor();
+
+    await submit(page, "hello");
+    await page.region.getByRole("alert").filter({ hasText: "neither a scenario nor Ceph's output" }).waitFor();
+    assert.equal(await report.getByRole("textbox", { name: "Document" }).inputValue(), "hello");
+    assert.equal(await report.getByRole("button", { name: /^Remove/ }).count(), 2);
+
+    await report.getByRole("combobox", { name: "Commands for" }).selectOption("Rook");
+    await page.page.reload();
+    await cause.waitFor();
+    await report.getByText(/^kubectl -n rook-ceph/).first().waitFor();
+    assert.ok(page.page.url().endsWith(TROUBLESHOOT), page.page.url());
+
+    await page.button("New case").press("Enter");
+    await page.page.reload();
+    await page.region.getByRole("heading", { name: "What is wrong with your cluster?" }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("Anonymise applies to the screen, the copy and the print", () =>
+  withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+    const status = monStat("0,1,2 acme-a,acme-b,acme-c").replaceAll(/\b([a-e])=/g, "acme-$1=");
+    const report = await diagnose(page, status);
+    const copy = async () => {
+      await page.button("Copy as Markdown").click();
+      await page.button("Copied").waitFor();
+      return page.page.evaluate(() => navigator.clipboard.readText());
+    };
+    assert.match(await copy(), /^\*\*Quorum: 3 of 5 \(mon\.acme-a/);
+    await page.button("Anonymise").click();
+    await report.getByRole("heading", { name: /^Quorum: 3 of 5 \(mon\.a\b/ }).waitFor();
+    await page.monitor("e").waitFor();
+    const secret = /acme|10\.0\.0\./;
+    assert.doesNotMatch(await copy(), secret);
+    assert.doesNotMatch(await page.region.innerHTML(), secret);
+
+    await page.page.emulateMedia({ media: "print" });
+    await page.page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    await report.getByRole("heading", { level: 2 }).waitFor();
+    await report.getByText("file1:1").first().waitFor();
+    await report.getByText("systemctl status ceph-mon@d").waitFor();
+    assert.equal(await page.region.getByRole("button").count(), 0);
+    assert.doesNotMatch(await page.region.innerText(), secret);
+    page.assertNoComplaints();
+  }));
