@@ -66,6 +66,8 @@ pub mod diagnosis;
 #[doc(hidden)]
 pub mod input;
 #[doc(hidden)]
+pub mod lesson;
+#[doc(hidden)]
 pub mod mon;
 #[doc(hidden)]
 pub mod player;

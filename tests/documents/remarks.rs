@@ -55,7 +55,6 @@ fn what_changes_nothing_is_named() {
              at a site.",
         ),
         ("note 1.5s \"One\"\nnote 1500ms \"Two\"", "Of the notes at 1.500 s, only the last is shown."),
-        ("loop 1s..2s", "Lines with `loop` are kept, but have no effect in this version."),
     ] {
         assert_eq!(remarks(&format!("monitors 3\n{line}")), [said], "{line}");
     }

@@ -291,6 +291,40 @@ export interface Conditions {
 /** What has to be so at an instant, or by then; with `never`, what must not. */
 export type Expectation = ({ at_ms: number } | { by_ms: number }) & { never?: boolean } & Conditions;
 
+/** A text in other languages, by language code: `{ zh: "…" }`. */
+export type Translations = Record<string, string>;
+
+export interface QuestionAnswer {
+  text: string;
+  text_in?: Translations;
+  right?: boolean;
+  /** Shown to a learner who chooses this answer. For a task, it is the hint. */
+  because?: string;
+  because_in?: Translations;
+  /** What the run does if this answer is chosen. Each time must be later than the question. */
+  script?: ({ at_ms: number } & Action)[];
+}
+
+/** A choice between answers, or a task whose only answer is a condition to reach. */
+export interface Question {
+  at_ms: number;
+  /** Progress is stored under it, so the question can be reworded. */
+  id?: string;
+  /** By default, a single right answer that contains a space or `_` makes a task. */
+  kind?: "choice" | "task";
+  question: string;
+  question_in?: Translations;
+  answers: QuestionAnswer[];
+  /** For tasks: actions that do not solve it. */
+  forbid?: Action["do"][];
+  /** For tasks: the only actions that solve it. */
+  only?: Action["do"][];
+  /** For tasks: the most actions that may be used. */
+  limit?: number;
+  /** For tasks: actions that must be used. */
+  require?: Action[];
+}
+
 /** A scenario: the JSON form of the text that people write. */
 export interface Scenario {
   /** The version of the format. */
@@ -298,6 +332,7 @@ export interface Scenario {
   /** The number of the rules that it was saved under. */
   engine?: number;
   title?: string;
+  title_in?: Translations;
   /** How many, or which: by name, or with what is known of them. */
   monitors: number | (string | ({ name: string } & Monitor))[];
   /** More about single monitors. */
@@ -330,9 +365,10 @@ export interface Scenario {
   /** What is done, and when. Everybody boots at 0 ms unless one of the first monitors is booted here. */
   script?: ({ at_ms: number; by?: "author" | "user" } & Action)[];
   every?: ({ every_ms: number; from_ms: number; to_ms: number; then?: ({ after_ms: number } & Action)[] } & Action)[];
-  notes?: { at_ms: number; text: string }[];
+  notes?: { at_ms: number; text: string; text_in?: Translations }[];
   expect?: Expectation[];
-  ask?: { at_ms: number; question: string; answers: { text: string; right?: boolean; because?: string }[] }[];
+  ask?: Question[];
+  /** Sections that the page repeats. */
   loop?: { from_ms: number; to_ms: number }[];
   /** Where it came from, if Ceph printed it: who led (`null`: nobody), and who was outside the quorum. */
   imported?: {

@@ -17,6 +17,9 @@ pub mod phrase;
 #[deprecated(note = "use `monscope_core::player`")]
 pub mod play;
 #[doc(hidden)]
+#[deprecated(note = "the tour is now part of `scenario::gallery::first`")]
+pub mod tour;
+#[doc(hidden)]
 #[deprecated(note = "use `monscope_core::view::wording`")]
 pub mod words;
 

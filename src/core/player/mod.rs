@@ -8,7 +8,6 @@
 //! * [`what_if`]: what the loss of a monitor would come to.
 //! * [`api`]: what programs call; `link_position`: how a link names an instant.
 //! * `story`: the notes as steps, at which time waits for its reader.
-//! * [`tour`]: a few moments that explain the page.
 
 pub mod api;
 pub mod breakpoints;
@@ -20,10 +19,11 @@ mod link_position;
 mod rerun;
 pub mod script;
 mod story;
-pub mod tour;
 pub mod trial;
 pub mod what_if;
 
+#[allow(deprecated, reason = "a released path")]
+pub use crate::compat::tour;
 use crate::mon::{MonId, Rank, Time};
 use crate::scenario::{Action, BadAction, By, ENGINE, Note, Scenario, Scripted};
 use crate::sim::world::Watched;
@@ -123,6 +123,7 @@ impl Player {
         Scenario {
             script: self.timeline.entries.to_vec(),
             every: Vec::new(),
+            lesson: self.scenario.lesson.without_answer_scripts(),
             engine: Some(ENGINE),
             ..self.scenario.clone()
         }

@@ -33,6 +33,19 @@ impl Timeline {
         self.done - 1
     }
 
+    /// Replaces entries that have not been carried out yet.
+    pub(super) fn replace_pending(&mut self, old: &[Scripted], new: Vec<Scripted>) {
+        let mut pending = self.entries.split_off(self.done);
+        for entry in old {
+            if let Some(index) = pending.iter().rposition(|other| other == entry) {
+                pending.remove(index);
+            }
+        }
+        pending.extend(new);
+        pending.sort_by_cached_key(|entry| entry.at.0);
+        self.entries.extend(pending);
+    }
+
     /// Drops what people did after the present; the author's entries stay.
     pub(super) fn drop_later_by_users(&mut self) {
         let mut place = 0;

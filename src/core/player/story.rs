@@ -2,6 +2,7 @@
 
 use super::Player;
 use crate::mon::Time;
+use crate::text::Lang;
 
 #[doc(hidden)]
 impl Player {
@@ -27,6 +28,27 @@ impl Player {
     /// Nothing happens after the first question from that instant on: what comes then isn't known to anybody.
     pub fn ask_from(&mut self, from: Time) {
         self.stops.question = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
+    }
+
+    /// The current note in `lang`.
+    pub fn note_in(&self, lang: Lang) -> Option<&str> {
+        self.note().and(self.step_told()).map(|note| self.scenario.note_in(note, lang))
+    }
+
+    /// Makes the clock stop at `at`, or nowhere.
+    pub(crate) const fn pause_at(&mut self, at: Option<Time>) {
+        self.stops.note = at;
+    }
+
+    /// Plays the actions of `answer` in place of the default ones. The run must not be past the question.
+    pub(crate) fn play_answer(&mut self, ask: usize, answer: usize) {
+        let script = |answer| self.scenario.answer_script(ask, answer).to_vec();
+        let (default, chosen) = (script(None), script(Some(answer)));
+        if default != chosen {
+            self.fork();
+            self.timeline.replace_pending(&default, chosen);
+            self.version += 1;
+        }
     }
 
     /// Goes to the note that is waited for, if it comes before anything else happens and not after `until`.

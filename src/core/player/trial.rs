@@ -35,6 +35,7 @@ impl Calm {
             every: Vec::new(),
             notes: Vec::new(),
             expects: Vec::new(),
+            lesson: scenario.lesson.without_answer_scripts(),
             ..scenario.clone()
         };
         let begin = || Player::bare(scenario.clone(), World::new(&scenario.cluster()), Timeline::new(&scenario));

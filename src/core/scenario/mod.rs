@@ -10,6 +10,7 @@
 
 pub mod format;
 pub mod gallery;
+pub(crate) mod lesson_spec;
 pub mod limits;
 pub mod links;
 mod model;

@@ -1,5 +1,6 @@
 //! The scenario as a value, whatever form it was written in.
 
+use super::lesson_spec::LessonSpec;
 pub use crate::mon::Edition;
 pub use crate::mon::State as StateName;
 pub use crate::mon::elector::modern::Strategy;
@@ -64,7 +65,10 @@ pub struct Scenario {
     /// Questions to a reader; on the page, time stops at each until it was answered.
     #[doc(hidden)]
     pub asks: Vec<Ask>,
-    /// Sections to repeat; kept and printed back, not shown yet.
+    /// Ids, translations, rules and actions for the title, notes and questions.
+    #[doc(hidden)]
+    pub lesson: LessonSpec,
+    /// Sections that the page repeats.
     #[doc(hidden)]
     pub loops: Vec<Loop>,
     #[doc(hidden)]
@@ -309,7 +313,8 @@ impl Scenario {
     }
 
     /// Everything that is done, in order of time, with what is done again and again written out. At equal times
-    /// the script goes first. Where the script boots nobody that has a seat, everybody boots at 0 s.
+    /// the script goes first. Where the script boots nobody that has a seat, everybody boots at 0 s. Each question
+    /// adds the actions of its first right answer.
     pub fn timeline(&self) -> Vec<Scripted> {
         let mut all = self.script.clone();
         let seated = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.seat);
@@ -321,6 +326,7 @@ impl Scenario {
         for every in &self.every {
             every.expand_into(&mut all);
         }
+        all.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
         all.sort_by_cached_key(|scripted| scripted.at.0);
         all
     }

@@ -61,7 +61,7 @@ impl Scenario {
         words.sort_by_cached_key(|(from, _)| u64::MAX - from.len() as u64);
         let notes = neutral.notes.iter_mut().map(|note| &mut note.text);
         let asks = neutral.asks.iter_mut().map(|ask| &mut ask.question);
-        for text in [&mut neutral.title].into_iter().chain(notes).chain(asks) {
+        for text in [&mut neutral.title].into_iter().chain(notes).chain(asks).chain(neutral.lesson.translations_mut()) {
             *text = replaced(text, &words);
         }
         neutral

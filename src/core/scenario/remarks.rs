@@ -19,7 +19,6 @@ impl Scenario {
         self.idle(&mut said);
         let hidden = self.notes.windows(2).filter(|two| two[0].at == two[1].at);
         said.extend(hidden.map(|two| Phrase::RemarkNotes.with("time", two[0].at.to_string())));
-        said.extend((!self.loops.is_empty()).then(|| Phrase::RemarkKept.with("word", "loop")));
         said
     }
 

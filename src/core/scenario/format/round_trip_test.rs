@@ -5,6 +5,7 @@ use crate::mon::branches::BRANCHES;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{Features, Kind, MonId, Options, Rank, RankSet, Release, Span, Time};
+use crate::scenario::lesson_spec::LessonSpec;
 use crate::scenario::{
     Action, Address, Answer, Ask, By, Condition, Deed, DocError, Edition, Every, Expect, HealLink, How, Led, Loop,
     MonSpec, Network, Note, Origin, RankOrder, Scenario, Scripted, Session, Share, Starts, StateName, Then, When,
@@ -374,6 +375,7 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                 notes: told.0,
                 expects: told.1,
                 asks: told.2,
+                lesson: LessonSpec::default(),
                 loops: told.3,
                 origin: setting.3,
                 import_remarks: Vec::new(),

@@ -96,15 +96,16 @@ impl Settings {
     }
 }
 
+/// The action as it applies to the new monitors and settings, if it still does.
+fn fit_action(action: &Action, scenario: &Scenario, members: &Members) -> Option<Action> {
+    let known = scenario.edition == Edition::Modern || !MODERN_ACTIONS.contains(&action.name());
+    let action = fit(action, members).filter(|_| known)?;
+    action.check(scenario.monitors.len(), scenario.network.session).ok()?;
+    Some(action)
+}
+
 fn fit_script(scenario: &mut Scenario, members: &Members, left: &mut Left) {
-    let (count, session) = (scenario.monitors.len(), scenario.network.session);
-    let edition = scenario.edition;
-    let fit = |action: &Action| {
-        let known = edition == Edition::Modern || !MODERN_ACTIONS.contains(&action.name());
-        let action = fit(action, members).filter(|_| known)?;
-        action.check(count, session).ok()?;
-        Some(action)
-    };
+    let fit = |action: &Action| fit_action(action, scenario, members);
     let mut script = Vec::new();
     for scripted in &scenario.script {
         match fit(&scripted.action) {
@@ -112,12 +113,11 @@ fn fit_script(scenario: &mut Scenario, members: &Members, left: &mut Left) {
             None => left.script.push(scripted.clone()),
         }
     }
-    scenario.script = script;
     let mut all = Vec::new();
     for every in &scenario.every {
         all.extend(fit_every(every, &fit, &mut left.script));
     }
-    scenario.every = all;
+    (scenario.script, scenario.every) = (script, all);
 }
 
 /// What can still be meant of something that is done again and again, each at the time it was done at.
@@ -206,7 +206,8 @@ fn fit_story(scenario: &mut Scenario, members: &Members, left: &mut Left) {
     };
     let all = scenario.expects.len();
     scenario.expects.retain_mut(|expect| expect.what.iter_mut().all(fit));
-    if scenario.expects.len() < all {
+    let still_fits = |action: &Action| fit_action(action, scenario, members).as_ref() == Some(action);
+    if scenario.expects.len() < all || !scenario.lesson.actions().all(still_fits) {
         left.story = scenario.forget_story();
     }
 }
@@ -219,6 +220,8 @@ impl Scenario {
         let told = !self.notes.is_empty() || !self.asks.is_empty();
         self.notes.clear();
         self.asks.clear();
+        self.lesson.notes.clear();
+        self.lesson.questions.clear();
         told
     }
 }

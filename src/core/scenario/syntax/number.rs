@@ -115,7 +115,7 @@ impl fmt::Display for Number {
 }
 
 /// Reads a time with its unit: `12s`, `1.5s`, `20ms`, `40us`. In microseconds; `None` when it is none.
-pub(in crate::scenario) fn parse_time(text: &str) -> Option<u64> {
+pub(crate) fn parse_time(text: &str) -> Option<u64> {
     let unit = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
     let scale = match &text[unit..] {
         "s" => 1_000_000,

@@ -4,6 +4,7 @@ use super::Names;
 use crate::mon::{Features, MonId, Release, State};
 use crate::scenario::format::grammar::actions;
 use crate::scenario::format::keywords::{NO_FEATURES, VERSION, implies_quorum, whole};
+use crate::scenario::lesson_spec::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
 use crate::scenario::{Action, Answer, Ask, By, Led, MonSpec, Network, Origin, Share, Starts, When};
 
@@ -25,6 +26,11 @@ impl Fields {
             self.put(name, value);
         }
     }
+
+    fn translations(&mut self, name: &str, texts: Option<&Translations>) {
+        let texts = texts.into_iter().flatten().map(|(tag, text)| Field::new(tag, text.as_str()));
+        self.unless_empty(name, texts.collect::<Vec<_>>());
+    }
 }
 
 impl From<Fields> for Value {
@@ -39,6 +45,7 @@ pub fn scenario(names: &Names<'_>) -> Value {
     all.put("monscope", VERSION);
     all.some("engine", scenario.engine);
     all.some("title", Some(scenario.title.as_str()).filter(|title| !title.is_empty()));
+    all.translations("title_in", Some(&scenario.lesson.title).filter(|_| !scenario.title.is_empty()));
     all.put("monitors", monitors(names));
     all.unless_empty("mon", without_seat(names));
     let ranks = scenario.rank_order;
@@ -87,11 +94,15 @@ fn lists(names: &Names<'_>, all: &mut Fields) {
         fields
     });
     all.unless_empty("every", every.collect::<Value>());
-    let notes = scenario.notes.iter();
-    let notes = notes.map(|note| vec![Field::new("at_ms", note.at), Field::new("text", note.text.as_str())]);
+    let notes = scenario.notes.iter().enumerate().map(|(index, note)| {
+        let mut fields = Fields(vec![Field::new("at_ms", note.at), Field::new("text", note.text.as_str())]);
+        fields.translations("text_in", scenario.lesson.notes.get(&index));
+        fields
+    });
     all.unless_empty("notes", notes.collect::<Value>());
     all.unless_empty("expect", scenario.expects.iter().map(|expect| names.expect(expect)).collect::<Value>());
-    all.unless_empty("ask", scenario.asks.iter().map(question).collect::<Value>());
+    let questions = scenario.asks.iter().enumerate().map(|(index, ask)| question(names, index, ask));
+    all.unless_empty("ask", questions.collect::<Value>());
     let loops = scenario.loops.iter().map(|one| vec![Field::new("from_ms", one.from), Field::new("to_ms", one.to)]);
     all.unless_empty("loop", loops.collect::<Value>());
 }
@@ -180,17 +191,32 @@ fn monitor(names: &Names<'_>, mon: &MonSpec, place: usize, name: Field) -> Field
     fields
 }
 
-fn question(ask: &Ask) -> Fields {
-    let answer = |answer: &Answer| {
+fn question(names: &Names<'_>, index: usize, ask: &Ask) -> Fields {
+    let spec = names.scenario.question_spec(index).cloned().unwrap_or_default();
+    let answer = |(index, answer): (usize, &Answer)| {
+        let spec = spec.answers.get(&index).cloned().unwrap_or_default();
         let mut fields = Fields::default();
         fields.put("text", answer.text.as_str());
+        fields.translations("text_in", Some(&spec.text));
         fields.some("right", answer.right.then_some(true));
         fields.some("because", answer.because.as_deref());
+        fields.translations("because_in", Some(&spec.because));
+        let script = spec.script.iter();
+        let script = script.map(|it| [vec![Field::new("at_ms", it.at)], actions::fields(&it.action, names)].concat());
+        fields.unless_empty("script", script.collect::<Value>());
         fields
     };
     let mut fields = Fields::default();
     fields.put("at_ms", ask.at);
+    fields.some("id", spec.id.as_deref());
+    fields.some("kind", spec.kind.map(QuestionKind::name));
     fields.put("question", ask.question.as_str());
-    fields.put("answers", ask.answers.iter().map(answer).collect::<Value>());
+    fields.translations("question_in", Some(&spec.question));
+    fields.put("answers", ask.answers.iter().enumerate().map(answer).collect::<Value>());
+    let rules = &spec.rules;
+    fields.unless_empty("forbid", rules.forbid.iter().copied().collect::<Value>());
+    fields.unless_empty("only", rules.only.iter().copied().collect::<Value>());
+    fields.some("limit", rules.limit);
+    fields.unless_empty("require", rules.require.iter().map(|it| actions::fields(it, names)).collect::<Value>());
     fields
 }

@@ -1,5 +1,6 @@
 //! From a [`Value`] to a [`Scenario`]: the one reader behind every form that is a scenario.
 
+mod lesson;
 pub mod mons;
 
 pub use mons::{Mons, check_location, check_name};
@@ -11,8 +12,8 @@ use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Options, Span, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
 use crate::scenario::{
-    Action, Answer, Ask, By, Condition, Edition, Every, Expect, Led, Loop, Network, Note, Origin, RankOrder, Scenario,
-    Scripted, Session, Share, Starts, Strategy, Then, When, limits,
+    Action, By, Condition, Edition, Every, Expect, Led, Loop, Network, Origin, RankOrder, Scenario, Scripted, Session,
+    Share, Starts, Strategy, Then, When, limits,
 };
 use crate::text::Phrase;
 
@@ -28,6 +29,7 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     if let Some(node) = doc.get("title") {
         scenario.title = text(&node, Phrase::DocTitle, limits::TITLE_MAX)?;
     }
+    scenario.lesson.title = lesson::translations(&doc, "title", Phrase::DocTitle, limits::TITLE_MAX)?;
     scenario.monmap_epoch = monmap_epoch(&doc)?;
     if let Some(node) = doc.get("edition") {
         scenario.edition = Edition::ALL[node.word(Phrase::DocEdition, &Edition::NAMES)?];
@@ -98,12 +100,9 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     {
         return Err(node.error(Phrase::DocLongScript.with("count", expanded).with("most", limits::SCRIPT_MAX as u64)));
     }
-    scenario.notes = list(&doc, "notes", |node| {
-        node.only(Phrase::DocNoteField, &["at_ms", "text"])?;
-        Ok(Note { at: time(node, "at_ms")?, text: text(&node.need("text")?, Phrase::DocNote, limits::NOTE_MAX)? })
-    })?;
+    (scenario.notes, scenario.lesson.notes) = lesson::split(lesson::notes(&doc)?);
     scenario.expects = list(&doc, "expect", |node| expect(node, &mons))?;
-    scenario.asks = list(&doc, "ask", ask)?;
+    (scenario.asks, scenario.lesson.questions) = lesson::split(lesson::questions(&doc, &mons, &scenario)?);
     scenario.loops = list(&doc, "loop", |node| {
         node.only(Phrase::DocLoopField, &["from_ms", "to_ms"])?;
         let (from, to) = (time(node, "from_ms")?, time(node, "to_ms")?);
@@ -111,9 +110,7 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
         Ok(Loop { from, to })
     })?;
     scenario.script.sort_by_cached_key(|scripted| scripted.at.0);
-    scenario.notes.sort_by_cached_key(|note| note.at.0);
     scenario.expects.sort_by_cached_key(|expect| expect.when.time().0);
-    scenario.asks.sort_by_cached_key(|ask| ask.at.0);
     scenario.origin = doc.get("imported").map(|node| origin(&node, &mons)).transpose()?.unwrap_or_default();
     if let Some(node) = doc.get("as_now") {
         as_now(node.bool()?, &mut scenario);
@@ -317,25 +314,6 @@ fn every(node: &Node<'_>, mons: &Mons<'_>) -> Result<Every, DocError> {
     }
     in_order(node, every.from, every.to)?;
     Ok(every)
-}
-
-fn ask(node: &Node<'_>) -> Result<Ask, DocError> {
-    node.only(Phrase::DocQuestionField, &["at_ms", "question", "answers"])?;
-    let answers = list(node, "answers", |answer| {
-        answer.only(Phrase::DocAnswerField, &["text", "right", "because"])?;
-        let because = answer.get("because").map(|node| text(&node, Phrase::DocNote, limits::NOTE_MAX));
-        Ok(Answer {
-            text: text(&answer.need("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?,
-            right: answer.yes("right")?,
-            because: because.transpose()?,
-        })
-    })?;
-    if answers.is_empty() {
-        return Err(node.error(Phrase::DocNoAnswers));
-    }
-    let at = time(node, "at_ms")?;
-    let question = text(&node.need("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?;
-    Ok(Ask { at, question, answers })
 }
 
 fn origin(node: &Node<'_>, mons: &Mons<'_>) -> Result<Origin, DocError> {

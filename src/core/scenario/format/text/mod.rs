@@ -1,6 +1,7 @@
 //! The text form: a table of its lines, by which it is read into the [`Value`] of its JSON form, and printed from that.
 //! What words mean is checked by the reader of the JSON form; here is only what may stand where.
 
+mod below;
 mod line;
 mod parts;
 mod print;
@@ -12,6 +13,7 @@ use super::grammar::{Form, Syntax, actions, conditions};
 use super::keywords::LATER_CONDITIONS;
 use crate::scenario::syntax::{Cursor, Data, DocError, Field, Place, Value};
 use crate::text::Phrase;
+use below::Translatable;
 use line::quoted;
 use parts::{ANSWERS, MON_FIELDS, MONITORS, OPTION, SECTION, THEN, TITLE};
 
@@ -30,8 +32,8 @@ enum To {
     Object(&'static str),
     /// They make an item of a list there.
     List(&'static str),
-    /// They belong to an answer of the question above.
-    Answer,
+    /// They add to a line above: see [`below`].
+    Above,
 }
 
 const fn line(word: &'static str, to: To, form: &'static str, terms: &'static [(&'static str, Form)]) -> Statement {
@@ -41,6 +43,9 @@ const fn line(word: &'static str, to: To, form: &'static str, terms: &'static [(
 const WORD: Form = Form::Word(Phrase::DocAnyWord);
 const VALUE: Form = Form::Scalar(Phrase::DocValue);
 const TIME: Form = Form::Time(Phrase::DocTime);
+const ANSWER: Form = Form::Text(Phrase::DocAnswer);
+const LANGUAGE: Form = Form::Word(Phrase::DocLanguage);
+const TRANSLATION: Form = Form::Quoted(Phrase::DocQuotedTranslation);
 const ACTION: Form = Form::Fields { names: &["do"], take: actions::take, say: actions::say };
 const EXPECT: Form = Form::Fields { names: &["at_ms"], take: conditions::take_expect, say: conditions::say_expect };
 
@@ -79,11 +84,21 @@ const STATEMENTS: &[Statement] = &[
         ("at_ms", TIME), ("text", Form::Quoted(Phrase::DocQuotedNote)),
     ]),
     line("expect", To::List("expect"), "{expect}", &[("expect", EXPECT)]),
-    line("ask", To::List("ask"), "{at_ms} {question} {answers}", &[
-        ("at_ms", TIME), ("question", Form::Quoted(Phrase::DocQuotedQuestion)), ("answers", ANSWERS),
+    line("ask", To::List("ask"), "{at_ms} [id {id}] [kind {kind}] {question} {answers}", &[
+        ("at_ms", TIME), ("id", Form::Word(Phrase::DocQuestionId)), ("kind", Form::Word(Phrase::DocQuestionKind)),
+        ("question", Form::Quoted(Phrase::DocQuotedQuestion)), ("answers", ANSWERS),
     ]),
-    line("because", To::Answer, "{text} {because}", &[
-        ("text", Form::Text(Phrase::DocAnswer)), ("because", Form::Quoted(Phrase::DocQuotedReason)),
+    line("because", To::Above, "{text} {because}", &[
+        ("text", ANSWER), ("because", Form::Quoted(Phrase::DocQuotedReason)),
+    ]),
+    line("on", To::Above, "{text} at {at_ms} {action}", &[("text", ANSWER), ("at_ms", TIME), ("action", ACTION)]),
+    line("forbid", To::Above, "{forbid}", &[("forbid", parts::FORBID)]),
+    line("only", To::Above, "{only}", &[("only", parts::ONLY)]),
+    line("limit", To::Above, "{limit}", &[("limit", Form::Scalar(Phrase::DocActionLimit))]),
+    line("require", To::Above, "{action}", &[("action", ACTION)]),
+    line("in", To::Above, "{language} {translation}", &[("language", LANGUAGE), ("translation", TRANSLATION)]),
+    line("label", To::Above, "{text} in {language} {translation}", &[
+        ("text", ANSWER), ("language", LANGUAGE), ("translation", TRANSLATION),
     ]),
     line("every", To::List("every"), "{every_ms} from {from_ms} to {to_ms} {action} {then}", &[
         ("every_ms", Form::Time(Phrase::DocPeriod)), ("from_ms", TIME), ("to_ms", TIME),
@@ -103,16 +118,18 @@ pub fn fields() -> Vec<&'static str> {
     let fields = STATEMENTS.iter().map(|statement| match statement.to {
         To::Document => statement.syntax.terms[0].0,
         To::Object(name) | To::List(name) => name,
-        To::Answer => "ask",
+        To::Above => "ask",
     });
     let mut fields: Vec<&str> = fields.collect();
     fields.dedup();
+    fields.push("title_in");
     fields
 }
 
 pub fn parse(text: &str) -> Result<Value, DocError> {
     let mut cursor = Cursor::new(text);
     let mut document = Vec::new();
+    let mut above = None;
     loop {
         cursor.skip_blanks();
         if cursor.peek().is_none() {
@@ -122,9 +139,12 @@ pub fn parse(text: &str) -> Result<Value, DocError> {
         let title = title(&mut cursor)?;
         let mut line = Line::split(&mut cursor)?;
         match title {
-            Some(title) => put_at(&mut document, "title", at, title),
+            Some(title) => {
+                put_at(&mut document, "title", at, title);
+                above = Some(Translatable::Title);
+            }
             None if line.at_end() => {}
-            None => statement(&mut line, &mut document)?,
+            None => above = statement(&mut line, &mut document, above)?,
         }
         line.finish()?;
     }
@@ -158,7 +178,12 @@ fn unquoted(cursor: &mut Cursor<'_>) -> String {
     text
 }
 
-fn statement(line: &mut Line, document: &mut Vec<Field>) -> Result<(), DocError> {
+/// Adds a line to the document. Returns the text that a following `in` line translates.
+fn statement(
+    line: &mut Line,
+    document: &mut Vec<Field>,
+    above: Option<Translatable>,
+) -> Result<Option<Translatable>, DocError> {
     let word = line.word(Phrase::DocStatement)?;
     if word.kind != Kind::Bare {
         return Err(word.expected(Phrase::DocStatementSuch));
@@ -171,21 +196,23 @@ fn statement(line: &mut Line, document: &mut Vec<Field>) -> Result<(), DocError>
     }
     let mut fields = statement.syntax.take(line)?;
     // Who says one of these twice is shown the line; an option's name has its own place.
-    if !matches!(statement.to, To::List(_)) && word.text != "option" {
+    if !matches!(statement.to, To::List(_)) && !["option", "on", "require"].contains(&statement.word) {
         fields.iter_mut().for_each(|field| field.at = word.at);
     }
     match statement.to {
         To::Document => document.extend(fields),
-        To::Answer => {
-            parts::explain(document, fields).ok_or_else(|| DocError::new(word.at, Phrase::DocNoSuchAnswer))?;
-        }
+        To::Above => return below::attach(document, statement.word, word.at, fields, above),
         To::List(list) => conditions::push_to_list(document, list, object(word.at, fields)),
         To::Object(name) => match document.iter_mut().find(|field| field.name == name) {
             Some(Field { value: Value { data: Data::Object(known), .. }, .. }) => known.extend(fields),
             _ => put_at(document, name, word.at, object(word.at, fields)),
         },
     }
-    Ok(())
+    Ok(match statement.word {
+        "note" => Some(Translatable::Note),
+        "ask" => Some(Translatable::Question),
+        _ => None,
+    })
 }
 
 /// Monitors whose names became conditions later. Today they are listed as `mon.serving`; without `mon.` the document

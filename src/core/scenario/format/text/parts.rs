@@ -1,5 +1,6 @@
 //! Parts of lines with a form of their own.
 
+use super::below::answer_word;
 use super::{Kind, Line, object, put_at, quote};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::scenario::default_name;
@@ -152,18 +153,10 @@ pub const ANSWERS: Form = Form::Fields {
         Ok(vec![Field::new("answers", answers)])
     },
     say: |fields| {
-        let (mut answers, mut reasons) = (Vec::new(), String::new());
-        for answer in find(fields, "answers")?.items() {
-            let text = Form::Places.say(find(answer.fields(), "text")?);
-            let is_plain = |b: u8| b.is_ascii_alphanumeric() || b == b'.';
-            let text = if !text.is_empty() && text.bytes().all(is_plain) { text } else { quote(&text) };
-            if let Some(because) = find(answer.fields(), "because") {
-                reasons.extend(["\nbecause ", &text, " ", &quote(&Form::Places.say(because))]);
-            }
-            answers.push(text + find(answer.fields(), "right").map_or("", |_| "*"));
-        }
-        // Lines of their own.
-        Some(answers.join(" ") + &reasons)
+        let answers = find(fields, "answers")?.items().iter().map(|answer| {
+            Some(answer_word(find(answer.fields(), "text")?) + find(answer.fields(), "right").map_or("", |_| "*"))
+        });
+        Some(answers.collect::<Option<Vec<_>>>()?.join(" "))
     },
 };
 
@@ -180,27 +173,26 @@ fn answer(line: &mut Line) -> Result<Value, DocError> {
     Ok(object(answer.at, fields))
 }
 
-/// Puts what a `because` says beside its answer to the question above.
-pub fn explain(document: &mut [Field], mut reason: Vec<Field>) -> Option<()> {
-    let asked = items_of(document, "ask")?.last_mut()?;
-    let Data::Object(ask) = &mut asked.data else { return None };
-    let because = reason.pop()?;
-    let is_meant = |answer: &&mut Value| {
-        let text = find(answer.fields(), "text");
-        text.is_some_and(|text| Some(&text.data) == reason.first().map(|field| &field.value.data))
-    };
-    let answer = items_of(ask, "answers")?.iter_mut().find(is_meant)?;
-    if let Data::Object(fields) = &mut answer.data {
-        fields.push(because);
-    }
-    Some(())
-}
+/// `kill quorum_exit`
+pub const FORBID: Form = Form::Fields {
+    names: &["forbid"],
+    take: |line| action_names(line, "forbid"),
+    say: |fields| Some(Form::Places.say(find(fields, "forbid")?)),
+};
 
-fn items_of<'a>(fields: &'a mut [Field], name: &str) -> Option<&'a mut Vec<Value>> {
-    match &mut fields.iter_mut().find(|field| field.name == name)?.value.data {
-        Data::List(items) => Some(items),
-        _ => None,
+pub const ONLY: Form = Form::Fields {
+    names: &["only"],
+    take: |line| action_names(line, "only"),
+    say: |fields| Some(Form::Places.say(find(fields, "only")?)),
+};
+
+fn action_names(line: &mut Line, field: &str) -> Result<Vec<Field>, DocError> {
+    let at = line.place();
+    let mut names = Vec::new();
+    while names.is_empty() || !line.at_end() {
+        names.push(line.word(Phrase::DocAction)?.text_value());
     }
+    Ok(vec![Field::new(field, Value::new(at, Data::List(names)))])
 }
 
 /// `12s..30s`

@@ -1,6 +1,6 @@
 //! From the value of the JSON form to the text form.
 
-use super::{STATEMENTS, To};
+use super::{STATEMENTS, To, below};
 use crate::scenario::format::grammar::find;
 use crate::scenario::syntax::{Data, Field};
 use crate::scenario::{Edition, Scenario, Strategy};
@@ -18,6 +18,7 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
                 _ => (0, 0),
             };
             lines.push((place, statement.syntax.say(statement.word, fields)));
+            lines.extend(below::lines(statement.word, fields).into_iter().map(|line| (place, line)));
         };
         match statement.to {
             To::List("mon") => {
@@ -38,8 +39,8 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
                     say(fields);
                 }
             }
-            // It is said with its question.
-            To::Answer => {}
+            // It is printed with the line that it adds to.
+            To::Above => {}
             To::Document => {
                 if find(document, statement.syntax.terms[0].0).is_some() && !is_usual(statement.word, scenario) {
                     say(document);

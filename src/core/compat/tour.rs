@@ -1,0 +1,110 @@
+//! The stops of the former tour. The page now explains itself in the first story.
+
+use crate::mon::{MonId, Time};
+use crate::player::Player;
+use crate::scenario::gallery;
+use crate::scenario::{Action, By, Scenario, Scripted};
+use crate::sim::{EventId, EventKind};
+use crate::text::Phrase;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    Stage,
+    Leader,
+    Verdict,
+    Flight,
+    Why,
+    Time,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pace {
+    Loops,
+    Once,
+    /// It stands, until the reader has killed the leader; then it goes once to the end.
+    Waits,
+    Free,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TourStep {
+    pub says: Phrase,
+    pub part: Part,
+    pub pace: Pace,
+    pub section: (Time, Time),
+    /// A moment of it that shows the most, for who prefers less motion.
+    pub still: Time,
+    /// The speed, in thousandths of real time. (Messages of an election slow it down.)
+    pub speed_milli: u32,
+}
+
+const fn stop(says: Phrase, part: Part, pace: Pace, (from, still, to): (u64, u64, u64), speed_milli: u32) -> TourStep {
+    TourStep {
+        says,
+        part,
+        pace,
+        section: (Time::from_ms(from), Time::from_ms(to)),
+        still: Time::from_ms(still),
+        speed_milli,
+    }
+}
+
+const DEATH: Time = Time::from_ms(12_000);
+
+pub const LEADER: MonId = MonId(0);
+
+/// The stops, in order. Their moments are milliseconds of the run.
+pub const STOPS: [TourStep; 9] = [
+    stop(Phrase::TourMonitors, Part::Stage, Pace::Loops, (1_000, 2_000, 5_900), 1_000),
+    stop(Phrase::TourQuorum, Part::Verdict, Pace::Loops, (5_990, 6_020, 6_180), 2_000),
+    stop(Phrase::TourLeader, Part::Leader, Pace::Loops, (9_110, 9_130, 9_210), 20),
+    stop(Phrase::TourDeath, Part::Leader, Pace::Waits, (12_000, 12_000, 19_170), 2_000),
+    stop(Phrase::TourVotes, Part::Flight, Pace::Loops, (19_235, 19_290, 19_365), 1_000),
+    stop(Phrase::TourVictory, Part::Verdict, Pace::Once, (24_200, 24_260, 24_400), 500),
+    stop(Phrase::TourWhy, Part::Why, Pace::Once, (24_400, 24_400, 24_400), 1_000),
+    stop(Phrase::TourTime, Part::Time, Pace::Once, (11_500, 19_290, 24_400), 5_000),
+    stop(Phrase::TourYou, Part::Stage, Pace::Free, (26_000, 26_000, 26_000), 1_000),
+];
+
+/// The run of the tour: that of the first scenario of the gallery, left alone but for one change of the map. It is the
+/// reader who kills the leader.
+fn scenario() -> Scenario {
+    let first = gallery::first();
+    let commit = Scripted { at: Time::from_ms(6_000), action: Action::Commit { count: 1, mon: None }, by: By::Author };
+    let script = first.script.iter().take(1).cloned().chain([commit]);
+    Scenario { script: script.collect(), notes: Vec::new(), expects: Vec::new(), ..first }
+}
+
+/// The run at the beginning of a stop; what happens there is known already. After the last stop there is none.
+pub fn player(place: usize) -> Option<Player> {
+    let stop = STOPS.get(place)?;
+    let mut player = Player::new(scenario());
+    if STOPS[..place].iter().any(|stop| stop.pace == Pace::Waits) {
+        player.advance_to(DEATH);
+        // A monitor that is there can be killed.
+        player.apply(Action::Kill(vec![LEADER])).ok()?;
+    }
+    let known = if stop.pace == Pace::Waits { DEATH } else { stop.section.1 };
+    player.advance_to(known);
+    player.seek(stop.section.0);
+    Some(player)
+}
+
+/// The event that is explained: a monitor has most votes, and wins.
+pub fn decision(player: &Player) -> Option<EventId> {
+    player.events().iter().rev().find(|event| event.kind == EventKind::Victory)?.cause
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_stop_still_has_its_run() {
+        for (place, stop) in STOPS.iter().enumerate() {
+            assert_eq!(player(place).map(|player| player.now()), Some(stop.section.0));
+        }
+        assert!(player(STOPS.len()).is_none());
+        assert!(player(6).as_ref().and_then(decision).is_some());
+    }
+}

@@ -1,0 +1,125 @@
+//! How answers are labelled, judged and reported.
+
+use serde::Serialize;
+
+use crate::mon::{MonId, Span, Time};
+use crate::scenario::Scenario;
+use crate::scenario::syntax::parse_time;
+use crate::text::{Lang, Phrase};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AnswerLabel {
+    pub text: String,
+    /// The monitor that the answer names. It can also be clicked in the cluster.
+    pub monitor: Option<MonId>,
+    /// The time range that the answer names, counted from the question. It can also be clicked in the timeline.
+    pub range: Option<(Span, Span)>,
+}
+
+impl AnswerLabel {
+    /// The short form of a time range, for the timeline.
+    pub fn range_text(&self, lang: Lang) -> Option<String> {
+        self.range.map(|range| range_text(Phrase::AnswerRangeShort, range, lang))
+    }
+}
+
+fn range_text(phrase: Phrase, (from, to): (Span, Span), lang: Lang) -> String {
+    let seconds = |span: Span| match (span.0 + 50_000) / 100_000 {
+        tenths if tenths % 10 == 0 => (tenths / 10).to_string(),
+        tenths => format!("{}.{}", tenths / 10, tenths % 10),
+    };
+    phrase.with("from", seconds(from)).with("to", seconds(to)).text(lang)
+}
+
+pub fn answer_labels(scenario: &Scenario, ask: usize, lang: Lang) -> Vec<AnswerLabel> {
+    let Some(question) = scenario.asks.get(ask) else { return Vec::new() };
+    let label = |index: usize, written: &str| {
+        let (monitor, range) = (monitor_named(scenario, written), range_of(written, question.at));
+        let text = match (scenario.answer_in(ask, index, lang), range, monitor) {
+            (Some(translated), ..) => translated.to_owned(),
+            (_, Some(range), _) => range_text(Phrase::AnswerRange, range, lang),
+            (_, _, Some(mon)) => format!("mon.{}", scenario.monitors[mon.index()].name),
+            _ if written == "none" => lang.say(Phrase::AnswerNoLeader).to_owned(),
+            _ => written.to_owned(),
+        };
+        AnswerLabel { text, monitor, range }
+    };
+    question.answers.iter().enumerate().map(|(index, answer)| label(index, &answer.text)).collect()
+}
+
+/// Finds a monitor by its starting rank or its name.
+fn monitor_named(scenario: &Scenario, text: &str) -> Option<MonId> {
+    let by_rank = text.parse::<usize>().ok().and_then(|rank| scenario.by_rank().get(rank).copied());
+    let is_named = |name: &str| name == text || text.strip_prefix("mon.") == Some(name);
+    by_rank.or_else(|| scenario.monitors.iter().position(|mon| is_named(&mon.name)).map(|index| MonId(index as u8)))
+}
+
+fn range_of(text: &str, asked: Time) -> Option<(Span, Span)> {
+    let (from, to) = text.split_once("..")?;
+    let since_question = |time| parse_time(time).map(|micros| Span(micros.saturating_sub(asked.0)));
+    Some((since_question(from)?, since_question(to)?))
+}
+
+/// What the learner is told about a question once the run has shown its answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Verdict {
+    pub right: bool,
+    pub summary: String,
+    /// The explanation of the chosen answer. If none was chosen, every distinct explanation, after its answers.
+    pub explanations: Vec<String>,
+}
+
+impl Verdict {
+    pub fn new(scenario: &Scenario, ask: usize, chosen: Option<usize>, lang: Lang) -> Self {
+        let labels = answer_labels(scenario, ask, lang);
+        let join = |is_included: &dyn Fn(usize) -> bool| {
+            let included = labels.iter().enumerate().filter(|(index, _)| is_included(*index));
+            included.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(Phrase::AnswerSeparator))
+        };
+        let is_right = |answer: usize| scenario.asks[ask].answers[answer].right;
+        let because = |answer: usize| scenario.because_in(ask, answer, lang);
+        let chosen = chosen.filter(|answer| *answer < labels.len());
+        let (right, rights) = (chosen.is_some_and(is_right), join(&is_right));
+        let phrase = match chosen {
+            _ if right => Phrase::VerdictCorrect,
+            None if rights.is_empty() => Phrase::QuestionWatch,
+            None => Phrase::VerdictRevealed,
+            Some(_) if rights.is_empty() => Phrase::VerdictUngraded,
+            Some(_) => Phrase::VerdictIncorrect,
+        };
+        let summary = phrase.with("answer", join(&|answer| Some(answer) == chosen)).with("right", rights).text(lang);
+        let grouped = |answer: usize| {
+            let text = because(answer).filter(|text| (0..answer).all(|earlier| because(earlier) != Some(text)))?;
+            let answers = join(&|other| because(other) == Some(text));
+            Some(Phrase::VerdictExplanation.with("answers", answers).with("because", text).text(lang))
+        };
+        let explanations = match chosen {
+            Some(answer) => because(answer).map(str::to_owned).into_iter().collect(),
+            None => (0..labels.len()).filter_map(grouped).collect(),
+        };
+        Self { right, summary, explanations }
+    }
+}
+
+/// The `detail` of the element's `monscope-answer` event. Its texts are as written, whatever the page's language.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct AnswerReport {
+    pub at_ms: f64,
+    pub question: String,
+    /// `None` if the answer was revealed.
+    pub answer: Option<String>,
+    pub right: bool,
+}
+
+impl AnswerReport {
+    pub(super) fn new(scenario: &Scenario, ask: usize, answer: Option<usize>) -> Self {
+        let ask = &scenario.asks[ask];
+        let answer = answer.and_then(|answer| ask.answers.get(answer));
+        Self {
+            at_ms: ask.at.0 as f64 / 1_000.0,
+            question: ask.question.clone(),
+            answer: answer.map(|answer| answer.text.clone()),
+            right: answer.is_some_and(|answer| answer.right),
+        }
+    }
+}

@@ -1,0 +1,47 @@
+//! The layout of a course: a folder with `lessons.txt`, and a `NAME/lesson.LANG.txt` for each name in it.
+
+/// The parts of a lesson's URL.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LessonPath {
+    /// The course's folder: empty, or ending in `/`.
+    pub course: String,
+    pub name: String,
+    pub language: String,
+}
+
+impl LessonPath {
+    /// Returns `None` if `url` is not laid out like a lesson of a course.
+    pub fn parse(url: &str) -> Option<Self> {
+        let (folder, file) = url.rsplit_once('/')?;
+        let language = file.strip_prefix("lesson.")?.strip_suffix(".txt")?;
+        let (course, name) = folder.split_at(folder.rfind('/').map_or(0, |slash| slash + 1));
+        let is_lesson = !name.is_empty() && !name.starts_with('.') && !course.ends_with("//");
+        is_lesson.then(|| Self { course: course.to_owned(), name: name.to_owned(), language: language.to_owned() })
+    }
+
+    pub fn url(&self) -> String {
+        format!("{}{}/lesson.{}.txt", self.course, self.name, self.language)
+    }
+
+    /// The URL of the course's list of lessons.
+    pub fn index_url(&self) -> String {
+        format!("{}lessons.txt", self.course)
+    }
+
+    /// Another lesson of the same course, in the same language.
+    pub fn sibling(&self, name: &str) -> Self {
+        Self { name: name.to_owned(), ..self.clone() }
+    }
+
+    /// Identifies the lesson in stored progress. It leaves out the language, and the folders above the course, whose
+    /// names contain monscope's version.
+    pub(super) fn scope(&self) -> String {
+        let course = self.course.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+        format!("{course}/{}", self.name)
+    }
+}
+
+/// Parses a `lessons.txt`.
+pub fn lesson_names(index: &str) -> Vec<String> {
+    index.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect()
+}

@@ -1,0 +1,301 @@
+//! The state machine behind stories and lessons. A story is a lesson without questions.
+//!
+//! A [`Lesson`] stores only what the [`Player`] does not know: the answers, the task in progress and the loop. The
+//! current step follows from the player's time, so seeking by any means keeps the two consistent. The caller owns the
+//! clock: it passes [`Command`]s in, carries out the [`Plan`] that it gets back, and calls [`Lesson::sync`] after every
+//! change of the player.
+
+mod answers;
+mod course;
+mod progress;
+mod steps;
+mod task;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+pub use answers::{AnswerLabel, AnswerReport, Verdict, answer_labels};
+pub use course::{LessonPath, lesson_names};
+pub use progress::Progress;
+pub use steps::Step;
+pub use task::TaskStatus;
+
+use crate::mon::{Span, Time};
+use crate::player::Player;
+use crate::scenario::{By, Scenario};
+use task::Attempt;
+
+/// How much of the time before a note [`Command::Replay`] plays again.
+const REPLAY_SPAN: Span = Span(1_500_000);
+
+/// What the learner sees. The numbers are indexes in [`Scenario::asks`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Phase {
+    Note,
+    /// Time cannot pass until the question is answered.
+    Question(usize),
+    /// The question of this step was answered. The next note gives the verdict.
+    Answered(usize),
+    Task(usize, TaskStatus),
+    /// The learner has acted, so the notes may no longer be true.
+    Left,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Command {
+    /// Plays to the next step, or skips there if the run is playing. At an open question, it reveals the answer.
+    Next,
+    Back,
+    /// Goes to a step, or to the first open question before it.
+    GoTo(usize),
+    Answer(usize),
+    /// Plays the moment before the current note again.
+    Replay,
+    /// Starts to repeat the loop of the current step.
+    Loop,
+    /// Starts a task, or starts it again.
+    StartTask(usize),
+    /// Drops the learner's actions, and returns from a task or from [`Phase::Left`].
+    Return,
+}
+
+/// What the caller has to do after a [`Command`], in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Plan {
+    /// Replace the player with one for `player.begun_anew(false)`, and pass it to [`Lesson::attach`].
+    pub restart: bool,
+    pub seek: Option<Time>,
+    pub play: bool,
+}
+
+impl Plan {
+    const PLAY: Self = Self { restart: false, seek: None, play: true };
+
+    const fn pause_at(at: Time) -> Self {
+        Self { restart: false, seek: Some(at), play: false }
+    }
+
+    const fn play_from(at: Time) -> Self {
+        Self { restart: false, seek: Some(at), play: true }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Lesson {
+    steps: Vec<Step>,
+    /// The chosen answer of each closed question; `None` if it was revealed or skipped.
+    answers: BTreeMap<usize, Option<usize>>,
+    attempt: Option<Attempt>,
+    /// The step whose loop is repeating. It stays the current step wherever the loop is.
+    looping: Option<usize>,
+    reports: Vec<AnswerReport>,
+}
+
+impl Lesson {
+    pub fn new(scenario: &Scenario) -> Self {
+        Self { steps: steps::of(scenario), answers: BTreeMap::new(), attempt: None, looping: None, reports: Vec::new() }
+    }
+
+    pub fn steps(&self) -> &[Step] {
+        &self.steps
+    }
+
+    /// The index of the current step; `None` before the first.
+    pub fn step_index(&self, player: &Player) -> Option<usize> {
+        let reached = self.steps.iter().rposition(|step| step.at <= player.now());
+        self.looping.or(reached.map(|index| index.min(self.last_reachable())))
+    }
+
+    /// The index of the first step with an unanswered question, or else of the last step.
+    pub fn last_reachable(&self) -> usize {
+        self.first_open().unwrap_or(self.steps.len().saturating_sub(1))
+    }
+
+    pub fn has_unanswered(&self) -> bool {
+        self.first_open().is_some()
+    }
+
+    pub const fn is_looping(&self) -> bool {
+        self.looping.is_some()
+    }
+
+    fn first_open(&self) -> Option<usize> {
+        self.steps.iter().position(|step| step.question.is_some_and(|ask| !self.answers.contains_key(&ask)))
+    }
+
+    fn step(&self, player: &Player) -> Option<&Step> {
+        self.steps.get(self.step_index(player)?)
+    }
+
+    pub fn phase(&self, player: &Player) -> Phase {
+        if let Some(attempt) = &self.attempt {
+            return Phase::Task(attempt.ask, attempt.status(player));
+        }
+        if player.by_hand() > 0 {
+            return Phase::Left;
+        }
+        match self.step(player).and_then(|step| step.question) {
+            Some(ask) if self.answers.contains_key(&ask) => Phase::Answered(ask),
+            Some(ask) => Phase::Question(ask),
+            None => Phase::Note,
+        }
+    }
+
+    fn follows_script(&self, player: &Player) -> bool {
+        self.attempt.is_none() && player.by_hand() == 0
+    }
+
+    /// The answer that the learner chose, if any.
+    pub fn chosen(&self, ask: usize) -> Option<usize> {
+        self.answers.get(&ask).copied().flatten()
+    }
+
+    /// The questions whose verdict is shown at the current step.
+    pub fn due_questions(&self, player: &Player) -> Vec<usize> {
+        let Some(index) = self.step_index(player) else { return Vec::new() };
+        let (has_note, end) = match self.phase(player) {
+            // No later note can give the verdict.
+            Phase::Answered(_) => (self.steps[index + 1..].iter().all(|step| step.note.is_none()), index + 1),
+            Phase::Note | Phase::Question(_) => (self.steps[index].note.is_some(), index),
+            Phase::Task(..) | Phase::Left => (false, index),
+        };
+        let start = self.steps[..end].iter().rposition(|step| step.note.is_some()).unwrap_or(0);
+        self.steps[start..end].iter().filter(|_| has_note).filter_map(|step| step.question).collect()
+    }
+
+    /// The loop that [`Command::Loop`] would start: that of the step at which the run is waiting.
+    pub fn pending_loop(&self, player: &Player) -> Option<(Time, Time)> {
+        let step = self.step(player).filter(|step| step.at == player.now())?;
+        step.section.filter(|_| !self.is_looping() && self.phase(player) == Phase::Note)
+    }
+
+    /// The section that is repeating.
+    pub fn active_loop(&self) -> Option<(Time, Time)> {
+        self.steps[self.looping?].section
+    }
+
+    /// Makes the clock stop at the first step after `after` and the present, and returns its time.
+    pub fn arm_next_stop(&self, player: &mut Player, after: Time) -> Option<Time> {
+        let after = after.max(player.now());
+        let waits = self.follows_script(player) && !self.is_looping();
+        let stop = self.steps.iter().map(|step| step.at).find(|at| waits && *at > after);
+        player.pause_at(stop);
+        stop
+    }
+
+    /// Takes the answers and solved tasks since the last call, for the element's events.
+    pub fn take_reports(&mut self) -> Vec<AnswerReport> {
+        std::mem::take(&mut self.reports)
+    }
+
+    /// Closes the questions before `at` without an answer, so that a link or a program can seek past them.
+    pub fn skip_to(&mut self, player: &mut Player, at: Time) {
+        for ask in self.steps.iter().filter(|step| step.at < at).filter_map(|step| step.question) {
+            self.answers.entry(ask).or_insert(None);
+        }
+        self.hold_at_open_question(player);
+    }
+
+    /// Catches up with the player after it has played, moved or been acted on.
+    pub fn sync(&mut self, player: &mut Player) {
+        let (now, follows_script) = (player.now(), self.follows_script(player));
+        if self.active_loop().is_some_and(|(from, to)| !follows_script || now < from || now > to) {
+            self.looping = None;
+        }
+        if let Some(attempt) = &mut self.attempt
+            && attempt.check(player)
+        {
+            self.reports.push(AnswerReport::new(player.scenario(), attempt.ask, Some(0)));
+        }
+        self.skip_to(player, if follows_script { now } else { Time::ZERO });
+    }
+
+    fn hold_at_open_question(&self, player: &mut Player) {
+        let open = self.first_open().filter(|_| self.follows_script(player));
+        player.ask_from(open.map_or(Time(u64::MAX), |index| self.steps[index].at));
+    }
+
+    /// Prepares a new player of the same scenario: see [`Plan::restart`].
+    pub fn attach(&mut self, player: &mut Player) {
+        for (ask, answer) in &self.answers {
+            answer.iter().for_each(|answer| player.play_answer(*ask, *answer));
+        }
+        if let Some(attempt) = &mut self.attempt {
+            attempt.watch_goal(player);
+        }
+        self.hold_at_open_question(player);
+    }
+
+    /// Handles a command. Returns `None`, and changes nothing, if it does not apply in the current phase.
+    pub fn handle(&mut self, command: Command, player: &mut Player, playing: bool) -> Option<Plan> {
+        let plan = match (command, self.phase(player)) {
+            (Command::StartTask(ask), _) => self.start_task(ask, player)?,
+            (Command::Return, _) => self.return_to_script(player),
+            (_, Phase::Task(..) | Phase::Left) => return None,
+            (Command::Next, Phase::Question(ask)) => self.answer(ask, None, player)?,
+            (Command::Answer(answer), Phase::Question(ask)) => self.answer(ask, Some(answer), player)?,
+            (Command::Next, _) => self.next(player, playing)?,
+            (Command::Back, _) => {
+                let at = self.step(player)?.at;
+                Plan::pause_at(self.steps.iter().rfind(|step| step.at < at).map_or(at, |step| step.at))
+            }
+            (Command::GoTo(index), _) => {
+                self.steps.get(index)?;
+                Plan::pause_at(self.steps[index.min(self.last_reachable())].at)
+            }
+            (Command::Replay, Phase::Note) => {
+                let asked = self.due_questions(player).last().map(|ask| player.scenario().asks[*ask].at)?;
+                Plan::play_from(asked.max(Time(self.step(player)?.at.0.saturating_sub(REPLAY_SPAN.0))))
+            }
+            (Command::Loop, _) => {
+                let (from, _) = self.pending_loop(player)?;
+                self.looping = self.step_index(player);
+                // Not through the plan: `sync` ends a loop as soon as the player is outside it.
+                player.seek(from);
+                return Some(Plan::play_from(from));
+            }
+            (Command::Answer(_) | Command::Replay, _) => return None,
+        };
+        self.looping = None;
+        self.hold_at_open_question(player);
+        Some(plan)
+    }
+
+    fn next(&self, player: &Player, playing: bool) -> Option<Plan> {
+        let next = self.steps.get(self.step_index(player).map_or(0, |index| index + 1))?;
+        Some(match self.looping {
+            Some(_) if player.now() >= next.at => Plan::pause_at(next.at),
+            Some(index) => Plan::play_from(player.now().max(self.steps[index].at)),
+            None if playing => Plan::pause_at(next.at),
+            None => Plan::PLAY,
+        })
+    }
+
+    fn answer(&mut self, ask: usize, answer: Option<usize>, player: &mut Player) -> Option<Plan> {
+        if let Some(answer) = answer {
+            player.scenario().asks[ask].answers.get(answer)?;
+            player.play_answer(ask, answer);
+        }
+        self.answers.insert(ask, answer);
+        self.reports.push(AnswerReport::new(player.scenario(), ask, answer));
+        // Another question may be asked at the same instant.
+        Some(Plan { play: !matches!(self.phase(player), Phase::Question(_)), ..Plan::PLAY })
+    }
+
+    fn start_task(&mut self, ask: usize, player: &Player) -> Option<Plan> {
+        let scenario = player.scenario();
+        let task = scenario.asks.get(ask).filter(|_| scenario.is_task(ask) && !self.has_unanswered())?;
+        self.attempt = Some(Attempt::new(ask));
+        Some(Plan { restart: true, ..Plan::play_from(task.at) })
+    }
+
+    fn return_to_script(&mut self, player: &Player) -> Plan {
+        let first_action = player.script().iter().find(|scripted| scripted.by == By::User);
+        let at = match (self.attempt.take(), self.steps.last()) {
+            (Some(_), Some(last)) => last.at,
+            _ => first_action.map_or(player.now(), |scripted| scripted.at),
+        };
+        Plan { restart: true, ..Plan::pause_at(at) }
+    }
+}

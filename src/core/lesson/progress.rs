@@ -1,0 +1,59 @@
+//! Whether the first guess at each question was right.
+
+use std::collections::BTreeMap;
+
+use super::LessonPath;
+use crate::scenario::Scenario;
+
+/// Lines of `LESSON ID TEXT`: the wordings under which earlier versions stored guesses at the built-in questions.
+/// Do not edit it when a question is reworded.
+const FORMER_WORDINGS: &str = include_str!("former_wordings.txt");
+
+/// Guesses are keyed by `COURSE/LESSON#ID`, or by the text of a question that has no id.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress(BTreeMap<String, bool>);
+
+impl Progress {
+    /// Reads a stored JSON object, and ignores any part of it that is damaged.
+    pub fn parse(json: &str) -> Self {
+        let Ok(serde_json::Value::Object(stored)) = serde_json::from_str(json) else { return Self::default() };
+        Self(stored.into_iter().filter_map(|(key, value)| Some((key, value.as_bool()?))).collect())
+    }
+
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(&self.0).unwrap_or_default()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Records an answer, unless the question was answered before. `src` is the URL of the lesson.
+    pub fn record(&mut self, scenario: &Scenario, src: Option<&str>, ask: usize, answer: usize) {
+        let Some(answer) = scenario.asks.get(ask).and_then(|ask| ask.answers.get(answer)) else { return };
+        let first = self.guess(scenario, src, ask).unwrap_or(answer.right);
+        self.0.insert(key(scenario, src, ask), first);
+    }
+
+    /// How many first guesses in a lesson were right, and how many were made.
+    pub fn score(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
+        let guesses: Vec<bool> = (0..scenario.asks.len()).filter_map(|ask| self.guess(scenario, src, ask)).collect();
+        (guesses.iter().filter(|right| **right).count(), guesses.len())
+    }
+
+    fn guess(&self, scenario: &Scenario, src: Option<&str>, ask: usize) -> Option<bool> {
+        let built_in = src.and_then(LessonPath::parse).zip(scenario.question_id(ask));
+        let prefix = built_in.map(|(path, id)| format!("{} {id} ", path.name));
+        let former = FORMER_WORDINGS.lines().filter_map(|line| line.strip_prefix(prefix.as_deref()?));
+        let key = key(scenario, src, ask);
+        // The current text also counts, so that giving a question an id keeps its guess.
+        let mut keys = [key.as_str()].into_iter().chain(former).chain([scenario.asks[ask].question.as_str()]);
+        keys.find_map(|key| self.0.get(key).copied())
+    }
+}
+
+fn key(scenario: &Scenario, src: Option<&str>, ask: usize) -> String {
+    let Some(id) = scenario.question_id(ask) else { return scenario.asks[ask].question.clone() };
+    let scope = src.and_then(LessonPath::parse).map_or_else(|| scenario.title.clone(), |path| path.scope());
+    format!("{scope}#{id}")
+}

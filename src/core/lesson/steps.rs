@@ -1,0 +1,51 @@
+//! Arranges the notes, questions and loops of a scenario as steps.
+
+use crate::mon::Time;
+use crate::scenario::Scenario;
+
+/// An instant at which the run waits. A step with neither note nor question shows the title.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Step {
+    pub at: Time,
+    /// An index in [`Scenario::notes`].
+    pub note: Option<usize>,
+    /// An index in [`Scenario::asks`]. Tasks are not steps: they are offered after the last one.
+    pub question: Option<usize>,
+    /// The section that repeats while the step waits. It ends at the next step or earlier.
+    pub section: Option<(Time, Time)>,
+}
+
+pub(super) fn of(scenario: &Scenario) -> Vec<Step> {
+    let mut steps: Vec<Step> = Vec::new();
+    for (index, note) in scenario.notes.iter().enumerate() {
+        // A note hides another one at the same instant.
+        steps.pop_if(|step| step.at == note.at);
+        steps.push(Step { at: note.at, note: Some(index), ..Step::default() });
+    }
+    for (index, ask) in scenario.asks.iter().enumerate().filter(|(index, _)| !scenario.is_task(*index)) {
+        // A note at the same instant introduces the question.
+        match steps.iter_mut().find(|step| step.at == ask.at && step.question.is_none()) {
+            Some(step) => step.question = Some(index),
+            None => steps.push(Step { at: ask.at, question: Some(index), ..Step::default() }),
+        }
+    }
+    steps.sort_by_cached_key(|step| step.at.0);
+    let lacks_setting = steps.first().is_none_or(|first| first.at > Time::ZERO && first.note.is_none());
+    if lacks_setting && !scenario.asks.is_empty() {
+        steps.insert(0, Step::default());
+    }
+    for section in &scenario.loops {
+        add_loop(&mut steps, section.from, section.to);
+    }
+    steps
+}
+
+/// Gives a loop to the first step inside it, or else to the last step before it.
+fn add_loop(steps: &mut [Step], from: Time, to: Time) {
+    let inside = steps.iter().position(|step| (from..=to).contains(&step.at));
+    let Some(index) = inside.or_else(|| steps.iter().rposition(|step| step.at < from)) else { return };
+    let to = steps.get(index + 1).map_or(to, |next| to.min(next.at));
+    if from < to {
+        steps[index].section.get_or_insert((from, to));
+    }
+}

@@ -1,0 +1,72 @@
+//! An attempt at a task: whether its goal was reached, and by allowed means.
+
+use crate::player::Player;
+use crate::scenario::{Action, By};
+use crate::text::{Phrase, Said};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TaskStatus {
+    Open,
+    Solved,
+    /// This attempt cannot solve the task, for the given reason. Undoing the offending action reopens it.
+    Failed(Said),
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Attempt {
+    pub(super) ask: usize,
+    solved: bool,
+    /// Why the goal is not a condition.
+    error: Option<Said>,
+}
+
+impl Attempt {
+    pub(super) const fn new(ask: usize) -> Self {
+        Self { ask, solved: false, error: None }
+    }
+
+    fn goal<'a>(&self, player: &'a Player) -> &'a str {
+        let answer = player.scenario().asks.get(self.ask).and_then(|ask| ask.answers.first());
+        answer.map_or("", |answer| answer.text.trim())
+    }
+
+    /// Makes the player stop when the goal is reached.
+    pub(super) fn watch_goal(&mut self, player: &mut Player) {
+        let goal = self.goal(player).to_owned();
+        self.error = player.stop_when(&goal).err().map(|error| Phrase::TaskBadGoal.with("error", error.said.clone()));
+    }
+
+    /// Returns true once, when the task has just been solved.
+    pub(super) fn check(&mut self, player: &Player) -> bool {
+        let is_solved_now = !self.solved && self.is_at_goal(player) && self.status(player) == TaskStatus::Open;
+        self.solved |= is_solved_now;
+        is_solved_now
+    }
+
+    fn is_at_goal(&self, player: &Player) -> bool {
+        player.stopped().is_some_and(|stop| stop.words == self.goal(player))
+    }
+
+    pub(super) fn status(&self, player: &Player) -> TaskStatus {
+        if self.solved {
+            return TaskStatus::Solved;
+        }
+        self.error.clone().or_else(|| self.broken_rule(player)).map_or(TaskStatus::Open, TaskStatus::Failed)
+    }
+
+    fn broken_rule(&self, player: &Player) -> Option<Said> {
+        let scenario = player.scenario();
+        let rules = &scenario.question_spec(self.ask)?.rules;
+        let by_user = player.script().iter().filter(|scripted| scripted.by == By::User && scripted.at <= player.now());
+        let used: Vec<&Action> = by_user.map(|scripted| &scripted.action).collect();
+        let is_allowed = |name| !rules.forbid.contains(&name) && (rules.only.is_empty() || rules.only.contains(&name));
+        if let Some(action) = used.iter().find(|action| !is_allowed(action.name())) {
+            return Some(Phrase::TaskForbidden.with("action", action.name().replace('_', " ")));
+        }
+        if let Some(limit) = rules.limit.filter(|limit| used.len() > *limit as usize) {
+            return Some(Phrase::TaskOverLimit.with("limit", u64::from(limit)));
+        }
+        let missing = rules.require.iter().find(|action| !used.contains(action)).filter(|_| self.is_at_goal(player))?;
+        Some(Phrase::TaskRequired.with("action", scenario.action_words(missing)))
+    }
+}

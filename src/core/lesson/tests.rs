@@ -1,0 +1,367 @@
+use super::*;
+use crate::mon::MonId;
+use crate::player::Clock;
+use crate::scenario::{Action, gallery, read};
+use crate::text::Lang;
+
+const LESSON: &str = r#"title Quiz
+in zh "测验"
+monitors 3
+note 10s "Setting."
+in zh "背景。"
+at 12s kill 0
+ask 12s id leader "Who leads?" 0 1* 2 none
+in zh "谁是 leader？"
+because 0 "It is down."
+in zh "它宕机了。"
+because 2 "Its rank is higher."
+because none "Its rank is higher."
+note 30s "mon.b."
+ask 31s id repair "What now?" "restart mon.a"* "kill mon.b" wait
+label wait in zh "等待"
+on "restart mon.a" at 32s restart 0
+on "kill mon.b" at 32s kill 1
+note 50s "The end."
+ask 50s id stop kind task "End the quorum." "leader none"*
+forbid kill
+limit 2
+"#;
+
+/// Drives a lesson as the page does.
+struct Session {
+    lesson: Lesson,
+    player: Player,
+    playing: bool,
+}
+
+impl Session {
+    fn new(text: &str) -> Self {
+        let mut player = Player::new(read(text).expect("a scenario"));
+        let mut lesson = Lesson::new(player.scenario());
+        lesson.attach(&mut player);
+        let mut session = Self { lesson, player, playing: false };
+        session.send(Command::GoTo(0));
+        session
+    }
+
+    fn send(&mut self, command: Command) -> bool {
+        let Some(plan) = self.lesson.handle(command, &mut self.player, self.playing) else { return false };
+        if plan.restart {
+            self.player = Player::new(self.player.begun_anew(false));
+            self.lesson.attach(&mut self.player);
+        }
+        plan.seek.iter().for_each(|at| self.player.seek(*at));
+        self.playing = plan.play;
+        self.lesson.sync(&mut self.player);
+        true
+    }
+
+    /// Plays for a minute, or until the run stops by itself. Returns how often it looped.
+    fn play(&mut self) -> u32 {
+        let (mut clock, mut loops) = (Clock::default(), 0);
+        clock.slow_down = false;
+        for _ in 0..600 {
+            let stop = self.lesson.arm_next_stop(&mut self.player, Time::ZERO);
+            clock.play(100_000, &mut self.player);
+            self.playing = stop.is_none_or(|at| self.player.now() < at) && self.player.stopped().is_none();
+            if let Some((from, _)) = self.lesson.active_loop().filter(|(_, to)| self.player.now() >= *to) {
+                self.player.seek(from);
+                loops += 1;
+            }
+            self.lesson.sync(&mut self.player);
+            if !self.playing {
+                break;
+            }
+        }
+        loops
+    }
+
+    fn run(&mut self, commands: &[Command]) -> &mut Self {
+        for command in commands {
+            assert!(self.send(*command), "{command:?}");
+            if self.playing {
+                self.play();
+            }
+        }
+        self
+    }
+
+    fn act(&mut self, action: Action) {
+        self.player.apply(action).expect("a valid action");
+        self.lesson.sync(&mut self.player);
+    }
+
+    fn state(&self) -> (u64, Phase) {
+        (self.player.now().0 / 1_000, self.lesson.phase(&self.player))
+    }
+
+    fn task_status(&self) -> String {
+        match self.state().1 {
+            Phase::Task(_, TaskStatus::Failed(reason)) => reason.text(Lang::En),
+            Phase::Task(_, status) => format!("{status:?}"),
+            phase => panic!("{phase:?} is not a task"),
+        }
+    }
+}
+
+fn at_the_end(text: &str, last_answer: usize) -> Session {
+    let mut session = Session::new(text);
+    session.run(&[Command::Next, Command::Answer(1), Command::Next, Command::Answer(last_answer)]);
+    session
+}
+
+#[test]
+fn a_lesson_stops_at_each_step_and_reports_answers() {
+    let mut session = Session::new(LESSON);
+    assert_eq!(session.state(), (10_000, Phase::Note));
+    assert_eq!(session.run(&[Command::Next]).state(), (12_000, Phase::Question(0)));
+    assert!(!session.send(Command::Answer(4)), "there is no such answer");
+    assert_eq!(session.run(&[Command::Answer(0)]).state(), (30_000, Phase::Note));
+    assert_eq!(session.lesson.due_questions(&session.player), [0]);
+    assert_eq!(session.run(&[Command::Next, Command::Next]).state(), (50_000, Phase::Note));
+    assert!(!session.send(Command::Next), "it is the last step");
+    let reports = session.lesson.take_reports();
+    let reports: Vec<_> = reports.iter().map(|it| (it.at_ms, it.answer.as_deref(), it.right)).collect();
+    assert_eq!(reports, [(12_000.0, Some("0"), false), (31_000.0, None, false)]);
+}
+
+#[test]
+fn nothing_leads_past_an_open_question() {
+    let mut session = Session::new(LESSON);
+    assert_eq!(session.run(&[Command::GoTo(4)]).state(), (12_000, Phase::Question(0)));
+    session.player.seek(Time::from_ms(60_000));
+    assert_eq!(session.player.known_until(), Time::from_ms(12_000));
+    assert!(!session.send(Command::StartTask(2)));
+    assert!(!session.send(Command::GoTo(5)));
+}
+
+#[test]
+fn back_and_replay_keep_the_answers() {
+    let mut session = Session::new(LESSON);
+    session.run(&[Command::Next, Command::Answer(2), Command::Back]);
+    assert_eq!((session.state(), session.lesson.chosen(0)), ((12_000, Phase::Answered(0)), Some(2)));
+    assert!(!session.send(Command::Answer(1)));
+    session.run(&[Command::Next]).send(Command::Replay);
+    assert_eq!((session.state().0, session.playing), (28_500, true));
+    session.send(Command::Next);
+    assert_eq!((session.state(), session.playing), ((30_000, Phase::Note), false), "Next skips while playing");
+}
+
+#[test]
+fn the_time_of_a_step_opens_that_step() {
+    for (index, step) in Session::new(LESSON).lesson.steps().iter().enumerate() {
+        let Session { mut lesson, mut player, .. } = Session::new(LESSON);
+        lesson.skip_to(&mut player, step.at);
+        player.seek(step.at);
+        assert_eq!(lesson.step_index(&player), Some(index));
+        assert_eq!(lesson.phase(&player), step.question.map_or(Phase::Note, Phase::Question));
+    }
+}
+
+#[test]
+fn questions_at_one_instant_are_asked_in_turn() {
+    let mut session = Session::new("monitors 3\nask 5s \"A?\" x* y\nask 5s \"B?\" x* y");
+    assert_eq!(session.state(), (0, Phase::Note), "the title is the setting");
+    session.run(&[Command::Next]).send(Command::Answer(0));
+    assert_eq!((session.state(), session.playing), ((5_000, Phase::Question(1)), false));
+    session.send(Command::Answer(1));
+    assert_eq!(session.lesson.due_questions(&session.player), [0, 1], "no later note gives the verdicts");
+    assert_eq!(session.run(&[Command::Back]).state().0, 0);
+}
+
+#[test]
+fn the_run_plays_the_actions_of_the_chosen_answer() {
+    let leaders = [0, 1, 2].map(|answer| at_the_end(LESSON, answer).player.world().leader());
+    assert_eq!(leaders, [Some(MonId(0)), None, Some(MonId(1))]);
+
+    let mut unasked = Player::new(read(LESSON).expect("a scenario"));
+    unasked.advance_to(Time::from_ms(50_000));
+    assert_eq!(unasked.world().leader(), Some(MonId(0)), "the default is the right answer");
+}
+
+#[test]
+fn the_chosen_actions_survive_a_restart_and_are_saved_once() {
+    let mut session = at_the_end(LESSON, 1);
+    session.act(Action::Restart(vec![MonId(1)]));
+    let saved = read(&session.player.document().to_text()).expect("a saved run");
+    assert_eq!(saved.timeline(), session.player.script());
+    session.run(&[Command::Return]);
+    assert_eq!((session.state(), session.player.world().leader()), ((50_000, Phase::Note), None));
+}
+
+#[test]
+fn acting_leaves_the_lesson_and_returning_reopens_the_question() {
+    let mut session = Session::new(LESSON);
+    session.run(&[Command::Next]).act(Action::Restart(vec![MonId(0)]));
+    session.play();
+    assert_eq!(session.state(), (72_000, Phase::Left));
+    assert!(!session.send(Command::Next));
+    assert_eq!(session.run(&[Command::Return]).state(), (12_000, Phase::Question(0)));
+    assert_eq!(session.player.by_hand(), 0);
+}
+
+#[test]
+fn a_task_is_solved_only_by_allowed_actions() {
+    let mut session = at_the_end(LESSON, 0);
+    session.lesson.take_reports();
+    session.send(Command::StartTask(2));
+    session.act(Action::Kill(vec![MonId(0)]));
+    session.play();
+    assert_eq!(session.task_status(), "Not solved: this task does not allow `kill`.");
+    assert_eq!(session.lesson.take_reports(), []);
+    session.player.undo();
+    assert_eq!(session.task_status(), "Open");
+
+    session.send(Command::StartTask(2));
+    (0..3).for_each(|mon| session.act(Action::Pause(vec![MonId(mon)])));
+    assert_eq!(session.task_status(), "Not solved: you used too many actions. The limit is 2.");
+
+    session.send(Command::StartTask(2));
+    session.act(Action::QuorumExit(MonId(0)));
+    session.play();
+    session.lesson.sync(&mut session.player);
+    assert_eq!((session.task_status().as_str(), session.playing), ("Solved", false));
+    assert_eq!(session.lesson.take_reports().len(), 1);
+    assert_eq!(session.run(&[Command::Return]).state(), (50_000, Phase::Note));
+    assert_eq!(session.player.stops(), []);
+}
+
+#[test]
+fn a_task_can_allow_or_require_actions() {
+    let text = "monitors 3\nnote 5s \"Hi.\"\nask 5s \"Go.\" \"state 1 electing\"*\nonly pause resume\nrequire pause 2";
+    let status_after = |action: Action| {
+        let mut session = Session::new(text);
+        session.send(Command::StartTask(0));
+        session.act(action);
+        session.play();
+        session.task_status()
+    };
+    assert_eq!(status_after(Action::QuorumExit(MonId(2))), "Not solved: this task does not allow `quorum exit`.");
+    assert_eq!(status_after(Action::Pause(vec![MonId(0)])), "Not solved: this task requires `pause 2`.");
+    assert_eq!(status_after(Action::Pause(vec![MonId(2)])), "Solved");
+}
+
+#[test]
+fn the_kind_is_inferred_only_if_it_is_not_stated() {
+    let is_task = |ask: &str| read(&format!("monitors 3\nask 5s {ask}")).expect("a scenario").is_task(0);
+    assert!(
+        is_task("\"Go.\" \"leader 1\"*") && is_task("\"Go.\" two_leaders*") && is_task("kind task \"Go.\" serving*")
+    );
+    assert!(!is_task("\"Ok?\" yes*") && !is_task("kind choice \"Ok?\" \"got it\"*"));
+
+    let mut session = Session::new("monitors 3\nask 0s \"Ok?\" \"got it\"*");
+    session.send(Command::StartTask(0));
+    assert!(session.task_status().starts_with("The goal of this task is not a valid condition"));
+}
+
+#[test]
+fn a_loop_repeats_while_its_note_waits_and_stops_short_of_a_question() {
+    let mut session = Session::new(&format!("{LESSON}loop 8s..40s"));
+    assert_eq!(session.lesson.pending_loop(&session.player), Some((Time::from_ms(8_000), Time::from_ms(12_000))));
+    session.send(Command::Loop);
+    assert_eq!(session.play(), 15);
+    assert_eq!((session.lesson.step_index(&session.player), session.state().1), (Some(0), Phase::Note));
+    assert_eq!(session.run(&[Command::Next]).state(), (12_000, Phase::Question(0)));
+    assert!(!session.send(Command::Loop));
+}
+
+#[test]
+fn seeking_or_acting_ends_a_loop() {
+    let story = "monitors 3\nnote 5s \"A.\"\nnote 20s \"B.\"\nloop 7s..9s\nloop 20s..20s";
+    let mut session = Session::new(story);
+    session.send(Command::Loop);
+    session.player.seek(Time::from_ms(20_000));
+    session.lesson.sync(&mut session.player);
+    assert_eq!((session.lesson.is_looping(), session.lesson.pending_loop(&session.player)), (false, None));
+    session.run(&[Command::Back]).send(Command::Loop);
+    session.act(Action::Kill(vec![MonId(0)]));
+    assert_eq!(session.play(), 0);
+}
+
+#[test]
+fn verdicts_explain_the_choice_or_each_distinct_mistake() {
+    let scenario = read(LESSON).expect("a scenario");
+    let verdict = |chosen, lang| {
+        let verdict = Verdict::new(&scenario, 0, chosen, lang);
+        [vec![verdict.summary], verdict.explanations].concat()
+    };
+    assert_eq!(verdict(Some(1), Lang::En), ["Correct: mon.b."]);
+    assert_eq!(verdict(Some(0), Lang::En), ["You chose: mon.a. Correct answer: mon.b.", "It is down."]);
+    assert_eq!(verdict(Some(0), Lang::Zh)[1], "它宕机了。");
+    assert_eq!(verdict(None, Lang::En), ["Answer: mon.b.", "mon.a: It is down.", "mon.c, nobody: Its rank is higher."]);
+}
+
+#[test]
+fn texts_use_the_language_of_the_page_where_they_have_it() {
+    let scenario = read(LESSON).expect("a scenario");
+    let texts = |lang| [scenario.title_in(lang), scenario.note_in(0, lang), scenario.question_in(0, lang)];
+    assert_eq!(texts(Lang::En), ["Quiz", "Setting.", "Who leads?"]);
+    assert_eq!(texts(Lang::Zh), ["测验", "背景。", "谁是 leader？"]);
+    let labels: Vec<String> = answer_labels(&scenario, 1, Lang::Zh).into_iter().map(|label| label.text).collect();
+    assert_eq!(labels, ["restart mon.a", "kill mon.b", "等待"]);
+}
+
+#[test]
+fn answers_name_monitors_and_time_ranges() {
+    let scenario = read("monitors x y z\nask 12s \"?\" 0 mon.y z 7 12s..14.25s").expect("a scenario");
+    let labels = answer_labels(&scenario, 0, Lang::En);
+    let labels: Vec<_> = labels.iter().map(|label| (label.text.as_str(), label.monitor.map(|mon| mon.0))).collect();
+    assert_eq!(
+        labels,
+        [("mon.x", Some(0)), ("mon.y", Some(1)), ("mon.z", Some(2)), ("7", None), ("in 0 to 2.3 s", None)]
+    );
+}
+
+#[test]
+fn progress_keeps_the_first_guess_across_languages_versions_and_rewording() {
+    let scenario = read(LESSON).expect("a scenario");
+    let reworded = read(&LESSON.replace("Who leads?", "Which monitor wins?")).expect("a scenario");
+    let mut progress = Progress::default();
+    progress.record(&scenario, Some("v1/course/quiz/lesson.en.txt"), 0, 1);
+    progress.record(&reworded, Some("v2/course/quiz/lesson.zh.txt"), 0, 0);
+    assert_eq!(progress.to_json(), r#"{"course/quiz#leader":true}"#);
+    assert_eq!(progress.score(&reworded, Some("course/quiz/lesson.zh.txt")), (1, 1));
+    assert_eq!(progress.score(&scenario, Some("school/quiz/lesson.en.txt")), (0, 0));
+
+    let without_id = read(&LESSON.replace("id repair", "")).expect("a scenario");
+    progress.record(&without_id, None, 1, 2);
+    assert!(progress.to_json().contains(r#""What now?":false"#));
+    assert_eq!(progress.score(&scenario, None), (0, 1), "adding an id keeps the guess");
+}
+
+#[test]
+fn damaged_progress_is_ignored() {
+    for json in ["", "null", "[true]", "{\"a\":", "{\"a\":1}"] {
+        assert!(Progress::parse(json).is_empty(), "{json}");
+    }
+    assert_eq!(Progress::parse(r#"{"a":"x","b":true}"#).to_json(), r#"{"b":true}"#);
+}
+
+#[test]
+fn only_a_file_in_a_lessons_folder_belongs_to_a_course() {
+    let path = LessonPath::parse("https://host/docs/course/a/lesson.en.txt").expect("a lesson");
+    assert_eq!(path.index_url(), "https://host/docs/course/lessons.txt");
+    assert_eq!(path.sibling("b").url(), "https://host/docs/course/b/lesson.en.txt");
+    for other in ["lesson.en.txt", "./lesson.en.txt", "https://host/lesson.en.txt", "a/talk.txt"] {
+        assert_eq!(LessonPath::parse(other), None, "{other}");
+    }
+    assert_eq!(lesson_names("a\r\n\r\nb\r\n"), ["a", "b"]);
+}
+
+#[test]
+fn the_notes_of_the_first_story_are_true_of_their_frames() {
+    let mut player = Player::new(gallery::first());
+    let mut frame = |ms| {
+        player.seek(Time::from_ms(ms));
+        assert!(player.steps().any(|at| at == player.now()), "there is a note at {ms} ms");
+        let snapshot = player.snapshot();
+        let mon_b = player.world().monitor(MonId(1));
+        (snapshot.leader, snapshot.quorum.len(), snapshot.monitors[1].state, mon_b.elector.acked_me().len())
+    };
+    assert!(matches!(frame(6_000), (Some(0), 5, "peon", _)));
+    assert!(matches!(frame(12_000), (None, _, "peon", _)));
+    assert!(matches!(frame(19_300), (None, _, "electing", _)));
+    assert!(matches!(frame(22_500), (None, _, "electing", 4)));
+    assert!(matches!(frame(25_000), (Some(1), 4, "leader", _)));
+    assert!(matches!(frame(40_500), (Some(0), 5, "peon", _)));
+}

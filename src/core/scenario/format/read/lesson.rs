@@ -1,0 +1,179 @@
+//! Reads notes and questions, with their ids, translations, rules and actions.
+
+use super::{Mons, list, refuse_action, text, time};
+use crate::scenario::format::grammar::actions;
+use crate::scenario::lesson_spec::{AnswerSpec, QuestionKind, QuestionSpec, TaskRules, Translations};
+use crate::scenario::syntax::{DocError, Node};
+use crate::scenario::{Action, Answer, Ask, By, Note, Scenario, Scripted, limits, read_conditions};
+use crate::text::Phrase;
+
+const RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
+
+/// A note or question, and what the lesson adds to it.
+type WithSpec<T, S> = Vec<(T, S)>;
+
+pub(super) fn notes(doc: &Node<'_>) -> Result<WithSpec<Note, Translations>, DocError> {
+    let mut notes = list(doc, "notes", |node| {
+        node.only(Phrase::DocNoteField, &["at_ms", "text", "text_in"])?;
+        let at = time(node, "at_ms")?;
+        let note = Note { at, text: text(&node.need("text")?, Phrase::DocNote, limits::NOTE_MAX)? };
+        Ok((note, translations(node, "text", Phrase::DocNote, limits::NOTE_MAX)?))
+    })?;
+    notes.sort_by_cached_key(|(note, _)| note.at.0);
+    Ok(notes)
+}
+
+pub(super) fn questions(
+    doc: &Node<'_>,
+    mons: &Mons<'_>,
+    scenario: &Scenario,
+) -> Result<WithSpec<Ask, QuestionSpec>, DocError> {
+    let mut reader = QuestionReader { mons, scenario, ids: Vec::new() };
+    let mut questions = list(doc, "ask", |node| reader.question(node))?;
+    questions.sort_by_cached_key(|(ask, _)| ask.at.0);
+    Ok(questions)
+}
+
+/// Separates items from their specs, and keeps the specs that are not empty.
+pub(super) fn split<T, S: Default + PartialEq, M: FromIterator<(usize, S)>>(pairs: WithSpec<T, S>) -> (Vec<T>, M) {
+    let (items, specs): (Vec<T>, Vec<S>) = pairs.into_iter().unzip();
+    (items, specs.into_iter().enumerate().filter(|(_, spec)| *spec != S::default()).collect())
+}
+
+/// Reads `FIELD_in`, the translations of `field`.
+pub(super) fn translations(
+    node: &Node<'_>,
+    field: &str,
+    what: Phrase,
+    longest: usize,
+) -> Result<Translations, DocError> {
+    let mut all = Translations::new();
+    let Some(texts) = node.get(&format!("{field}_in")) else {
+        return Ok(all);
+    };
+    node.need(field)?;
+    for entry in texts.fields()? {
+        let (tag, value) = (entry.name.as_str(), texts.need(&entry.name)?);
+        if !(2..=3).contains(&tag.len()) || !tag.bytes().all(|byte| byte.is_ascii_lowercase()) {
+            return Err(value.error(Phrase::DocLanguageTag.with("tag", tag)).at(entry.at));
+        }
+        if all.insert(tag.to_owned(), text(&value, what, longest)?).is_some() {
+            return Err(value.error(Phrase::DocTwice.with("name", tag)).at(entry.at));
+        }
+    }
+    Ok(all)
+}
+
+struct QuestionReader<'a> {
+    mons: &'a Mons<'a>,
+    scenario: &'a Scenario,
+    ids: Vec<String>,
+}
+
+impl QuestionReader<'_> {
+    fn question(&mut self, node: &Node<'_>) -> Result<(Ask, QuestionSpec), DocError> {
+        let fields = ["at_ms", "question", "answers", "id", "kind", "question_in"];
+        node.only(Phrase::DocQuestionField, &[&fields[..], &RULE_FIELDS].concat())?;
+        let (answers, specs) = split(list(node, "answers", |answer| self.answer(answer, node))?);
+        if answers.is_empty() {
+            return Err(node.error(Phrase::DocNoAnswers));
+        }
+        let at = time(node, "at_ms")?;
+        let ask = Ask { at, question: text(&node.need("question")?, Phrase::DocQuestion, limits::NOTE_MAX)?, answers };
+        let kind = node.get("kind").map(|kind| kind.word(Phrase::DocQuestionKind, &QuestionKind::NAMES));
+        let spec = QuestionSpec {
+            id: node.get("id").map(|id| self.id(&id)).transpose()?,
+            kind: kind.transpose()?.map(|index| QuestionKind::ALL[index]),
+            question: translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
+            rules: self.rules(node)?,
+            answers: specs,
+        };
+        self.check_kind(node, &ask, &spec)?;
+        Ok((ask, spec))
+    }
+
+    fn id(&mut self, node: &Node<'_>) -> Result<String, DocError> {
+        let id = node.text()?.to_owned();
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+        if id.len() > limits::NAME_MAX || !id.starts_with(char::is_alphanumeric) || !id.bytes().all(is_allowed) {
+            return Err(node.expected(Phrase::DocQuestionId));
+        }
+        if self.ids.contains(&id) {
+            return Err(node.error(Phrase::DocDuplicateId.with("id", id)));
+        }
+        self.ids.push(id.clone());
+        Ok(id)
+    }
+
+    fn answer(&self, node: &Node<'_>, question: &Node<'_>) -> Result<(Answer, AnswerSpec), DocError> {
+        node.only(Phrase::DocAnswerField, &["text", "right", "because", "text_in", "because_in", "script"])?;
+        let because = node.get("because").map(|node| text(&node, Phrase::DocNote, limits::NOTE_MAX));
+        let answer = Answer {
+            text: text(&node.need("text")?, Phrase::DocAnswer, limits::NOTE_MAX)?,
+            right: node.yes("right")?,
+            because: because.transpose()?,
+        };
+        let mut script = list(node, "script", |line| {
+            let at = time(line, "at_ms")?;
+            // The cluster that the question shows must not depend on its answer.
+            if at <= time(question, "at_ms")? {
+                return Err(line.need("at_ms")?.error(Phrase::DocAnswerTooEarly));
+            }
+            Ok(Scripted { at, action: self.action(line, &["at_ms"])?, by: By::Author })
+        })?;
+        script.sort_by_cached_key(|scripted| scripted.at.0);
+        let spec = AnswerSpec {
+            text: translations(node, "text", Phrase::DocAnswer, limits::NOTE_MAX)?,
+            because: translations(node, "because", Phrase::DocNote, limits::NOTE_MAX)?,
+            script,
+        };
+        Ok((answer, spec))
+    }
+
+    fn action(&self, node: &Node<'_>, around: &[&str]) -> Result<Action, DocError> {
+        refuse_action(node, self.scenario)?;
+        actions::read(node, self.mons, around)
+    }
+
+    fn rules(&self, node: &Node<'_>) -> Result<TaskRules, DocError> {
+        let known = actions::names();
+        let name = |item: &Node<'_>| {
+            let word = item.text()?;
+            known
+                .iter()
+                .copied()
+                .find(|name| *name == word)
+                .ok_or_else(|| item.unknown(Phrase::DocAction, word, &known))
+        };
+        let limit = node.get("limit").map(|limit| limit.whole(Phrase::DocActionLimit, 1, limits::SCRIPT_MAX as u64));
+        Ok(TaskRules {
+            forbid: list(node, "forbid", name)?,
+            only: list(node, "only", name)?,
+            limit: limit.transpose()?.map(|limit| limit as u32),
+            require: list(node, "require", |action| self.action(action, &[]))?,
+        })
+    }
+
+    fn check_kind(&self, node: &Node<'_>, ask: &Ask, spec: &QuestionSpec) -> Result<(), DocError> {
+        if spec.kind.unwrap_or_else(|| QuestionKind::infer(ask)) == QuestionKind::Choice {
+            let rule = RULE_FIELDS.iter().find_map(|name| Some((*name, node.get(name)?)));
+            return rule.map_or(Ok(()), |(name, rule)| Err(rule.error(Phrase::DocRuleOfChoice.with("name", name))));
+        }
+        let answers = node.need("answers")?;
+        let ([goal], Some(answer)) = (&ask.answers[..], answers.items()?.next()) else {
+            return Err(answers.error(Phrase::DocTaskAnswers));
+        };
+        if !goal.right {
+            return Err(answers.error(Phrase::DocTaskAnswers));
+        }
+        if let Some(script) = answer.get("script") {
+            return Err(script.error(Phrase::DocTaskScript));
+        }
+        // Released documents do not state a kind, and must stay readable. The player checks its own extra forms.
+        let is_player_form = ["outage", "unwritable", "branch any"].iter().any(|form| goal.text.starts_with(form));
+        if spec.kind.is_some() && !is_player_form {
+            read_conditions(&goal.text, self.scenario).map_err(|error| answer.error(error.said.clone()))?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,158 @@
+//! What a lesson adds to the notes and questions of a scenario: ids, kinds, translations, rules and actions.
+//!
+//! [`Note`](super::Note), [`Ask`] and [`Answer`](super::Answer) are released structs that programs construct, so these
+//! fields are kept beside them, by index. A map has no entry for an item that uses none of them.
+
+use std::collections::BTreeMap;
+
+use super::{Action, Ask, Scenario, Scripted};
+use crate::mon::named;
+use crate::text::Lang;
+
+/// A text in other languages, by language tag.
+pub type Translations = BTreeMap<String, String>;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LessonSpec {
+    pub title: Translations,
+    /// By index in [`Scenario::notes`].
+    pub notes: BTreeMap<usize, Translations>,
+    /// By index in [`Scenario::asks`].
+    pub questions: BTreeMap<usize, QuestionSpec>,
+}
+
+named! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum QuestionKind by name {
+        /// The learner chooses an answer.
+        Choice => "choice",
+        /// The learner acts until the only answer, a condition, holds.
+        Task => "task",
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct QuestionSpec {
+    /// Progress is stored under it, so the question can be reworded.
+    pub id: Option<String>,
+    /// `None`: inferred from the answers.
+    pub kind: Option<QuestionKind>,
+    pub question: Translations,
+    pub rules: TaskRules,
+    /// By index in [`Ask::answers`].
+    pub answers: BTreeMap<usize, AnswerSpec>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct AnswerSpec {
+    pub text: Translations,
+    pub because: Translations,
+    /// What the run does if this answer is chosen, in order of time. All of it is later than the question.
+    pub script: Vec<Scripted>,
+}
+
+/// Constraints on the actions that solve a task. Actions are named as by [`Action::name`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TaskRules {
+    pub forbid: Vec<&'static str>,
+    /// Empty: any action that is not forbidden.
+    pub only: Vec<&'static str>,
+    /// The most actions that may be used.
+    pub limit: Option<u32>,
+    /// Actions that must be among those used.
+    pub require: Vec<Action>,
+}
+
+impl QuestionKind {
+    /// The kind of a question that does not state one: a single right answer that looks like a condition is a task.
+    pub(super) fn infer(ask: &Ask) -> Self {
+        match &ask.answers[..] {
+            [only] if only.right && only.text.contains([' ', '_']) => Self::Task,
+            _ => Self::Choice,
+        }
+    }
+}
+
+impl LessonSpec {
+    pub(super) fn translations_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        let questions = self.questions.values_mut().flat_map(|question| {
+            let answers = question.answers.values_mut().flat_map(|answer| [&mut answer.text, &mut answer.because]);
+            answers.chain([&mut question.question])
+        });
+        self.notes.values_mut().chain(questions).chain([&mut self.title]).flat_map(BTreeMap::values_mut)
+    }
+
+    /// The actions of all answers and rules.
+    pub(super) fn actions(&self) -> impl Iterator<Item = &Action> {
+        self.questions.values().flat_map(|question| {
+            let scripts = question.answers.values().flat_map(|answer| &answer.script);
+            scripts.map(|scripted| &scripted.action).chain(&question.rules.require)
+        })
+    }
+
+    /// A copy for a saved run, whose script already contains the actions of the chosen answers.
+    pub(crate) fn without_answer_scripts(&self) -> Self {
+        let mut spec = self.clone();
+        for question in spec.questions.values_mut() {
+            question.answers.values_mut().for_each(|answer| answer.script.clear());
+            question.answers.retain(|_, answer| *answer != AnswerSpec::default());
+        }
+        spec.questions.retain(|_, question| *question != QuestionSpec::default());
+        spec
+    }
+}
+
+fn translation(translations: Option<&Translations>, lang: Lang) -> Option<&str> {
+    translations?.iter().find(|(tag, _)| Lang::from_tag(tag) == Some(lang)).map(|(_, text)| text.as_str())
+}
+
+/// Texts fall back to the wording in which they were written. An index that does not exist gives an empty text.
+#[doc(hidden)]
+impl Scenario {
+    pub fn title_in(&self, lang: Lang) -> &str {
+        translation(Some(&self.lesson.title), lang).unwrap_or_else(|| lang.told(&self.title))
+    }
+
+    pub fn note_in(&self, note: usize, lang: Lang) -> &str {
+        let written = || self.notes.get(note).map_or("", |note| lang.told(&note.text));
+        translation(self.lesson.notes.get(&note), lang).unwrap_or_else(written)
+    }
+
+    pub fn question_in(&self, ask: usize, lang: Lang) -> &str {
+        let written = || self.asks.get(ask).map_or("", |ask| &ask.question);
+        translation(self.question_spec(ask).map(|spec| &spec.question), lang).unwrap_or_else(written)
+    }
+
+    /// The label of an answer, if it has a translation.
+    pub(crate) fn answer_in(&self, ask: usize, answer: usize, lang: Lang) -> Option<&str> {
+        translation(self.answer_spec(ask, answer).map(|spec| &spec.text), lang)
+    }
+
+    pub fn because_in(&self, ask: usize, answer: usize, lang: Lang) -> Option<&str> {
+        let written = self.asks.get(ask)?.answers.get(answer)?.because.as_deref()?;
+        Some(translation(self.answer_spec(ask, answer).map(|spec| &spec.because), lang).unwrap_or(written))
+    }
+
+    pub fn question_id(&self, ask: usize) -> Option<&str> {
+        self.question_spec(ask)?.id.as_deref()
+    }
+
+    pub fn is_task(&self, ask: usize) -> bool {
+        let stated = self.question_spec(ask).and_then(|spec| spec.kind);
+        stated.or_else(|| self.asks.get(ask).map(QuestionKind::infer)) == Some(QuestionKind::Task)
+    }
+
+    pub(crate) fn question_spec(&self, ask: usize) -> Option<&QuestionSpec> {
+        self.lesson.questions.get(&ask)
+    }
+
+    fn answer_spec(&self, ask: usize, answer: usize) -> Option<&AnswerSpec> {
+        self.question_spec(ask)?.answers.get(&answer)
+    }
+
+    /// The actions of an answer. Without one, those of the first right answer, which a run plays by default.
+    pub(crate) fn answer_script(&self, ask: usize, answer: Option<usize>) -> &[Scripted] {
+        let answer = answer.or_else(|| self.asks.get(ask)?.answers.iter().position(|answer| answer.right));
+        answer.and_then(|answer| self.answer_spec(ask, answer)).map_or(&[], |spec| &spec.script)
+    }
+}
