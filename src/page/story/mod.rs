@@ -1,22 +1,64 @@
-//! The story: one note after the other, each for as long as its reader needs.
+//! Stories, lessons and the list of lessons. The logic is in `monscope_core::lesson`.
 
-use gloo_timers::callback::Timeout;
-use monscope_core::scenario::gallery;
-use monscope_core::view::note::reading_ms;
+mod content;
+mod course;
+mod cover;
+mod effects;
+mod footer;
+mod list;
+mod storage;
+
+use monscope_core::lesson::{Command, Lesson, Phase, answer_labels};
+use monscope_core::mon::MonId;
+use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::icon;
-use crate::page::stage::prose;
-use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::state::{Change, PageHandle, View, use_page};
+pub use course::translated_src;
+use course::{Placement, use_placement};
+pub use cover::TimelineCover;
+pub use list::Course;
 
 #[derive(PartialEq, Properties)]
 pub struct StoryProps {
-    /// Counts the times that something new is to be seen.
+    /// Changes whenever there is something new to show.
     pub shown: u32,
 }
 
-/// Is there a story on the stage, or one that somebody has left?
+/// Where the reader is in the story.
+#[derive(Clone, PartialEq)]
+struct Position {
+    phase: Phase,
+    /// `None` before the first step.
+    step: Option<usize>,
+    step_count: usize,
+    /// Whether the run is on its way to the next step.
+    advancing: bool,
+}
+
+impl Position {
+    fn of(page: &PageHandle) -> Self {
+        let playing = page.run.playing();
+        page.run.lesson(|lesson, player| Self {
+            phase: lesson.phase(player),
+            step: lesson.step_index(player),
+            step_count: lesson.steps().len(),
+            advancing: playing && !lesson.is_looping(),
+        })
+    }
+
+    const fn follows_script(&self) -> bool {
+        !matches!(self.phase, Phase::Task(..) | Phase::Left)
+    }
+
+    fn is_end(&self) -> bool {
+        self.step.map(|step| step + 1) == Some(self.step_count)
+            && matches!(self.phase, Phase::Note | Phase::Answered(_))
+    }
+}
+
+/// Whether the page shows a story or lesson, including one that the user has left by acting.
 pub fn is_there(page: &PageHandle) -> bool {
     page.run.asks() || page.run.waits_at_notes() && page.run.look(|player| player.steps().len() > 1)
 }
@@ -24,122 +66,104 @@ pub fn is_there(page: &PageHandle) -> bool {
 #[component]
 pub fn Story(_props: &StoryProps) -> Html {
     let page = &use_page();
-    let (told, count) = page.run.look(|player| (player.step_told(), player.steps().len()));
-    let note = prose::note(page).unwrap_or_default();
-    let place = told.unwrap_or_default();
-    let waits = page.run.tells_story() && !page.run.playing();
-    let is_last = place + 1 == count;
-    {
-        let run = page.run.clone();
-        let wait = reading_ms(&note);
-        let goes_on = waits && page.by_itself && !is_last;
-        use_effect_with((place, goes_on), move |(_, goes_on)| {
-            let timer = goes_on.then(|| Timeout::new(wait, move || run.set_playing(true)));
-            move || drop(timer)
-        });
-    }
-    if !page.run.tells_story() {
-        return left(page);
-    }
-    let step = |to: usize| page.on(move |page, _: MouseEvent| page.run.go_to_step(to));
-    let dot = |to: usize| {
-        let name = Phrase::StoryStep.with("n", to as u64 + 1).with("all", count as u64).text(page.lang);
-        let class = if to < place { "been" } else { "" };
-        html! {
-            <li><button type="button" {class} aria-label={name.clone()} title={name}
-                aria-current={(to == place).then_some("step")} onclick={step(to)}></button></li>
-        }
-    };
-    let back = page.lang.say(Phrase::StoryBack);
-    let go_on = page.on(|page, _: MouseEvent| page.run.go_on_with_story());
-    // What it says need not be true any more.
-    let is_past = page.run.playing() && place > 0;
-    let on = if page.run.playing() { Phrase::StorySkip } else { Phrase::StoryContinue };
-    let by_itself = page.press(Change::ByItself(!page.by_itself));
+    let (section, text) = (use_node_ref(), use_node_ref());
+    let position = Position::of(page);
+    let placement = use_placement(page);
+    effects::use_playback(page, &position);
+    effects::use_answer_events(page, &section);
+    effects::use_step_focus(page, &section, &position);
+    effects::use_scrolling(page, &text, &position);
+    let class =
+        classes!("story", page.run.asks().then_some("lesson"), (position.phase == Phase::Left).then_some("left"),);
     html! {
-        <section class="story" part="story" aria-label={page.lang.say(Phrase::StoryTitle)}>
-            <div class="steps-bar">
-                <ol>{ for (0..count).map(dot) }</ol>
-                <span class="dim">
-                    { Phrase::StoryPlace.with("n", place as u64 + 1).with("all", count as u64).text(page.lang) }
-                </span>
-            </div>
-            <p class={classes!("note", is_past.then_some("past"))} aria-live="polite">{ prose::view(page, &note) }</p>
-            if is_last {
-                { next(page) }
-            } else {
-                <div class="go-on">
-                    <button type="button" class="line icon-only" aria-label={back} title={back} disabled={place == 0}
-                        onclick={page.on(|page, _| page.run.step_of_story_back())}>{ icon::BACK.node() }</button>
-                    <button type="button" class="solid" onclick={go_on}>
-                        { page.lang.say(on) }</button>
-                    <label class="check"><input type="checkbox" checked={page.by_itself} onclick={by_itself} />
-                        { page.lang.say(Phrase::StoryByItself) }</label>
-                </div>
-            }
-
+        <section {class} part="story" aria-label={page.lang.say(Phrase::StoryTitle)} ref={section}>
+            { header(page, &position, placement.as_ref()) }
+            <div class="story-text" aria-live="polite" ref={text}>{ content::view(page, &position) }</div>
+            { footer::view(page, &position, placement.as_ref()) }
         </section>
     }
 }
 
-/// Two stories to go on with.
-fn next(page: &PageHandle) -> Html {
-    let Some(entry) = page.run.look(|player| player.built_in()) else {
-        return Html::default();
+fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>) -> Html {
+    let lang = page.lang;
+    let name = page.run.look(|player| title(player.scenario(), lang).to_owned());
+    let count = |phrase: Phrase, index: usize, all: usize| {
+        phrase.with("n", index as u64 + 1).with("all", all as u64).text(lang)
     };
-    let button = |slug: &&'static str| {
-        let entry = gallery::find(slug)?;
-        let open = page.on(move |page, _: MouseEvent| page.tell(entry));
-        Some(html! { <button type="button" class="line" onclick={open}>{ page.lang.told(entry.headline()) }</button> })
+    let (current, last_reachable) = (position.step.unwrap_or(0), page.run.lesson(|it, _| it.last_reachable()));
+    let dot = |step: usize| {
+        let name = count(Phrase::StoryStep, step, position.step_count);
+        html! {
+            <li>
+                <button type="button" class={(step < current).then_some("been")} aria-label={name.clone()} title={name}
+                    aria-current={(step == current).then_some("step")} disabled={step > last_reachable}
+                    onclick={on_click(page, Command::GoTo(step))}></button>
+            </li>
+        }
     };
+    let show_all = page.on(|page, _: MouseEvent| {
+        page.run.set_playing(false);
+        page.dispatch(Change::View(View::Lessons));
+    });
     html! {
-        <div class="next">
-            <p><b>{ page.lang.say(Phrase::StoryShort) }</b>{ " " }{ page.lang.told(entry.line) }</p>
-            <h3>{ page.lang.say(Phrase::StoryNext) }</h3>
-            { for entry.next.iter().filter_map(button) }
+        <div class="story-head">
+            <div class="story-title">
+                <b>{ name }</b>
+                if let Some(placement) = placement {
+                    <span>{ count(Phrase::LessonPlace, placement.index, placement.count) }</span>
+                }
+            </div>
+            if page.run.asks() && (placement.is_some() || course::built_in(lang).is_some()) {
+                <button type="button" class="text-button" onclick={show_all}>{ lang.say(Phrase::LessonAll) }</button>
+            }
+            if position.follows_script() {
+                <div class="steps-bar">
+                    <ol>{ for (0..position.step_count).map(dot) }</ol>
+                    <span>{ count(Phrase::StoryPlace, current, position.step_count) }</span>
+                </div>
+            }
         </div>
     }
 }
 
-/// What stands there once somebody has acted.
-fn left(page: &PageHandle) -> Html {
-    let back = page.on(|page, _: MouseEvent| {
-        page.run.return_to_story();
+fn send(page: &PageHandle, command: Command) {
+    if let (Command::Answer(answer), Phase::Question(ask)) = (command, page.run.lesson(Lesson::phase)) {
+        let mut progress = storage::load();
+        page.run.look(|player| progress.record(player.scenario(), page.run.src().as_deref(), ask, answer));
+        storage::save(&progress);
+    }
+    page.run.command(command);
+    if matches!(command, Command::StartTask(_) | Command::Return) {
+        // The selected monitor, event and tool belonged to the previous run.
         page.dispatch(Change::Loaded);
-    });
-    html! {
-        <section class="story left" part="story" aria-label={page.lang.say(Phrase::StoryTitle)}>
-            <p class="dim">{ page.lang.say(Phrase::StoryLeft) }</p>
-            <button type="button" class="line" onclick={back}>{ page.lang.say(Phrase::StoryReturn) }</button>
-        </section>
     }
 }
 
-/// The lessons of the course, with the learner's progress.
-#[component]
-pub fn Course() -> Html {
-    Html::default()
-}
-
-/// Hides the timeline from the playhead on while a question is open.
-#[component]
-pub fn TimelineCover(_props: &StoryProps) -> Html {
-    Html::default()
+fn on_click(page: &PageHandle, command: Command) -> Callback<MouseEvent> {
+    page.on(move |page, _| send(page, command))
 }
 
 /// Answers the open question with a monitor, if that is one of its answers.
-pub fn answer_with_monitor(_page: &PageHandle, _monitor: monscope_core::mon::MonId) {}
+pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
+    let Phase::Question(ask) = page.run.lesson(Lesson::phase) else { return };
+    let labels = page.run.look(|player| answer_labels(player.scenario(), ask, page.lang));
+    if let Some(answer) = labels.iter().position(|label| label.monitor == Some(monitor)) {
+        send(page, Command::Answer(answer));
+    }
+}
 
-/// Goes to the next step, as a clicker does. At an open question, it reveals the answer.
+/// Goes to the next step, as a clicker does. At an open question, it reveals the answer. At the end of a
+/// presentation, it opens the next lesson or story.
 pub fn next_step(page: &PageHandle) {
-    page.run.go_on_with_story();
+    if !page.presents || !Position::of(page).is_end() {
+        send(page, Command::Next);
+    } else if let Some(story) = content::related_stories(page).first() {
+        page.tell(story);
+    } else {
+        course::open_next(page);
+    }
 }
 
 pub fn previous_step(page: &PageHandle) {
-    page.run.step_of_story_back();
-}
-
-/// The URL of the same lesson in the language `tag`, if `src` is a lesson that has one.
-pub async fn translated_src(_src: &str, _tag: &str) -> Option<String> {
-    None
+    send(page, Command::Back);
 }

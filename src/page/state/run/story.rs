@@ -1,34 +1,64 @@
-//! The notes of a scenario as a story: time stops at each until its reader goes on.
+//! Connects the run to the state machine of its story or lesson.
 
+use std::cell::{Cell, RefCell};
+
+use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::mon::Time;
-use monscope_core::scenario::{By, Scripted};
+use monscope_core::player::Player;
 
 use super::{Inner, RunHandle};
 
 #[derive(Default)]
 pub(super) struct StoryState {
     /// Playback stops at each note after this instant; `None`: at none.
-    waits_at_notes: std::cell::Cell<Option<Time>>,
+    waits_at_notes: Cell<Option<Time>>,
+    /// Created on first use.
+    lesson: RefCell<Option<Lesson>>,
+    /// Set while the player is replaced by one of the same lesson.
+    restarting: Cell<bool>,
+    /// The time before the current frame was played.
+    frame_start: Cell<Time>,
 }
 
 impl RunHandle {
+    pub fn lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
+        self.0.look_at_lesson(look)
+    }
+
     /// Whether a question waits for its answer. The page then hides everything that could give it away.
     pub fn question_open(&self) -> bool {
-        false
+        self.0.question_open()
     }
 
     /// Whether any question is still unanswered.
     pub fn has_unanswered(&self) -> bool {
-        false
+        self.lesson(|lesson, _| lesson.has_unanswered())
     }
 
     /// Whether the learner is working on a task.
     pub fn task_open(&self) -> bool {
-        false
+        matches!(self.lesson(Lesson::phase), Phase::Task(..))
     }
 
-    /// The user or a program has applied an action.
-    pub(super) fn story_acted(&self) {}
+    /// Whether the scenario has questions. Playback then stops at each question and each note.
+    pub fn asks(&self) -> bool {
+        self.0.asks()
+    }
+
+    /// Whether the story is being followed. It is not once the user has acted, as its notes may no longer be true.
+    pub fn tells_story(&self) -> bool {
+        self.0.tells_story()
+    }
+
+    /// The instant of the current step of a story or lesson.
+    pub fn step_time(&self) -> Option<Time> {
+        let step = |lesson: &Lesson, player: &Player| match lesson.phase(player) {
+            Phase::Left => None,
+            Phase::Task(..) => lesson.steps().last().map(|step| step.at),
+            _ => lesson.step_index(player).map(|index| lesson.steps()[index].at),
+        };
+        self.lesson(step).filter(|_| self.0.has_story())
+    }
 
     /// Lets time stop at each note after this instant, or at none.
     pub fn set_waits_at_notes(&self, after: Option<Time>) {
@@ -39,87 +69,136 @@ impl RunHandle {
         self.0.notes_after().is_some()
     }
 
-    /// Does the author ask something? Then time stops at each question, and at the notes, which answer them.
-    pub fn asks(&self) -> bool {
-        self.0.asks()
-    }
-
-    /// Time goes on up to the first question from that instant on.
+    /// Skips the questions before `from`. Call this before seeking to a time that a URL names.
     pub fn ask_from(&self, from: Time) {
-        self.hands_on().ask_from(from);
+        drop(self.hands_on());
+        self.0.change_lesson(|lesson, player| lesson.skip_to(player, from));
     }
 
-    /// Is a story told? Not after somebody has acted: what the author says need not hold for what comes then.
-    pub fn tells_story(&self) -> bool {
-        self.0.tells_story()
-    }
-
-    /// To a step of the story; time stops there.
+    /// Pauses at a step, or at the first open question before it.
     pub fn go_to_step(&self, step: usize) {
-        if let Some(at) = self.look(|player| player.steps().nth(step)) {
-            self.set_playing(false);
+        self.command(Command::GoTo(step));
+    }
+
+    /// Returns to the story where the user left it. Undo brings their run back.
+    pub fn return_to_story(&self) {
+        self.command(Command::Return);
+    }
+
+    pub fn command(&self, command: Command) {
+        let playing = self.playing();
+        let Some(plan) = self.0.change_lesson(|lesson, player| lesson.handle(command, player, playing)) else { return };
+        if plan.restart {
+            let (scenario, src) = (self.look(|player| player.begun_anew(false)), self.src());
+            self.0.story.restarting.set(true);
+            // Only a run with the user's actions in it is worth an undo.
+            if self.look(Player::by_hand) > 0 {
+                self.replace(scenario)
+            } else {
+                self.load(scenario)
+            }
+            self.set_src(src);
+        }
+        if let Some(at) = plan.seek {
             self.go_to(at);
         }
+        self.set_playing(plan.play);
     }
 
-    /// On to the next note: plays up to it, or goes there at once when it plays already.
-    pub fn go_on_with_story(&self) {
-        let told = self.look(|player| player.step_told());
-        if self.playing() {
-            self.go_to_step(told.map_or(0, |told| told + 1));
-        } else {
+    pub fn take_answer_reports(&self) -> Vec<AnswerReport> {
+        self.0.change_lesson(|lesson, _| lesson.take_reports())
+    }
+
+    /// The user or a program has applied an action. If that left the story, the run shows what comes of it.
+    pub(super) fn story_acted(&self) {
+        if self.0.has_story() && self.look(Player::by_hand) == 1 {
             self.set_playing(true);
         }
-    }
-
-    pub fn step_of_story_back(&self) {
-        let told = self.look(|player| player.step_told());
-        self.go_to_step(told.unwrap_or_default().saturating_sub(1));
-    }
-
-    /// The story again, where somebody left it by acting; their run can be had back.
-    pub fn return_to_story(&self) {
-        let (story, left_at) = self.look(|player| {
-            let by_hand = |done: &&Scripted| done.by == By::User;
-            let first = player.script().iter().find(by_hand);
-            (player.begun_anew(false), first.map_or(player.now(), |deed| deed.at))
-        });
-        let src = self.src();
-        self.replace(story);
-        self.set_src(src);
-        self.go_to(left_at);
     }
 }
 
 impl Inner {
-    /// Another scenario was loaded.
-    pub(super) fn story_loaded(&self) {}
+    fn look_at_lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
+        let player = self.player.borrow();
+        if let Some(lesson) = &*self.story.lesson.borrow() {
+            return look(lesson, &player);
+        }
+        look(&Lesson::new(player.scenario()), &player)
+    }
 
-    /// Playback is about to start or stop.
-    pub(super) fn story_playing(&self, _playing: bool) {}
+    fn change_lesson<T>(&self, change: impl FnOnce(&mut Lesson, &mut Player) -> T) -> T {
+        let (mut lesson, mut player) = (self.story.lesson.borrow_mut(), self.player.borrow_mut());
+        change(lesson.get_or_insert_with(|| Lesson::new(player.scenario())), &mut player)
+    }
+
+    /// Another scenario was loaded.
+    pub(super) fn story_loaded(&self) {
+        if !self.story.restarting.take() {
+            self.story.lesson.take();
+        }
+        self.change_lesson(Lesson::attach);
+    }
+
+    /// Playback is about to start or stop. A lesson begins paused at its first step.
+    pub(super) fn story_playing(&self, playing: bool) {
+        if !playing || !self.asks() || !self.tells_story() {
+            return;
+        }
+        self.change_lesson(|lesson, player| {
+            if let Some(first) = lesson.steps().first().filter(|_| lesson.step_index(player).is_none()) {
+                player.seek(first.at);
+                self.playback.playing.set(false);
+            }
+        });
+    }
 
     /// The page is about to be redrawn.
-    pub(super) fn sync_story(&self) {}
+    pub(super) fn sync_story(&self) {
+        self.change_lesson(Lesson::sync);
+        if self.question_open() {
+            self.playback.playing.set(false);
+        }
+    }
 
     /// The section to repeat now.
     pub(super) fn loop_section(&self) -> Option<(Time, Time)> {
-        self.section.get()
+        let (section, player) = (self.section.get(), self.player.borrow());
+        let mut authored = player.scenario().loops.iter().map(|section| (section.from, section.to));
+        let is_authored = authored.clone().any(|own| Some(own) == section);
+        if self.has_story() {
+            return self.look_at_lesson(|lesson, _| lesson.active_loop()).or(section.filter(|_| !is_authored));
+        }
+        if !is_authored {
+            return section;
+        }
+        // Seeking past an author's loop leaves it.
+        let ahead = authored.find(|(from, to)| from < to && self.story.frame_start.get() < *to);
+        self.section.set(ahead.or(section));
+        ahead
     }
 
     /// Where playback has to stop next. Called before each frame.
     pub(super) fn next_story_stop(&self) -> Option<Time> {
-        let after = self.notes_after().filter(|_| self.tells_story())?;
-        self.player.borrow_mut().wait_at_next_note(after)
+        self.story.frame_start.set(self.player.borrow().now());
+        let after = self.notes_after().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));
+        self.change_lesson(|lesson, player| lesson.arm_next_stop(player, after))
     }
 
-    pub(super) fn tells_story(&self) -> bool {
-        let player = self.player.borrow();
-        let has_steps = player.steps().len() > 1 || self.asks();
-        self.notes_after().is_some() && has_steps && player.by_hand() == 0
+    fn question_open(&self) -> bool {
+        self.asks() && matches!(self.look_at_lesson(Lesson::phase), Phase::Question(_))
     }
 
-    pub(super) fn notes_after(&self) -> Option<Time> {
-        self.story.waits_at_notes.get().or_else(|| self.asks().then_some(Time::ZERO))
+    /// Whether the page shows the story, be it followed or left.
+    fn has_story(&self) -> bool {
+        self.asks() || self.notes_after().is_some() && self.player.borrow().steps().len() > 1
+    }
+
+    fn tells_story(&self) -> bool {
+        self.has_story() && !matches!(self.look_at_lesson(Lesson::phase), Phase::Left | Phase::Task(..))
+    }
+
+    fn notes_after(&self) -> Option<Time> {
+        if self.asks() { Some(Time::ZERO) } else { self.story.waits_at_notes.get() }
     }
 
     fn asks(&self) -> bool {

@@ -1,0 +1,202 @@
+//! The scrolling part of the story: the note, question, verdicts or task.
+
+use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Verdict, answer_labels};
+use monscope_core::scenario::gallery::{self, Entry};
+use monscope_core::view::wording::Phrase;
+use yew::prelude::*;
+
+use super::{Position, on_click};
+use crate::page::stage::prose;
+use crate::page::state::PageHandle;
+
+/// Answers of up to this many bytes are arranged in a grid.
+const SHORT_ANSWER_BYTES: usize = 16;
+
+pub(super) fn view(page: &PageHandle, position: &Position) -> Html {
+    match &position.phase {
+        Phase::Note => note(page, position),
+        Phase::Question(ask) => question(page, *ask),
+        Phase::Answered(ask) => answered(page, position, *ask),
+        Phase::Task(ask, status) => task(page, *ask, status),
+        Phase::Left => html! { <p>{ page.lang.say(Phrase::StoryLeft) }</p> },
+    }
+}
+
+/// The note of the current step, if it has one.
+pub(super) fn note_text(page: &PageHandle) -> Option<String> {
+    page.run.lesson(|lesson, player| {
+        let note = lesson.steps()[lesson.step_index(player)?].note?;
+        Some(player.scenario().note_in(note, page.lang).to_owned())
+    })
+}
+
+/// The stories that the gallery suggests after this one.
+pub(super) fn related_stories(page: &PageHandle) -> Vec<&'static Entry> {
+    let entry = page.run.look(|player| player.built_in());
+    entry.iter().flat_map(|entry| entry.next.iter()).filter_map(|slug| gallery::find(slug)).collect()
+}
+
+fn note(page: &PageHandle, position: &Position) -> Html {
+    let title = || page.run.look(|player| player.scenario().title_in(page.lang).to_owned());
+    let text = note_text(page).unwrap_or_else(title);
+    // While the run plays on, the note may no longer be true.
+    let is_past = position.advancing && position.step > Some(0);
+    let is_takeaway = position.is_end() && !tasks(page).is_empty() && page.run.lesson(Lesson::due_questions).is_empty();
+    html! {
+        <>
+            { verdicts(page) }
+            if is_takeaway {
+                <h2 class="story-label">{ page.lang.say(Phrase::LessonTakeaway) }</h2>
+            }
+            <p class={classes!("note", is_past.then_some("past"))}>{ prose::view(page, &text) }</p>
+            { ending(page, position) }
+        </>
+    }
+}
+
+fn heading(page: &PageHandle, ask: usize) -> Html {
+    let text = page.run.look(|player| player.scenario().question_in(ask, page.lang).to_owned());
+    html! { <h2 class="question" tabindex="-1">{ prose::view(page, &text) }</h2> }
+}
+
+fn question(page: &PageHandle, ask: usize) -> Html {
+    let labels = page.run.look(|player| answer_labels(player.scenario(), ask, page.lang));
+    let is_short = labels.iter().all(|label| label.range.is_some() || label.text.len() <= SHORT_ANSWER_BYTES);
+    let hint = match labels.iter().any(|label| label.monitor.is_some()) {
+        _ if page.presents => Some(Phrase::QuestionHands),
+        true => Some(Phrase::QuestionPickMonitor),
+        false => None,
+    };
+    let scene = page.run.scene();
+    let answer = |(index, label): (usize, &AnswerLabel)| {
+        let rank = label.monitor.and_then(|mon| scene.mon(mon)?.rank);
+        html! {
+            // Keyed, so that the focus does not stay on an answer when the next question follows at once.
+            <li key={format!("{ask}.{index}")}>
+                <button type="button" class="line" onclick={on_click(page, Command::Answer(index))}>
+                    if let Some(rank) = rank {
+                        <small aria-hidden="true">{ rank.0 }</small>
+                    }
+                    <b>{ label.text.clone() }</b>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            { verdicts(page) }
+            if let Some(text) = note_text(page) {
+                <p class="lead">{ prose::view(page, &text) }</p>
+            }
+            { heading(page, ask) }
+            if let Some(hint) = hint {
+                <p class="story-hint">{ page.lang.say(hint) }</p>
+            }
+            <ul class={classes!("answers", is_short.then_some("short"))}>
+                { for labels.iter().enumerate().map(answer) }
+            </ul>
+        </>
+    }
+}
+
+fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
+    let status = page.run.lesson(|lesson, player| {
+        let labels = answer_labels(player.scenario(), ask, page.lang);
+        let status = match lesson.chosen(ask) {
+            Some(answer) => Phrase::QuestionAnswered.with("answer", &labels[answer].text),
+            None => Phrase::QuestionWatch.into(),
+        };
+        lesson.due_questions(player).is_empty().then(|| status.text(page.lang))
+    });
+    html! {
+        <>
+            if let Some(text) = note_text(page).filter(|_| !position.advancing) {
+                <p class="lead">{ prose::view(page, &text) }</p>
+            }
+            { heading(page, ask) }
+            if let Some(status) = status {
+                <p>{ status }</p>
+            }
+            { verdicts(page) }
+            { ending(page, position) }
+        </>
+    }
+}
+
+fn verdicts(page: &PageHandle) -> Html {
+    let verdicts: Vec<Verdict> = page.run.lesson(|lesson, player| {
+        let verdict = |ask| Verdict::new(player.scenario(), ask, lesson.chosen(ask), page.lang);
+        lesson.due_questions(player).into_iter().map(verdict).collect()
+    });
+    let view = |verdict: Verdict| {
+        html! {
+            <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
+                <p><b>{ verdict.summary }</b></p>
+                { for verdict.explanations.iter().map(|text| html! { <p>{ prose::view(page, text) }</p> }) }
+            </div>
+        }
+    };
+    verdicts.into_iter().map(view).collect()
+}
+
+fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
+    page.run.look(|player| {
+        let scenario = player.scenario();
+        let tasks = (0..scenario.asks.len()).filter(|ask| scenario.is_task(*ask));
+        tasks.map(|ask| (ask, scenario.question_in(ask, page.lang).replace('`', ""))).collect()
+    })
+}
+
+/// What the last step offers besides its primary button.
+fn ending(page: &PageHandle, position: &Position) -> Html {
+    if !position.is_end() {
+        return Html::default();
+    }
+    let tasks = tasks(page);
+    let task = |(ask, text): (usize, String)| {
+        html! {
+            <li>
+                <button type="button" class="line" onclick={on_click(page, Command::StartTask(ask))}>
+                    <span>{ text }</span>{ " " }<b>{ page.lang.say(Phrase::TaskStart) }</b>
+                </button>
+            </li>
+        }
+    };
+    let related = |entry: &'static Entry| {
+        html! {
+            <button type="button" class="text-button related" onclick={page.on(move |page, _| page.tell(entry))}>
+                { Phrase::StoryAlso.with("title", page.lang.told(entry.headline())).text(page.lang) }
+            </button>
+        }
+    };
+    html! {
+        <>
+            if !tasks.is_empty() {
+                <div class="tasks">
+                    <h2 class="story-label">{ page.lang.say(Phrase::TaskList) }</h2>
+                    <ul>{ for tasks.into_iter().map(task) }</ul>
+                </div>
+            }
+            { for related_stories(page).into_iter().skip(1).map(related) }
+        </>
+    }
+}
+
+fn task(page: &PageHandle, ask: usize, status: &TaskStatus) -> Html {
+    let lang = page.lang;
+    let hint = page.run.look(|player| player.scenario().because_in(ask, 0, lang).map(str::to_owned));
+    let status = match status {
+        TaskStatus::Open => html! { <p>{ lang.say(Phrase::TaskHelp) }</p> },
+        TaskStatus::Solved => html! { <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b></p> },
+        TaskStatus::Failed(reason) => html! { <p class="outcome-box">{ prose::view(page, &reason.text(lang)) }</p> },
+    };
+    html! {
+        <>
+            { heading(page, ask) }
+            { status }
+            if let Some(hint) = hint {
+                <details><summary>{ lang.say(Phrase::TaskHint) }</summary><p>{ prose::view(page, &hint) }</p></details>
+            }
+        </>
+    }
+}

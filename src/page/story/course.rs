@@ -1,0 +1,135 @@
+//! Finds and fetches the lessons of a course.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use monscope_core::lesson::{LessonPath, lesson_names};
+use monscope_core::scenario::{Scenario, read};
+use monscope_core::view::wording::{Lang, Phrase};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Url, window};
+use yew::prelude::*;
+
+use crate::page::browser::{fetch_text, scripts};
+use crate::page::state::PageHandle;
+
+/// The place of the open lesson in its course.
+#[derive(Clone, PartialEq)]
+pub(super) struct Placement {
+    pub(super) index: usize,
+    pub(super) count: usize,
+    pub(super) next_title: Option<String>,
+}
+
+/// Runs `load` whenever `key` changes. Returns `None` until the result for the current key has arrived.
+#[hook]
+pub(super) fn use_loaded<K, T, F>(key: K, load: fn(K) -> F) -> Option<T>
+where
+    K: Clone + PartialEq + 'static,
+    T: Clone + 'static,
+    F: Future<Output = T> + 'static,
+{
+    let loaded = use_state(|| None::<(K, T)>);
+    let setter = loaded.setter();
+    use_effect_with(key.clone(), move |key| {
+        let (key, is_current) = (key.clone(), Rc::new(Cell::new(true)));
+        let is_wanted = is_current.clone();
+        spawn_local(async move {
+            let value = load(key.clone()).await;
+            if is_wanted.get() {
+                setter.set(Some((key, value)));
+            }
+        });
+        move || is_current.set(false)
+    });
+    loaded.as_ref().filter(|(loaded_key, _)| *loaded_key == key).map(|(_, value)| value.clone())
+}
+
+#[hook]
+pub(super) fn use_placement(page: &PageHandle) -> Option<Placement> {
+    use_loaded((current(page), page.lang), placement).flatten()
+}
+
+async fn placement((path, lang): (Option<LessonPath>, Lang)) -> Option<Placement> {
+    let path = path?;
+    let lessons = fetch_index(&path).await.ok()?;
+    let index = lessons.iter().position(|lesson| *lesson == path)?;
+    let next_title = match lessons.get(index + 1) {
+        // If the lesson cannot be loaded, the button reports why.
+        Some(next) => Some(lesson_title(next, fetch_lesson(next, lang).await.ok().as_ref(), lang)),
+        None => None,
+    };
+    Some(Placement { index, count: lessons.len(), next_title })
+}
+
+pub(super) fn lesson_title(path: &LessonPath, scenario: Option<&Scenario>, lang: Lang) -> String {
+    scenario.map(|scenario| scenario.title_in(lang)).filter(|title| !title.is_empty()).unwrap_or(&path.name).to_owned()
+}
+
+pub(super) fn current(page: &PageHandle) -> Option<LessonPath> {
+    LessonPath::parse(&page.run.src()?)
+}
+
+/// The URL of the page's own files. `None` if a bundler has renamed them, and left out the course.
+fn site_folder() -> Option<String> {
+    const FILE: &str = "monscope.sheet.txt";
+    scripts::address(FILE).strip_suffix(FILE).map(str::to_owned)
+}
+
+fn absolute(url: &str) -> Option<String> {
+    let base = window()?.document()?.base_uri().ok()??;
+    Some(Url::new_with_base(url, &base).ok()?.href())
+}
+
+/// The built-in course, as a path without a lesson name. It is relative to the document where possible.
+pub(super) fn built_in(lang: Lang) -> Option<LessonPath> {
+    let (folder, document) = (site_folder()?, absolute("./").unwrap_or_default());
+    let course = format!("{}course/", folder.strip_prefix(&document).unwrap_or(&folder));
+    Some(LessonPath { course, name: String::new(), language: lang.tag().to_owned() })
+}
+
+/// The URL of the standalone page with this lesson.
+pub(super) fn page_url(lesson: &LessonPath, lang: Lang) -> Option<String> {
+    let (folder, src) = (site_folder()?, absolute(&lesson.url())?);
+    let src = String::from(js_sys::encode_uri_component(src.strip_prefix(&folder).unwrap_or(&src)));
+    Some(format!("{folder}index.html#src={}&lang={}", src.replace("%2F", "/"), lang.tag()))
+}
+
+/// The lessons of the course that `path` belongs to.
+pub(super) async fn fetch_index(path: &LessonPath) -> Result<Vec<LessonPath>, String> {
+    let index = fetch_text(&path.index_url()).await?;
+    Ok(lesson_names(&index).iter().map(|name| path.sibling(name)).collect())
+}
+
+pub(super) async fn fetch_lesson(path: &LessonPath, lang: Lang) -> Result<Scenario, String> {
+    let url = path.url();
+    read(&fetch_text(&url).await?).map_err(|error| format!("{url}: {}", error.text(lang)))
+}
+
+/// Fetches and opens a lesson, or reports why that failed. Another run that is opened meanwhile takes precedence.
+pub(super) async fn open(page: PageHandle, path: LessonPath) {
+    let loads = page.run.revision().loads;
+    match fetch_lesson(&path, page.lang).await {
+        _ if page.run.revision().loads != loads => {}
+        Ok(scenario) => page.open_fetched(scenario, &path.url()),
+        Err(error) => page.notify(true, Phrase::CourseFailed.with("error", error).line(page.lang)),
+    }
+}
+
+/// Opens the lesson after the current one, if there is one.
+pub(super) fn open_next(page: &PageHandle) {
+    let (page, Some(path)) = (page.clone(), current(page)) else { return };
+    spawn_local(async move {
+        let lessons = fetch_index(&path).await.unwrap_or_default();
+        let next = lessons.into_iter().skip_while(|lesson| *lesson != path).nth(1);
+        if let Some(next) = next.filter(|_| current(&page).as_ref() == Some(&path)) {
+            open(page, next).await;
+        }
+    });
+}
+
+/// The URL of the same lesson in the language `tag`, if `src` is a lesson that has one.
+pub async fn translated_src(src: &str, tag: &str) -> Option<String> {
+    let url = LessonPath { language: tag.to_owned(), ..LessonPath::parse(src)? }.url();
+    fetch_text(&url).await.ok().map(|_| url)
+}

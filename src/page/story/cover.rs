@@ -1,0 +1,60 @@
+//! Hides the future in the timeline while a question is open.
+
+use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, answer_labels};
+use monscope_core::view::wording::Phrase;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::{StoryProps, on_click};
+use crate::page::browser::{listen, use_element};
+use crate::page::state::use_page;
+
+/// Covers the lanes from the playhead on. Answers that are time ranges can be clicked there.
+#[component]
+pub fn TimelineCover(_props: &StoryProps) -> Html {
+    let page = &use_page();
+    let cover = use_node_ref();
+    let labels = match page.run.lesson(Lesson::phase) {
+        Phase::Question(ask) => page.run.look(|player| answer_labels(player.scenario(), ask, page.lang)),
+        _ => Vec::new(),
+    };
+    use_element(&cover, labels.clone(), {
+        let labels = labels.clone();
+        move |cover: Element| {
+            place_ranges(&cover, &labels);
+            // The timeline below would seek.
+            listen(&cover, &["pointerdown", "pointermove", "pointerup"], Event::stop_propagation)
+        }
+    });
+    if labels.is_empty() {
+        return Html::default();
+    }
+    let range = |(index, label): (usize, &AnswerLabel)| {
+        let text = label.range_text(page.lang)?;
+        // The story has the same buttons for keyboards and screen readers.
+        Some(html! { <span class="range" onclick={on_click(page, Command::Answer(index))}>{ text }</span> })
+    };
+    let has_ranges = labels.iter().any(|label| label.range.is_some());
+    html! {
+        <div class={classes!("unseen", has_ranges.then_some("ranges"))} aria-hidden="true" ref={cover}>
+            { for labels.iter().enumerate().filter_map(range) }
+            <span class="unseen-label">{ page.lang.say(Phrase::QuestionHidden) }</span>
+        </div>
+    }
+}
+
+/// Draws the ranges to a scale of their own: the timeline's scale could reveal the answer.
+fn place_ranges(cover: &Element, labels: &[AnswerLabel]) {
+    const USED_PERCENT: f64 = 94.0;
+    let ranges = labels.iter().filter_map(|label| label.range);
+    let end = ranges.clone().map(|(_, to)| to.0).max().unwrap_or(0).max(1);
+    let percent = |micros: u64| format!("{:.1}%", micros as f64 / end as f64 * USED_PERCENT);
+    let elements = std::iter::successors(cover.first_element_child(), Element::next_element_sibling);
+    for ((from, to), element) in ranges.zip(elements) {
+        // Through the object model, which a strict security policy allows.
+        let style = element.unchecked_into::<HtmlElement>().style();
+        let _ = style.set_property("left", &percent(from.0));
+        let _ = style.set_property("width", &percent(to.0.saturating_sub(from.0)));
+    }
+}

@@ -1,0 +1,110 @@
+//! What the story does besides rendering: timers, the element's event, focus and scrolling.
+
+use gloo_timers::callback::Timeout;
+use monscope_core::lesson::{Command, Lesson, Phase};
+use monscope_core::view::note::reading_ms;
+use wasm_bindgen::JsCast;
+use web_sys::{CustomEvent, CustomEventInit, Element, ShadowRoot};
+use yew::prelude::*;
+
+use super::{Position, content};
+use crate::page::browser::{SizeWatch, prefers_less_motion, to_js, use_element};
+use crate::page::state::PageHandle;
+use crate::page::widgets::focus;
+
+/// How long a lesson plays before it skips to the next step. Some runs take minutes.
+const MAX_WATCH_MS: u32 = 15_000;
+
+/// Starts a lesson at its first step, starts loops, and advances when the reader need not press anything.
+#[hook]
+pub(super) fn use_playback(page: &PageHandle, position: &Position) {
+    let is_lesson = page.run.asks();
+    let has_next = matches!(position.phase, Phase::Note | Phase::Answered(_)) && !position.is_end();
+    let has_loop = || page.run.lesson(Lesson::pending_loop).is_some() && !prefers_less_motion();
+    let at_once = match position.step {
+        _ if page.run.journey().is_some() || !position.follows_script() => None,
+        None if is_lesson => Some(Command::GoTo(0)),
+        _ => (!position.advancing && has_loop()).then_some(Command::Loop),
+    };
+    let delay_ms = match (is_lesson, position.advancing) {
+        _ if !has_next => None,
+        // A presenter decides when the class has seen enough.
+        (true, true) if !page.presents => Some(MAX_WATCH_MS),
+        (false, false) if page.by_itself => Some(reading_ms(&content::note_text(page).unwrap_or_default())),
+        _ => None,
+    };
+    let (run, loads) = (page.run.clone(), page.run.revision().loads);
+    use_effect_with((at_once, loads), {
+        let run = run.clone();
+        move |(command, _)| command.iter().for_each(|command| run.command(*command))
+    });
+    use_effect_with((delay_ms, position.step, loads), move |(delay_ms, ..)| {
+        let timer = delay_ms.map(|delay_ms| Timeout::new(delay_ms, move || run.command(Command::Next)));
+        move || drop(timer)
+    });
+}
+
+pub(super) fn shadow_root(element: &Element) -> Option<ShadowRoot> {
+    element.get_root_node().dyn_into().ok()
+}
+
+/// Dispatches `monscope-answer` on the element for each answer and solved task.
+#[hook]
+pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
+    let (run, section) = (page.run.clone(), section.clone());
+    use_effect(move || {
+        for report in run.take_answer_reports() {
+            let init = CustomEventInit::new();
+            init.set_bubbles(true);
+            init.set_composed(true);
+            init.set_detail(&to_js(&report));
+            let event = CustomEvent::new_with_event_init_dict("monscope-answer", &init).ok();
+            let root = section.cast::<Element>().as_ref().and_then(shadow_root);
+            if let Some((root, event)) = root.zip(event) {
+                // It fails only for an event that is already being dispatched.
+                let _ = root.host().dispatch_event(&event);
+            }
+        }
+    });
+}
+
+/// Whether a usable control inside `container` has the focus.
+pub(super) fn has_focus(container: &Element) -> bool {
+    let active = shadow_root(container).and_then(|root| root.active_element());
+    active.is_some_and(|active| container.contains(Some(&active)) && !active.matches(":disabled").unwrap_or(false))
+}
+
+/// Focuses the primary button of the story in `container`, or else the open question. Not an answer: a key that is
+/// pressed once too often would choose it.
+pub(super) fn focus_story(container: &Element) {
+    let find = |selector| container.query_selector(selector).ok().flatten();
+    focus(find(".story .primary.solid").or_else(|| find(".story .question")));
+}
+
+/// Passes the focus on when the control that has it goes away with its step.
+#[hook]
+pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &Position) {
+    let had_focus = use_mut_ref(|| false);
+    let step = (position.clone(), page.run.revision().loads);
+    // This runs before the document is updated.
+    use_memo(step.clone(), |_| *had_focus.borrow_mut() |= section.cast().as_ref().is_some_and(has_focus));
+    use_element(section, step, move |section: Element| {
+        if had_focus.take() && !has_focus(&section) {
+            focus_story(&section);
+        }
+    });
+}
+
+/// Shows each step from its top, and lets the keyboard scroll a text that overflows.
+#[hook]
+pub(super) fn use_scrolling(page: &PageHandle, text: &NodeRef, position: &Position) {
+    let step = (position.step, position.phase.clone(), page.run.revision().loads);
+    use_element(text, step, |text: Element| {
+        text.set_scroll_top(0);
+        let watched = text.clone();
+        SizeWatch::new(&watched, move || {
+            let overflows = text.scroll_height() > text.client_height();
+            let _ = if overflows { text.set_attribute("tabindex", "0") } else { text.remove_attribute("tabindex") };
+        })
+    });
+}

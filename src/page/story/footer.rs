@@ -1,0 +1,87 @@
+//! The row of buttons at the bottom of the story. The primary button is one element that never moves.
+
+use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus};
+use monscope_core::view::wording::{Phrase, Said};
+use yew::prelude::*;
+
+use super::course::{self, Placement};
+use super::{Position, content, on_click};
+use crate::page::browser::icon;
+use crate::page::state::{Change, PageHandle, View};
+
+pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Placement>) -> Html {
+    let lang = page.lang;
+    let back = lang.say(Phrase::StoryBack);
+    let primary = match primary(page, position, placement) {
+        Some((label, onclick)) => {
+            let is_pending = matches!(&position.phase, Phase::Task(_, status) if *status != TaskStatus::Solved);
+            let class = classes!("primary", if is_pending { "line" } else { "solid" });
+            html! { <button type="button" {class} {onclick}><span>{ label.text(lang) }</span></button> }
+        }
+        // No button here: a late click on Skip ahead must not give the answer away.
+        None => html! { <span class="story-hint">{ lang.say(Phrase::QuestionNoPenalty) }</span> },
+    };
+    html! {
+        <div class="story-foot">
+            if position.follows_script() {
+                <button type="button" class="line icon-only" aria-label={back} title={back}
+                    disabled={position.step.unwrap_or(0) == 0} onclick={on_click(page, Command::Back)}>
+                    { icon::BACK.node() }
+                </button>
+            }
+            { primary }
+            { secondary(page, position) }
+        </div>
+    }
+}
+
+fn primary(page: &PageHandle, at: &Position, placement: Option<&Placement>) -> Option<(Said, Callback<MouseEvent>)> {
+    let (phrase, command) = match at.phase {
+        Phase::Left => (Phrase::StoryReturn, Command::Return),
+        Phase::Task(..) => (Phrase::TaskLeave, Command::Return),
+        Phase::Question(_) if page.presents => (Phrase::QuestionReveal, Command::Next),
+        Phase::Question(_) => return None,
+        _ if at.is_end() => return Some(sequel(page, placement)),
+        _ if at.advancing => (Phrase::StorySkip, Command::Next),
+        _ => (Phrase::StoryContinue, Command::Next),
+    };
+    Some((phrase.into(), on_click(page, command)))
+}
+
+/// Where the last step leads.
+fn sequel(page: &PageHandle, placement: Option<&Placement>) -> (Said, Callback<MouseEvent>) {
+    if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
+        (Phrase::LessonNext.with("title", title), page.on(|page, _| course::open_next(page)))
+    } else if let Some(entry) = content::related_stories(page).first().copied() {
+        let label = Phrase::StoryNextTitle.with("title", page.lang.told(entry.headline()));
+        (label, page.on(move |page, _| page.tell(entry)))
+    } else if page.parts.bar() && !page.presents {
+        (Phrase::StoryBrowse.into(), page.press(Change::View(View::Stories)))
+    } else {
+        (Phrase::StoryRestart.into(), on_click(page, Command::GoTo(0)))
+    }
+}
+
+fn secondary(page: &PageHandle, position: &Position) -> Html {
+    let button = |phrase: Phrase, command: Command| {
+        let onclick = on_click(page, command);
+        // Keyed, so that a focused button does not turn into another one.
+        html! { <button key={page.lang.say(phrase)} type="button" class="text-button" {onclick}>
+            { page.lang.say(phrase) }
+        </button> }
+    };
+    match position.phase {
+        Phase::Task(ask, _) => button(Phrase::TaskRetry, Command::StartTask(ask)),
+        Phase::Question(_) if !page.presents => button(Phrase::QuestionSkip, Command::Next),
+        Phase::Note if !position.advancing && !page.run.lesson(Lesson::due_questions).is_empty() => {
+            button(Phrase::LessonReplay, Command::Replay)
+        }
+        Phase::Note if !page.run.asks() && !position.is_end() => html! {
+            <label class="check">
+                <input type="checkbox" checked={page.by_itself} onclick={page.press(Change::ByItself(!page.by_itself))} />
+                { page.lang.say(Phrase::StoryByItself) }
+            </label>
+        },
+        _ => Html::default(),
+    }
+}
