@@ -60,11 +60,6 @@ fn write_gallery(gallery: &Path, site: &Path) -> Result<()> {
 
 /// Writes the catalogs that only scripts read. The others are compiled into the wasm.
 fn write_languages(sources: &Sources, site: &Path) -> Result<()> {
-    for (name, path) in list_files(&sources.core.join("text"))? {
-        if name.starts_with("questions.") {
-            copy_file(&path, &site.join(name))?;
-        }
-    }
     let mut languages = BTreeMap::<String, String>::new();
     for (name, path) in list_files(&sources.page.join("www/languages"))? {
         if let Some((tag, _)) = name.split_once('/') {

@@ -1,12 +1,6 @@
 // Catalogs of the texts that only scripts display. All other texts are compiled into the wasm.
 import { languageOf } from "./telling.js";
 
-/** Texts around a question, and on the button that starts a cluster. */
-const QUESTIONS = {
-  en: new URL("questions.en.txt", import.meta.url),
-  zh: new URL("questions.zh.txt", import.meta.url),
-};
-
 /** Translations for the standalone page and for start-up errors. Their English texts are where they are used. */
 const WORDS = {
   zh: new URL("words.zh.txt", import.meta.url),
@@ -26,8 +20,7 @@ async function load(url) {
   return cache.get(url);
 }
 
-/** The texts around a question, in the language of `element`. @param {Element} element */
-export const short = (element) => load(QUESTIONS[languageOf(element)] ?? QUESTIONS.en);
+
 
 /**
  * The translations for the language of `element`. Empty for English, or if they cannot be fetched.
@@ -39,12 +32,10 @@ export async function translations(element) {
   return url ? load(url).catch(() => ({})) : {};
 }
 
-/** Translates the standalone page around `host`, by the ids in `data-text` and `data-label`. @param {Element} host */
+/** Translates the standalone page around `host`, by the ids in `data-text` . @param {Element} host */
 export async function translatePage(host) {
   const texts = await translations(host);
-  for (const element of host.parentElement.querySelectorAll("[data-text], [data-label]")) {
-    const { text, label } = /** @type {HTMLElement} */ (element).dataset;
-    if (texts[text]) element.textContent = texts[text];
-    if (texts[label]) element.setAttribute("aria-label", texts[label]);
+  for (const element of host.parentElement.querySelectorAll("[data-text]")) {
+    element.textContent = texts[element.getAttribute("data-text")] ?? element.textContent;
   }
 }

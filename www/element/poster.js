@@ -6,16 +6,18 @@ import { inlineText } from "./telling.js";
 
 /** The parts of the page that have a size before anything is in them: the style sheet gives it to them. */
 const OUTLINE = `
-  <section class="story" aria-hidden="true"><p class="note"></p></section>
+  <section class="story" aria-hidden="true">
+    <div class="story-head"></div><div class="story-text"><p class="note"></p></div>
+  </section>
   <div class="stage" aria-hidden="true"><div class="ring"></div></div>
   <aside aria-hidden="true"></aside><div class="tools"></div>
   <div class="time"><div class="transport"></div><div class="strip"></div></div>
   <p class="loading" role="status"></p>`;
 const MODES = ["learn", "stories", "sandbox", "troubleshoot"];
-/** The labels of `MODES` and the loading message, which are needed before the wasm has loaded. */
+/** The texts that are needed before the wasm has loaded. `modes` is in the order of `MODES`. */
 const LABELS = {
-  en: ["Learn", "Stories", "Sandbox", "Troubleshoot", "Loading…"],
-  zh: ["课程", "故事", "沙盒", "故障排查", "正在加载…"],
+  en: { modes: ["Learn", "Stories", "Sandbox", "Troubleshoot"], loading: "Loading…", start: "Start" },
+  zh: { modes: ["课程", "故事", "沙盒", "故障排查"], loading: "正在加载…", start: "开始" },
 };
 const PANELS = /why|inspect|log|what/;
 
@@ -74,7 +76,7 @@ function ringOf(count) {
 /** @param {string[]} labels */
 function barOf(labels) {
   const modes = MODES.map((mode, index) => `<li data-mode="${mode}"><button>${labels[index]}</button></li>`);
-  const brand = '<span class="brand"><span class="button"><svg width="22" height="22"></svg><span>monscope</span></span></span>';
+  const brand = '<span class="brand"><span class="button"><i class="logo"></i><span>monscope</span></span></span>';
   return `<div class="bar">${brand}<ul class="modes">${modes.join("")}</ul></div>`;
 }
 
@@ -140,7 +142,7 @@ export class Poster {
     view.className = "page until";
     
     const hasPanels = show === null || PANELS.test(show);
-    const bar = hasBar ? barOf(LABELS[language]) : "";
+    const bar = hasBar ? barOf(LABELS[language].modes) : "";
     view.innerHTML = `<section class="monscope">${bar}${OUTLINE}</section>`;
     const { dataset } = /** @type {HTMLElement} */ (view.firstElementChild);
     dataset.layout = hasPanels ? "both" : "stage";
@@ -149,7 +151,7 @@ export class Poster {
     if (show !== null && !show.includes("timeline")) dataset.time = "row";
     view.querySelector(".transport").classList.toggle("quiet", tells);
     view.querySelector(".time").classList.toggle("folded", tells);
-    view.onclick = (event) => this.#queueClick(event, LABELS[language].at(-1));
+    view.onclick = (event) => this.#queueClick(event, LABELS[language].loading);
     if (!hasPanels) view.querySelector("aside").remove();
     if (!hasPanels) view.querySelector(".tools").remove();
     if (!tells) view.querySelector(".story").remove();
@@ -222,10 +224,8 @@ export class Poster {
    * @param {string} language
    */
   async touched(language) {
-    const button = Object.assign(document.createElement("button"), { className: "solid load", textContent: "Start" });
-    if (language !== "en") {
-      import("./language.js").then(async ({ short }) => (button.textContent = (await short(this.#host)).start));
-    }
+    const textContent = LABELS[language].start;
+    const button = Object.assign(document.createElement("button"), { className: "solid load", textContent });
     this.#host.shadowRoot.append(button);
     await new Promise((resolve) => this.#host.addEventListener("click", resolve, { once: true }));
     button.remove();

@@ -262,7 +262,7 @@ phrases! {
     EmbedMdBook = "mdBook",
     EmbedFrame = "iframe",
     EmbedHtmlHint = "For any web page: add the script once, and the element wherever you want a cluster.",
-    EmbedSphinxHint = "Needs the extension sphinx_monscope in conf.py.",
+    EmbedSphinxHint = "Needs the extension sphinx_monscope: run “monscope embed --sphinx docs/_ext”.",
     EmbedMdBookHint = "Needs monscope-blocks.js in theme/head.hbs.",
     EmbedFrameHint = "For sites that don't allow scripts.",
     EmbedPreview = "Preview",

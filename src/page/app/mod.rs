@@ -30,7 +30,7 @@ use super::panels::settings::SettingsView;
 use super::panels::{self, Panels};
 use super::stage::announcements::AloudLine;
 use super::stage::ring::Ring;
-use super::stage::{Stage, legend, prose, verdict};
+use super::stage::{Stage, legend, verdict};
 use super::state::Pending;
 use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui, View};
 use super::story::{self, Course, Story, TimelineCover};
@@ -152,7 +152,7 @@ pub fn App(props: &AppProps) -> Html {
     let verdict = verdict::current(&page);
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
     let has_notes = is_run && !quiet && run.look(|player| !player.scenario().notes.is_empty());
-    let note = prose::note(&page).filter(|_| has_notes);
+
     let layout = match (parts.has(Panel::Stage), has_panels || !is_run) {
         (true, true) => "both",
         (true, false) => "stage",
@@ -181,7 +181,7 @@ pub fn App(props: &AppProps) -> Html {
             <>{ column.view(shown, standalone) }</>
             if parts.has(Panel::Stage) {
                 <div class={classes!("stage", (!parts.all()).then_some("beside"))} part="stage">
-                    { verdict::view(&verdict, note.as_deref(), page.lang) }
+                    { verdict::with_note(&page, &verdict, has_notes) }
                     if parts.all() && is_run {
                         { legend::view(counts(&run.scene()), &page.ui) }
                     }

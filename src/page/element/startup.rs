@@ -22,8 +22,9 @@ use crate::page::browser::prefers_less_motion;
 use crate::page::dialogs::share;
 use crate::page::navigation::{SANDBOX_START, SavedRun};
 use crate::page::stage::ring::Ring;
-use crate::page::state::{Change, Notice, Parts, RunHandle, Ui};
-use crate::page::troubleshoot::opened;
+use crate::page::state::case::CaseChange;
+use crate::page::state::{Change, Notice, Parts, RunHandle, Ui, View};
+use crate::page::troubleshoot::{opened, opens_report};
 
 pub struct Page {
     opening: Rc<Opening>,
@@ -78,6 +79,13 @@ impl Page {
             // It was said before.
             ui.notice = None;
         }
+        if !back {
+            let keeps_run = asked.options.at.is_some();
+            ui.case.apply(CaseChange::DocumentLoaded { keeps_run });
+            if !keeps_run && ui.parts.all() && opens_report(&scenario) {
+                ui.view = View::Troubleshoot;
+            }
+        }
         let at = if asked.is_empty_sandbox() { SANDBOX_START } else { at };
         let run = RunHandle::new(scenario);
         run.set_src(host.get_attribute("src").map(Into::into));
@@ -89,7 +97,7 @@ impl Page {
             run.go_to_moment(at, asked.options.events);
         } else if at > Time::ZERO {
             run.go_to(at);
-        } else if story == Some(Story::Waits) {
+        } else if story == Some(Story::Waits) || run.asks() {
             run.go_to_step(0);
         }
         run.set_waits_at_notes(story.map(|story| match story {
@@ -115,6 +123,8 @@ impl Page {
             // Not by a leap: whoever listens to the element's events gets all of them. Of the past there is nothing.
             let _ = run.answer(Call::RunUntil(Time::from_ms(at as u64)));
         }
+        // A lesson waits for the learner.
+        let plays = plays && (!run.asks() || asked.options.autoplay.is_some());
         if asked.standalone {
             SavedRun::offer_previous(&run);
         }
@@ -165,10 +175,12 @@ impl Page {
                 Ok(mut scenario) => {
                     let notice;
                     (at, notice) = opened(&mut scenario, lang);
+                    run.show_recording(None);
                     run.load(scenario);
                     run.set_src(self.host.get_attribute("src").map(Into::into));
                     self.dispatch(Change::Loaded);
                     self.dispatch(Change::Say(notice));
+                    self.dispatch(Change::Case(CaseChange::DocumentLoaded { keeps_run: asked.options.at.is_some() }));
                 }
                 Err(error) => {
                     if !problems.contains(&error) {
@@ -188,6 +200,8 @@ impl Page {
         if loaded && at > Time::ZERO || now.at != then.at {
             run.ask_from(at);
             run.go_to(at);
+        } else if loaded && run.asks() {
+            run.go_to_step(0);
         }
         if loaded || now.autoplay != then.autoplay {
             run.set_playing(asked.plays() && !prefers_less_motion());

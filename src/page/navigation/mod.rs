@@ -105,6 +105,7 @@ pub fn sandbox_scenario(lang: Lang) -> Scenario {
 
 /// Returns to the user's latest free run, or starts one.
 fn open_sandbox(page: &PageHandle) {
+    page.run.show_recording(None);
     if !story::is_there(page) && !troubleshoot::is_simulating(page) {
         return;
     }
@@ -120,6 +121,9 @@ fn open_sandbox(page: &PageHandle) {
 pub fn restore(page: &PageHandle, saved: &SavedRun) {
     let run = &page.run;
     let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved.position;
+    if saved.view != View::Troubleshoot {
+        run.show_recording(None);
+    }
     // Reloading the same scenario would forget the answers given in a lesson.
     let is_loaded = run.look(Player::as_made) == saved.scenario;
     if !is_loaded {
@@ -129,12 +133,12 @@ pub fn restore(page: &PageHandle, saved: &SavedRun) {
         page.dispatch(Change::Loaded);
     }
     page.dispatch(Change::View(saved.view));
-    if saved.view == View::Run && !(is_loaded && run.is_recorded()) {
+    if saved.view != View::Troubleshoot {
         let at = at.unwrap_or_default();
         run.ask_from(at);
         run.go_to_moment(at, events);
     }
-    run.set_playing(autoplay == Some(true) && !prefers_less_motion());
+    run.set_playing(autoplay == Some(true) && saved.view == View::Run && !prefers_less_motion());
 }
 
 /// Adds the current step of a story or lesson.

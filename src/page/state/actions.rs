@@ -113,6 +113,7 @@ impl PageHandle {
     }
 
     fn put(&self, scenario: Scenario, at: Time, plays: bool) {
+        self.run.show_recording(None);
         self.run.replace(scenario);
         if at > Time::ZERO {
             self.run.go_to(at);
@@ -131,6 +132,7 @@ impl PageHandle {
 
     /// Opens a scenario that was fetched from `src`, such as a lesson, at its first step.
     pub fn open_fetched(&self, scenario: Scenario, src: &str) {
+        self.run.show_recording(None);
         self.run.set_waits_at_notes(Some(Time::ZERO));
         self.run.replace(scenario);
         self.run.set_src(Some(src.into()));

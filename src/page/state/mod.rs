@@ -78,12 +78,6 @@ impl PageHandle {
 }
 
 pub trait Pending {
-    fn has_duration(&self) -> bool {
-        true
-    }
-    fn is_recorded(&self) -> bool {
-        false
-    }
     fn step_time(&self) -> Option<monscope_core::mon::Time>;
 }
 impl Pending for RunHandle {

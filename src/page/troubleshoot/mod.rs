@@ -20,7 +20,7 @@ use super::state::{Change, PageHandle, use_page};
 use super::widgets::icon_button;
 pub use banner::{SimulationBanner, is_simulating};
 pub use intake::{opened, take};
-#[allow(unused_imports, reason = "for start-up")]
+
 pub use lifecycle::opens_report;
 pub use lifecycle::use_case;
 

@@ -18,6 +18,7 @@ use yew::prelude::*;
 
 use super::export;
 use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
+use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Ui, View, use_page};
 use crate::page::widgets::{MenuButton, Window, menu_item};
 use crate::page::{navigation, panels};
@@ -247,6 +248,9 @@ pub struct ShareProps {
 
 /// Gives the cluster on the stage neutral names, at this very moment of its run: all that is shared then has no others.
 fn hide_names(page: &PageHandle, then: Option<Dialog>) {
+    if page.view == View::Troubleshoot {
+        return page.dispatch(Change::Case(CaseChange::Anonymize(true)));
+    }
     let (scenario, (at, events)) = page.run.look(|player| (player.document().without_names(), player.moment()));
     page.run.replace(scenario);
     page.run.go_to_moment(at, events);

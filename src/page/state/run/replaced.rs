@@ -66,6 +66,7 @@ impl RunHandle {
 
     fn resume(&self, last: Replaced) {
         let (at, events) = last.moment;
+        self.show_recording(None);
         self.load(last.scenario);
         self.set_src(last.src);
         self.0.section.set(last.section);
