@@ -83,6 +83,8 @@ phrases! {
     CaseSimulateLogs = "Simulate a run like this",
     CaseLabelled = "{label}: {text}",
     CaseAssumesFixed = "Assumes that the monitor is down, and that the cause has been fixed.",
+    CaseCluster = "A model of your cluster",
+    CaseClusterResult = "Try your own faults and fixes in the sandbox.",
     CaseLikeLogs = "A run like your logs",
     CaseLikeLogsResult = "It follows the timing of your logs. Use it to test fixes.",
     CaseSimulation = "Simulation of your cluster",

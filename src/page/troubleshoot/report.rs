@@ -86,6 +86,11 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
     let paragraphs = |texts: &[String], class: &'static str| -> Html {
         texts.iter().map(|text| html! { <p {class}>{ prose(text) }</p> }).collect()
     };
+    let first_heading = match report.restart_plan {
+        _ if !report.findings.is_empty() => Phrase::CaseFindings,
+        Some(_) => Phrase::ReportRestartPlan,
+        None => Phrase::CaseNextSteps,
+    };
     let details = [
         report.headline.is_some().then_some(report.verdict.as_str()),
         report.detail.as_deref(),
@@ -99,7 +104,7 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
             <p class="case-detail">{ details.into_iter().flatten().collect::<Vec<_>>().join(" ") }</p>
             { paragraphs(&variant.warnings, "case-warning") }
             <div class="case-row case-section">
-                { heading(if report.findings.is_empty() { Phrase::CaseNextSteps } else { Phrase::CaseFindings }) }
+                { heading(first_heading) }
                 { method_choice(page) }
             </div>
             { finding::list(page, &report.findings) }
@@ -174,7 +179,7 @@ fn simulations(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Htm
 fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<String>) {
     let text = lang.say(match simulation.kind {
         SimulationKind::Fix => Phrase::CaseSimulateFix,
-        SimulationKind::Monitor => Phrase::CaseSimulate,
+        SimulationKind::Monitor | SimulationKind::Cluster => Phrase::CaseSimulate,
         SimulationKind::Logs => return (lang.say(Phrase::CaseSimulateLogs), None),
     });
     (text, Some(Phrase::CaseLabelled.with("label", text).with("text", &simulation.label).text(lang)))

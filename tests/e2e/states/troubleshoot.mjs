@@ -113,7 +113,7 @@ export const STATES = [
     part: ".simulation",
     search: TROUBLESHOOT,
     enter: async (page) => {
-      const report = await diagnose(page, await pasted("mon_status.no_quorum.json"));
+      const report = await openLogs(page, await recorded("majority-killed", /^mon_status/));
       await report.getByRole("button", { name: /^Simulate this fix/ }).first().click();
       await page.button("Pause the run").click();
     },

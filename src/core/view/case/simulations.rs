@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::input::Evidence;
 use crate::mon::MonId;
+use crate::player::trial::NOBODY_LEADS;
+use crate::player::what_if::as_printed;
 use crate::scenario::{Origin, Scenario, Starts};
 use crate::text::{Lang, Phrase};
 use crate::view::diagnosis::{Show, diagnose_input};
@@ -26,6 +28,8 @@ pub enum SimulationKind {
     Fix,
     /// Starts, stops or watches one monitor.
     Monitor,
+    /// The imported cluster, left as it is.
+    Cluster,
     /// Follows the timing of the logs.
     Logs,
 }
@@ -41,7 +45,7 @@ impl Simulation {
     }
 }
 
-/// The fixes first, then the monitors that are out of quorum, then the loss of each member.
+/// The fixes first, then the monitors that are out of quorum, the loss of each member, and the cluster itself.
 pub(super) fn of_status(scenario: &Scenario, evidence: &Evidence, lang: Lang) -> Vec<Simulation> {
     let Some(found) = diagnose_input(scenario, evidence, lang) else { return Vec::new() };
     let fixes = found.cures.into_iter().map(|cure| Simulation::new(SimulationKind::Fix, cure.show, Some(cure.text)));
@@ -57,6 +61,11 @@ pub(super) fn of_status(scenario: &Scenario, evidence: &Evidence, lang: Lang) ->
     }
     let losses = found.losses.into_iter();
     simulations.extend(losses.map(|loss| Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text))));
+    let mut printed = scenario.clone();
+    let at = as_printed(&mut printed).map_or(NOBODY_LEADS, |(at, _)| at);
+    let show =
+        Show { label: lang.owned(Phrase::CaseCluster), scenario: printed.to_text(), at_ms: at.0.div_ceil(1_000) };
+    simulations.push(Simulation::new(SimulationKind::Cluster, show, Some(lang.owned(Phrase::CaseClusterResult))));
     simulations
 }
 
