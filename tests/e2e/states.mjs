@@ -1,41 +1,13 @@
 // Everything that can stand on the page, each entered as a person enters it. What must hold everywhere (axe.test.mjs,
 // touch.test.mjs) goes through this list: a new panel, menu or window is one more entry.
-import { readFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
+import { STATES as LESSON_STATES } from "./states/lesson.mjs";
+import { STATES as TROUBLESHOOT_STATES } from "./states/troubleshoot.mjs";
 
-const pasted = (name) => readFile(new URL(`../pasted/${name}`, import.meta.url), "utf8");
+export { LESSON, lessonOf } from "./states/lesson.mjs";
+export { LOGS, monStat, openLogs } from "./states/troubleshoot.mjs";
 
 /** The leader was killed at 12 s; now there is a candidate, and proposals and acks are on their way. */
 export const ELECTING = "?scenario=leader-dies&seed=21&t=19470&autoplay=0";
-
-/** What three of five monitors logged. Their leader, mon.b, was killed at 03:24:42. */
-export const LOGS = ["a", "b", "c"].map((mon) =>
-  fileURLToPath(new URL(`../logs/field/S14/mon.${mon}.log.gz`, import.meta.url)),
-);
-
-/** Opens files as people do. Gives the part of the page that shows what logs tell. @param {any[]} files */
-export async function openLogs(page, files = LOGS) {
-  await page.region.press("o");
-  await page.region.getByRole("dialog").getByLabel("Open a file").setInputFiles(files);
-  return page.page.getByRole("region", { name: "Your logs" });
-}
-
-/** The output of `ceph mon stat` for five monitors. */
-export const monStat = (quorum) =>
-  `e3: 5 mons at {a=10.0.0.1:6789/0,b=10.0.0.2:6789/0,c=10.0.0.3:6789/0,d=10.0.0.4:6789/0,e=10.0.0.5:6789/0}, ` +
-  `election epoch 8, quorum ${quorum}`;
-
-export const LESSON = "?src=course/03-the-leader-dies/lesson.en.txt&speed=100";
-
-/** Locators for the lesson panel. */
-export function lessonOf({ region }) {
-  const story = region.getByRole("region", { name: "Story" });
-  const button = (name) => story.getByRole("button", { name, exact: true });
-  const heading = (name) => story.getByRole("heading", { name });
-  return { story, button, heading, goOn: button("Continue") };
-}
-
-
 
 /**
  * Each state: its name; what is new on the page then (`part`, a selector; without one, all of it); the address it
@@ -69,36 +41,19 @@ export const STATES = [
   },
   { name: "the log", part: ".log", enter: (page) => page.panel("Log") },
   {
-    name: "a cluster of one's own, and what a loss would come to",
+    name: "what a loss would come to",
     part: ".panel",
-    enter: async (page) => {
-      await page.drop(await pasted("quorum_status.peon_down.json"));
-      await page.region.getByRole("region", { name: "Diagnosis" }).getByRole("heading", { level: 2 }).waitFor();
-      await (await page.panel("What if")).getByText("You can lose one more monitor").waitFor();
-    },
+    search: "?scenario=peon-dies&t=40000&autoplay=0",
+    enter: async (page) => (await page.panel("What if")).getByText("You can lose one more monitor").waitFor(),
   },
   {
-    name: "findings in logs, and their run",
-    part: ".recorded",
-    enter: async (page) => (await openLogs(page)).getByRole("heading", { name: /^Map updates blocked/ }).waitFor(),
-  },
-  {
-    name: "all that logs tell",
-    part: ".recorded",
-    enter: async (page) => {
-      const logs = await openLogs(page);
-      await logs.getByRole("button", { name: "Log", exact: true }).click();
-      await logs.getByText("mon.b won epoch 14").first().waitFor();
-    },
-  },
-  {
-    name: "a document that was not taken",
+    name: "a link with a mistake",
     part: ".notices",
-    enter: async (page) => {
-      await page.drop("monitors 0");
-      await page.region.getByRole("alert").getByText("the previous run stays on screen").waitFor();
-    },
+    search: "?scenario=leader-dies&autoplay=0&seed=x",
+    enter: (page) => page.region.getByRole("alert").getByText("expected a whole number").waitFor(),
   },
+  ...LESSON_STATES,
+  ...TROUBLESHOOT_STATES,
   {
     name: "what can be done with a monitor",
     part: ".card",

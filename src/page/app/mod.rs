@@ -31,7 +31,7 @@ use super::panels::{self, Panels};
 use super::stage::announcements::AloudLine;
 use super::stage::ring::Ring;
 use super::stage::{Stage, legend, verdict};
-use super::state::Pending;
+
 use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui, View};
 use super::story::{self, Course, Story, TimelineCover};
 use super::timeline::Timeline;

@@ -13,7 +13,7 @@ use wasm_bindgen::JsValue;
 use web_sys::window;
 
 use super::browser::prefers_less_motion;
-use super::state::{Change, PageHandle, Pending, View};
+use super::state::{Change, PageHandle, View};
 use super::{story, troubleshoot};
 pub use history::use_history;
 pub use saved::SavedRun;

@@ -76,12 +76,3 @@ impl PageHandle {
         (0..count).map(|mon| self.full_name(MonId(mon as u8))).collect()
     }
 }
-
-pub trait Pending {
-    fn step_time(&self) -> Option<monscope_core::mon::Time>;
-}
-impl Pending for RunHandle {
-    fn step_time(&self) -> Option<monscope_core::mon::Time> {
-        Some(self.now())
-    }
-}
