@@ -9,9 +9,9 @@ import { harness } from "./harness.mjs";
 
 const withPage = harness();
 
-/** Chooses something from the menu `Export`. */
+/** Chooses an item of the Share menu. */
 async function choose(page, item) {
-  await page.button("Export").click();
+  await page.button("Share").click();
   await page.region.getByRole("menuitem", { name: item }).click();
 }
 
@@ -186,7 +186,7 @@ test("the scenario holds what was done, and gives the same run again", () =>
 test("texts can be copied, and the menu goes by keyboard", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await page.open("?scenario=leader-dies&t=1000&autoplay=0");
-    await page.button("Export").focus();
+    await page.button("Share").focus();
     const keys = page.page.keyboard;
     const focused = (item) => item.and(page.region.locator(":focus")).waitFor();
     await keys.press("Enter");

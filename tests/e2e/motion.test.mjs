@@ -34,3 +34,41 @@ test("with less motion, play goes from event to event, a second each, and nothin
     assert.equal(running, 0);
     page.assertNoComplaints();
   }));
+
+/** Counts the animation frames and timers that the page's scripts have run. */
+function countCallbacks() {
+  const counted = Object.assign(window, { callbacks: 0 });
+  for (const name of ["requestAnimationFrame", "setTimeout", "setInterval"]) {
+    const schedule = window[name].bind(window);
+    window[name] = (callback, ...rest) =>
+      schedule((...values) => {
+        counted.callbacks += 1;
+        callback(...values);
+      }, ...rest);
+  }
+}
+
+/** @type {[string, string, (page: import("./monscope-page.mjs").MonscopePage) => Promise<unknown>][]} */
+const IDLE_STATES = [
+  ["is paused", "?scenario=leader-dies&t=19400", (page) => page.button("Pause the run").click()],
+  ["has been stepped", "?scenario=leader-dies&t=19400", (page) => page.button("Step one event").click()],
+  ["waits at a note", "?scenario=leader-dies&t=11900&notes=wait", (page) => page.expectVisible(page.button("Play"))],
+];
+
+for (const [state, search, enter] of IDLE_STATES) {
+  test(`a page that ${state} runs no frames and no timers`, () =>
+    withPage({ clock: "manual" }, async (page) => {
+      await page.page.addInitScript(countCallbacks);
+      await page.open(search);
+      const callbacks = () => page.page.evaluate(() => Reflect.get(window, "callbacks"));
+      await page.advance(300);
+      assert.ok((await callbacks()) > 0, "frames are counted");
+      await enter(page);
+      // One-off work, such as updating the URL, may still be due.
+      await page.advance(2_000);
+      const before = await callbacks();
+      await page.advance(5_000);
+      assert.equal(await callbacks(), before);
+      page.assertNoComplaints();
+    }));
+}

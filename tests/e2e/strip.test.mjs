@@ -281,3 +281,36 @@ for (const colorScheme of ["light", "dark"]) {
       page.assertNoComplaints();
     }));
 }
+
+test("a story folds the time controls behind one button, which keeps the focus", () =>
+  withPage({}, async (page) => {
+    await at(page, 22_500, "&notes=wait");
+    const transport = page.region.getByRole("group", { name: "Time", exact: true });
+    const toggle = page.button("Time controls");
+    assert.equal(await transport.getByRole("button").count(), 2, "Play and the toggle");
+    assert.equal(await transport.getByRole("slider").count(), 0);
+    await toggle.press("Enter");
+    await transport.getByRole("slider", { name: "Speed" }).waitFor();
+    await page.button("Step one event").waitFor();
+    assert.equal(await toggle.getAttribute("aria-expanded"), "true");
+    await page.page.keyboard.press("Enter");
+    await page.button("Step one event").waitFor({ state: "detached" });
+    page.assertNoComplaints();
+  }));
+
+test("a story's timeline leaves out the first election once the story has moved on", () =>
+  withPage({}, async (page) => {
+    const { box, mouse } = await at(page, 14_000, "&notes=wait");
+    await mouse.click(box.x + 1, box.y + box.height - 10);
+    const first = await page.now();
+    assert.ok(first > 100 && first < 12_000, `it starts at ${first} ms`);
+    page.assertNoComplaints();
+  }));
+
+test("a tooltip of the timeline names no branch of the specification", () =>
+  withPage({}, async (page) => {
+    const { box, mouse } = await at(page, 25_000);
+    await mouse.move(box.x + 300, box.y + 34);
+    assert.doesNotMatch(await page.region.locator(".strip .tip:visible").textContent(), /[A-Z]{3,}-\w/);
+    page.assertNoComplaints();
+  }));

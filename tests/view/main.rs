@@ -11,6 +11,7 @@ mod log;
 mod menus;
 mod outage;
 mod sentences;
+mod source;
 mod still;
 mod timeline;
 mod timeline_scale;

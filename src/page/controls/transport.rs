@@ -87,9 +87,9 @@ pub fn Transport(props: &TransportProps) -> Html {
             <div class="more">
                 if props.quiet {
                     <button type="button" class="unfold" aria-expanded={page.time_controls.to_string()}
-                        aria-label={lang.say(Phrase::RecordedControls)}
+                        aria-label={lang.say(Phrase::RecordedControls)} title={lang.say(Phrase::RecordedControls)}
                         onclick={page.press(Change::TimeControls(!page.time_controls))}>
-                        { icon::SETTINGS.node() }<span>{ lang.say(Phrase::RecordedControls) }</span>
+                        { icon::DOWN.node() }<span>{ lang.say(Phrase::RecordedControls) }</span>
                     </button>
                 }
                 if !is_folded {

@@ -67,7 +67,7 @@ pub struct Moving {
 }
 
 /// How far from the end of its link a queue is drawn, as a part of the way: clear of the disc and of a cut's sign.
-const QUEUE_POSITION: f32 = 0.16;
+const QUEUE_POSITION: f32 = 0.26;
 
 fn link_of(flight: &FlightScene) -> (MonId, MonId) {
     (flight.from.min(flight.to), flight.from.max(flight.to))

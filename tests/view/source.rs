@@ -1,0 +1,239 @@
+//! A simulation and a recording behind the same `Source`.
+
+use std::fs;
+use std::path::Path;
+use std::rc::Rc;
+
+use monscope_core::diagnosis::{Options, diagnose};
+use monscope_core::input::{Assumed, Input, Reader, Window};
+use monscope_core::mon::{MonId, State, Time};
+use monscope_core::player::{Clock, Player};
+use monscope_core::scenario::gallery;
+use monscope_core::text::Lang;
+use monscope_core::view::draw::svg;
+use monscope_core::view::recorded::Recorded;
+use monscope_core::view::still::{self, Still, picture_of};
+use monscope_core::view::timeline::scale::{SUB, Scale};
+use monscope_core::view::{Direction, Known, Recording, Replay, Source, Stride};
+
+const FRAME_US: u64 = 16_667;
+
+fn read<'a>(files: impl IntoIterator<Item = (&'a str, Vec<u8>)>) -> Input {
+    let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, Window::default());
+    for (name, bytes) in files {
+        reader.begin(name);
+        reader.feed(&bytes);
+    }
+    reader.finish()
+}
+
+fn load(path: &str) -> Vec<u8> {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(path);
+    fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+}
+
+fn of_logs(input: Input) -> Recording {
+    Recording::of_logs(&Recorded::new(input.run), Lang::En)
+}
+
+/// The logs of all five monitors in a recorded experiment.
+fn field(case: &str) -> Recording {
+    let names = ["a", "b", "c", "d", "e"].map(|mon| format!("mon.{mon}.log.gz"));
+    of_logs(read(names.iter().map(|name| (name.as_str(), load(&format!("logs/field/{case}/{name}"))))))
+}
+
+fn status(file: &str) -> Replay {
+    let evidence = read([(file, load(&format!("pasted/{file}")))]).evidence;
+    let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
+    Replay::new(Rc::new(Recording::of_report(&report, &evidence, Lang::En).expect("it names monitors")))
+}
+
+fn sources() -> [Box<dyn Source>; 2] {
+    let mut player = Player::new(gallery::first());
+    player.advance_to(Time::from_ms(40_000));
+    [Box::new(player), Box::new(Replay::new(Rc::new(field("S9"))))]
+}
+
+fn image(source: &dyn Source) -> String {
+    let window = still::Window::default();
+    let still = Still { width: 1280.0, height: 532.0, text: 0.9, window, calm: false, lang: Lang::En };
+    picture_of(source, &still).shapes.iter().map(svg::element).collect()
+}
+
+fn headline(source: &dyn Source) -> String {
+    source.verdict(&source.scene(), Lang::En).headline.text()
+}
+
+/// Calls `check` at the start and after every change.
+fn at_each_change(recording: Recording, mut check: impl FnMut(&Replay)) {
+    let mut replay = Replay::new(Rc::new(recording));
+    replay.seek(Time::ZERO);
+    while !replay.is_stopped() {
+        check(&replay);
+        replay.skip(Stride::Event, Direction::Forward);
+    }
+}
+
+#[test]
+fn both_sources_seek_step_and_play() {
+    for mut source in sources() {
+        let middle = Time(source.end().0 / 2);
+        source.seek(middle);
+        assert_eq!((source.now(), source.scene().now), (middle, middle));
+        assert_eq!(source.scene().monitors.len(), 5);
+
+        let version = source.version();
+        source.skip(Stride::Election, Direction::Back);
+        assert!(source.now() < middle);
+        source.seek(middle);
+        source.skip(Stride::Mark, Direction::Forward);
+        assert!(source.now() > middle && source.version() != version);
+
+        source.seek(Time::ZERO);
+        let mut clock = Clock::default();
+        (0..60).for_each(|_| source.advance(&mut clock, FRAME_US));
+        let played = source.now();
+        assert!(played > Time::ZERO);
+        assert!(source.advance_in_steps(&mut clock, 0) && source.now() > played);
+        assert!(!source.advance_in_steps(&mut clock, FRAME_US), "each step stays on screen for a while");
+    }
+}
+
+#[test]
+fn both_sources_fill_a_timeline_a_log_and_an_image() {
+    for mut source in sources() {
+        source.seek(Time(source.end().0 / 2));
+        let mut facts = source.new_facts();
+        source.update_facts(&mut facts);
+        assert_eq!((facts.now, facts.until, facts.monitors()), (source.now(), source.end(), 5));
+
+        let (rows, passed) = source.log_rows(None, 100, Lang::En);
+        assert!(0 < passed && passed < rows.len(), "{rows:#?}");
+        let now_ms = source.now().0 / 1_000;
+        assert!(rows[passed - 1].at_ms <= now_ms && now_ms < rows[passed].at_ms);
+        assert!(source.log_rows(Some(MonId(4)), 100, Lang::En).0.len() < rows.len());
+
+        let image = image(&*source);
+        assert!(image.contains(&source.clock_text(Lang::En)) && image.contains("mon.e</text>"));
+        assert_eq!(image.contains(">inferred<"), !source.provenance().is_empty());
+    }
+}
+
+#[test]
+fn a_recording_survives_serialization() {
+    for recording in [field("S8"), (**status("mon_status.no_quorum.json").recording()).clone()] {
+        let json = serde_json::to_string(&recording).expect("it is plain data");
+        assert_eq!(serde_json::from_str::<Recording>(&json).expect("it parses"), recording);
+    }
+}
+
+#[test]
+fn status_output_shows_only_what_it_proves() {
+    let dump = status("mon_dump.leader_down.json");
+    assert!(!dump.recording().has_duration());
+    assert!(dump.scene().monitors.iter().all(|mon| mon.state.is_none() && mon.epoch.is_none()));
+    assert!(!headline(&dump).contains("leads"));
+
+    let quorum = status("quorum_status.leader_down.json");
+    let (scene, provenance) = (quorum.scene(), quorum.provenance());
+    assert_eq!(scene.monitors[0].state, None, "out of quorum does not mean down");
+    assert!(provenance[0].is_only_out && provenance[0].known == Known::Unknown);
+    assert_eq!((scene.leader, provenance[1].known), (Some(MonId(1)), Known::InLog));
+    assert!(scene.flights.is_empty() && scene.unwritable_since.is_none());
+    assert!(image(&quorum).contains(">out of quorum<"));
+
+    let probing = status("mon_status.no_quorum.json");
+    let scene = probing.scene();
+    let states: Vec<State> = scene.monitors.iter().filter_map(|mon| mon.state).collect();
+    assert_eq!(states, [State::Probing]);
+    assert_eq!(scene.groups, [[MonId(3), MonId(4)]], "they have answered each other's probes");
+    assert!(!image(&probing).contains("found 0"));
+}
+
+#[test]
+fn headlines_of_logs_have_no_gaps() {
+    for case in ["S6", "S8", "S9", "S11"] {
+        at_each_change(field(case), |replay| {
+            let verdict = replay.verdict(&replay.scene(), Lang::En);
+            let text = verdict.headline.text() + &verdict.line.text();
+            assert!(!text.contains('?') && !text.contains("  ") && !text.contains("without"), "{case}: {text}");
+        });
+    }
+}
+
+#[test]
+fn a_monitor_that_has_exited_is_no_candidate() {
+    let mut exits = 0;
+    at_each_change(field("S8"), |replay| {
+        for mon in replay.scene().monitors.iter().filter(|mon| !mon.participating) {
+            assert!(!mon.electing_me && mon.acked_me.is_empty());
+            exits += 1;
+        }
+    });
+    assert!(exits > 0);
+}
+
+#[test]
+fn a_partition_in_the_logs_cuts_links_until_it_heals() {
+    let (recording, mut most) = (field("S9"), 0);
+    assert!(recording.scene(recording.end()).cuts.is_empty());
+    at_each_change(recording, |replay| most = most.max(replay.scene().cuts.len()));
+    assert_eq!(most, 2 * 2 * 3, "both directions between two monitors and three");
+}
+
+#[test]
+fn anonymizing_removes_names_and_quoted_text() {
+    let mut recording = field("S8");
+    recording.anonymize(|name| format!("x{}", name.as_bytes()[0] - b'a'));
+    assert_eq!(recording.names(), ["x0", "x1", "x2", "x3", "x4"]);
+    let json = serde_json::to_string(&recording).expect("it is plain data");
+    assert_eq!(json.matches("mon.").count(), json.matches("mon.x").count());
+    assert!(json.contains("mon.x0") && !json.contains(".log"));
+}
+
+/// A cluster log with an election every `gap_seconds`.
+fn elections(count: u64, gap_seconds: u64) -> Recording {
+    let election = |index: u64| {
+        let at = index * gap_seconds;
+        let (day, hour, minute, second) = (1 + at / 86_400, at / 3_600 % 24, at / 60 % 60, at % 60);
+        let line = |micros: u32, text: &str| {
+            format!(
+                "2026-03-{day:02}T{hour:02}:{minute:02}:{second:02}.{micros}+0000 mon.a (mon.0) 1 : cluster [INF] {text}\n"
+            )
+        };
+        line(100_000, "mon.a calling monitor election")
+            + &line(400_000, "mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)")
+    };
+    of_logs(read([("ceph.log", (0..count).map(election).collect::<String>().into_bytes())]))
+}
+
+#[test]
+fn quiet_hours_play_in_seconds() {
+    let mut replay = Replay::new(Rc::new(elections(4, 7_200)));
+    assert_eq!(replay.end().0 / 1_000_000, 6 * 3_600);
+    replay.seek(Time::ZERO);
+    let (mut clock, mut frames) = (Clock::default(), 0);
+    while !replay.is_stopped() {
+        replay.advance(&mut clock, FRAME_US);
+        frames += 1;
+        assert!(frames < 30 * 60, "it takes less than 30 s");
+    }
+    assert!(frames > 5 * 60, "and each election can be seen");
+}
+
+#[test]
+fn ten_thousand_elections_make_a_small_image() {
+    let replay = Replay::new(Rc::new(elections(10_000, 30)));
+    let (rows, passed) = replay.log_rows(None, 160, Lang::En);
+    assert_eq!((rows.len(), passed), (80, 80));
+    assert_eq!(rows[79].clock, "03-04 11:19:30");
+    let size = image(&replay).len();
+    assert!(size < 1_000_000, "{size} bytes");
+
+    let facts = replay.new_facts();
+    for squeezed in [true, false] {
+        let zoom = Scale::filling(facts.folding(), squeezed, 1_000.0, replay.end());
+        let width = Scale::new(facts.folding(), squeezed, zoom, replay.end()).x(replay.end()) / SUB;
+        assert!((900..=1_000).contains(&width), "all of it fits the timeline: {width} px");
+    }
+}
