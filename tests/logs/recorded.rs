@@ -40,10 +40,10 @@ fn the_stage_shows_what_was_true_then() {
     let large = recorded.stage(at(&recorded, "03:24:43"), (1_000.0, 800.0), 1.0, Lang::En);
     assert!(!large.mons[1].words.contains("killed"), "no log says so: {}", large.mons[1].words);
     let names: Vec<&str> = stage.mons.iter().map(|mon| mon.name.as_str()).collect();
-    assert!(names[0].ends_with("(in the log)") && names[3].ends_with("(concluded)"), "{names:?}");
+    assert!(names[0].ends_with("(observed)") && names[3].ends_with("(inferred)"), "{names:?}");
     let nobody = recorded.stage(Time::ZERO, (600.0, 400.0), 1.0, Lang::En);
-    assert_eq!(nobody.headline, "The logs don't say who leads here.");
-    assert!(nobody.mons.iter().all(|mon| mon.name.ends_with("(not known)")));
+    assert_eq!(nobody.headline, "Leader unknown at this time");
+    assert!(nobody.mons.iter().all(|mon| mon.name.ends_with(", unknown")));
 }
 
 #[test]

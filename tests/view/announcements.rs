@@ -59,7 +59,7 @@ fn who_kills_the_leader_hears_three_sentences() {
     let mut listener = Listener::new(FIVE);
     assert_eq!(
         listener.play(12),
-        ["An election begins, called by mon.d in epoch 3.", "mon.a leads in epoch 4. Quorum 0 1 2 3 4.",]
+        ["An election begins, called by mon.d in epoch 3.", "mon.a leads in epoch 4. Quorum a b c d e.",]
     );
     listener.act(Action::Kill(vec![MonId(0)]));
     assert_eq!(
@@ -68,7 +68,7 @@ fn who_kills_the_leader_hears_three_sentences() {
             "you killed mon.a. Map updates blocked. The peons of mon.a will not notice until \
              their lease timeout fires.",
             "An election begins, called by mon.c in epoch 5.",
-            "mon.b leads in epoch 6. Quorum 1 2 3 4. mon.a is outside it.",
+            "mon.b leads in epoch 6. Quorum b c d e. mon.a is outside it.",
         ]
     );
 }
@@ -118,13 +118,13 @@ fn who_steps_hears_where_they_are_and_what_happened() {
         "19.467 seconds. mon.c: propose 5 from b, acked.",
         "19.494 seconds. mon.b: ack 5 from e, vote 2 of 3.",
         "24.438 seconds. mon.b: victory 6: quorum 1 2 3 4.",
-        "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6. mon.b leads in epoch 6. Quorum 1 2 3 4. \
+        "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6. mon.b leads in epoch 6. Quorum b c d e. \
          mon.a is outside it.",
     ] {
         assert!(said.iter().any(|said| said == line), "{line} in:\n{all}");
     }
     assert!(listener.player.undo());
-    assert_eq!(listener.arrive(), "12.000 seconds. mon.a: lease ack from b. mon.a leads in epoch 4. Quorum 0 1 2 3 4.");
+    assert_eq!(listener.arrive(), "12.000 seconds. mon.a: lease ack from b. mon.a leads in epoch 4. Quorum a b c d e.");
 }
 
 #[test]

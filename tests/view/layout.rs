@@ -122,3 +122,35 @@ fn a_room_too_small_for_anything_still_has_a_picture() {
         assert_eq!(frame.discs.len(), 31);
     }
 }
+
+#[test]
+fn held_messages_are_drawn_as_one_count_for_each_link() {
+    use monscope_core::view::draw::svg;
+    use monscope_core::view::{Moving, gather};
+    use monscope_core::{Player, Time, parse_scenario};
+
+    let mut player = Player::new(parse_scenario("monitors 3\nat 5s cut 0 1").expect("a scenario"));
+    player.advance_to(Time::from_ms(14_000));
+    let scene = gather(&player);
+    let held: Vec<u32> = scene.flights.iter().filter(|flight| flight.due.is_none()).map(|flight| flight.id).collect();
+    assert!(held.len() > 1);
+    let mut moving = Moving::default();
+    moving.update(&scene, &laid_out(&scene, (864.0, 564.0)), scene.now, false);
+    assert_eq!(moving.marks.iter().filter(|mark| held.contains(&mark.id)).count(), 1);
+    let drawn: String = moving.shapes().iter().map(svg::element).collect();
+    assert!(drawn.contains(&format!(">×{}<", held.len())), "{drawn}");
+    for id in &held {
+        let mark = moving.find(&scene, *id).expect("each has a place for its menu");
+        assert_eq!(moving.hit(mark.x, mark.y, 1.0).map(|hit| hit.id), held.iter().min().copied());
+    }
+}
+
+#[test]
+fn a_phone_shows_each_state_and_epoch() {
+    let mut player = monscope_core::Player::new(monscope_core::scenario::gallery::first());
+    player.advance_to(monscope_core::Time::from_ms(26_000));
+    let scene = monscope_core::view::gather(&player);
+    let picture = StagePicture::new(&scene, &laid_out(&scene, (360.0, 250.0)), Lang::En);
+    let label = |id: usize| picture.discs[id].label.lines.iter().map(|line| line.line.text()).collect::<Vec<_>>();
+    assert_eq!([label(1), label(2)], [["mon.b", "leader", "epoch 6"], ["mon.c", "peon", "epoch 6"]]);
+}

@@ -82,8 +82,8 @@ fn the_verdict_says_who_leads_or_why_nobody_does() {
         println!("{text:?}");
         text
     };
-    assert_eq!(say(0, false)[0], "No quorum yet");
-    assert_eq!(say(10_000, false)[..3], ["mon.a leads in epoch 4", "", "Quorum 0 1 2 3 4"]);
+    assert_eq!(say(0, false)[0], "Starting up: electing a leader");
+    assert_eq!(say(10_000, false)[..3], ["mon.a leads in epoch 4", "", "Quorum a b c d e"]);
     let dead = say(12_000, true);
     assert_eq!(dead[0], "Map updates blocked ");
     assert_eq!(
@@ -96,5 +96,20 @@ fn the_verdict_says_who_leads_or_why_nobody_does() {
     assert_eq!(later[3], "Because you killed mon.a.");
     let end = say(40_000, false);
     assert!(end[0].starts_with("mon.b leads in epoch "));
-    assert_eq!(end[2], "Quorum 1 2 3 4. mon.a is outside it.");
+    assert_eq!(end[2], "Quorum b c d e. mon.a is outside it.");
+}
+
+#[test]
+fn a_start_is_calm_until_something_goes_wrong() {
+    let headline = |document: &str, ms| {
+        let mut player = Player::new(monscope_core::parse_scenario(document).expect("a scenario"));
+        if ms > 0 {
+            player.advance_to(Time::from_ms(ms));
+        }
+        verdict(&gather(&player), player.now(), Lang::En).headline.text()
+    };
+    assert_eq!(headline("monitors 5", 0), "Not started yet");
+    assert_eq!(headline("monitors 5", 10), "Starting up: electing a leader");
+    assert_eq!(headline("monitors 5\nat 5ms kill 0", 10), "No quorum yet");
+    assert_eq!(headline("monitors 5\nat 0s boot 0 1", 3_000), "No quorum yet");
 }

@@ -43,7 +43,11 @@ fn field(case: &str) -> Recording {
 }
 
 fn status(file: &str) -> Replay {
-    let evidence = read([(file, load(&format!("pasted/{file}")))]).evidence;
+    pasted(load(&format!("pasted/{file}")))
+}
+
+fn pasted(output: Vec<u8>) -> Replay {
+    let evidence = read([("paste", output)]).evidence;
     let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
     Replay::new(Rc::new(Recording::of_report(&report, &evidence, Lang::En).expect("it names monitors")))
 }
@@ -129,7 +133,8 @@ fn a_recording_survives_serialization() {
 
 #[test]
 fn status_output_shows_only_what_it_proves() {
-    let dump = status("mon_dump.leader_down.json");
+    let dump =
+        pasted(b"epoch 1\n0: 10.0.0.1:6789/0 mon.a\n1: 10.0.0.2:6789/0 mon.b\n2: 10.0.0.3:6789/0 mon.c\n".into());
     assert!(!dump.recording().has_duration());
     assert!(dump.scene().monitors.iter().all(|mon| mon.state.is_none() && mon.epoch.is_none()));
     assert!(!headline(&dump).contains("leads"));
@@ -144,8 +149,10 @@ fn status_output_shows_only_what_it_proves() {
 
     let probing = status("mon_status.no_quorum.json");
     let scene = probing.scene();
-    let states: Vec<State> = scene.monitors.iter().filter_map(|mon| mon.state).collect();
-    assert_eq!(states, [State::Probing]);
+    let known: Vec<Known> = probing.provenance().iter().map(|it| it.known).collect();
+    assert_eq!(known[..3], [Known::Unknown; 3]);
+    assert!(known[3..].contains(&Known::InLog) && known[3..].contains(&Known::Concluded), "one of two was asked");
+    assert!(scene.monitors.iter().all(|mon| mon.state != Some(State::Down)));
     assert_eq!(scene.groups, [[MonId(3), MonId(4)]], "they have answered each other's probes");
     assert!(!image(&probing).contains("found 0"));
 }
@@ -197,9 +204,8 @@ fn elections(count: u64, gap_seconds: u64) -> Recording {
         let at = index * gap_seconds;
         let (day, hour, minute, second) = (1 + at / 86_400, at / 3_600 % 24, at / 60 % 60, at % 60);
         let line = |micros: u32, text: &str| {
-            format!(
-                "2026-03-{day:02}T{hour:02}:{minute:02}:{second:02}.{micros}+0000 mon.a (mon.0) 1 : cluster [INF] {text}\n"
-            )
+            let time = format!("2026-03-{day:02}T{hour:02}:{minute:02}:{second:02}.{micros}+0000");
+            format!("{time} mon.a (mon.0) 1 : cluster [INF] {text}\n")
         };
         line(100_000, "mon.a calling monitor election")
             + &line(400_000, "mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)")

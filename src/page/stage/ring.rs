@@ -52,7 +52,7 @@ struct Inner {
     over: Element,
     state: RefCell<State>,
     size: Cell<(f32, f32)>,
-    /// Do the words stand beside it, not over it?
+    /// Whether the headline is beside or above it, rather than over it.
     alone: Cell<bool>,
     /// What ends with it: it is painted, and follows its size.
     watches: RefCell<Option<Watches>>,
@@ -194,7 +194,11 @@ impl Inner {
         let ring = element.parent_element();
         let stage = ring.and_then(|ring| ring.parent_element());
         let alone = stage.is_some_and(|stage| {
-            stage.class_name().ends_with("beside") || stage.client_width() > element.client_width()
+            let verdict = stage.query_selector(".verdict").ok().flatten();
+            let top = element.get_bounding_client_rect().top();
+            stage.class_name().ends_with("beside")
+                || stage.client_width() > element.client_width()
+                || verdict.is_some_and(|verdict| verdict.get_bounding_client_rect().bottom() <= top + 1.0)
         });
         let seen = (size, alone, zoom_of(element));
         let zoom = std::mem::replace(&mut self.state.borrow_mut().canvas.zoom, seen.2);

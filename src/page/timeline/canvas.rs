@@ -255,7 +255,7 @@ impl Board {
     pub(super) fn zoom(&mut self, source: &dyn Source, x: f32, by_milli: u64) {
         let at = self.strip(source).time(x);
         let fit = self.fitting(source);
-        self.view.zoom = (self.view.zoom * by_milli / 1_000).min(ZOOM_MAX).max(fit);
+        self.view.zoom = (self.view.zoom * by_milli).div_ceil(1_000).min(ZOOM_MAX).max(fit);
         self.is_fitted = self.facts.is_recorded() && self.view.zoom == fit;
         self.view.left = self.scale(source).x(at) - (x * SUB as f32) as i64;
         self.keep_within(source);

@@ -55,7 +55,16 @@ impl Recording {
         };
         // An incident is certain only at the end of the period in which it must have happened.
         let incidents = run.incidents().map(|(kind, mons, when)| {
-            (time(if kind == Kind::Restart { when.from } else { when.to }), kind, members.ids(mons))
+            let at = match kind {
+                Kind::Restart => when.from,
+                // A monitor is reachable again by the start of the election that it joins.
+                Kind::Back => {
+                    let before = &run.elections[..run.elections.partition_point(|election| election.at <= when.to)];
+                    before.last().map(|election| election.at).filter(|at| *at > when.from).unwrap_or(when.to)
+                }
+                _ => when.to,
+            };
+            (time(at), kind, members.ids(mons))
         });
         let mut incidents: Vec<_> = incidents.collect();
         incidents.sort_by_key(|(at, ..)| *at);

@@ -29,6 +29,7 @@ impl Recording {
                 groups.push(group);
             }
         }
+        let has_answered_probe = |it: &ObservedMonitor| observed.iter().any(|other| other.reached.contains(&it.name));
         (!observed.is_empty()).then(|| Self {
             origin: Origin::Status(match report.quorum.state {
                 QuorumState::Shown => Quorum::Present,
@@ -37,7 +38,7 @@ impl Recording {
                 QuorumState::Unknown => Quorum::Unknown,
             }),
             names: observed.iter().map(|monitor| monitor.name.clone()).collect(),
-            monitors: (0..).zip(&observed).map(|(id, observed)| monitor(id, observed)).collect(),
+            monitors: (0..).zip(&observed).map(|(id, it)| monitor(id, it, has_answered_probe(it))).collect(),
             elections: winner.map(|_| election).into_iter().collect(),
             groups,
             ..Self::default()
@@ -45,7 +46,7 @@ impl Recording {
     }
 }
 
-fn monitor(id: u8, observed: &ObservedMonitor) -> Monitor {
+fn monitor(id: u8, observed: &ObservedMonitor, has_answered_probe: bool) -> Monitor {
     let status = match observed.state {
         Some(State::Leader) => Status::Leader,
         Some(State::Peon) => Status::Peon,
@@ -53,10 +54,12 @@ fn monitor(id: u8, observed: &ObservedMonitor) -> Monitor {
         Some(State::Probing) => Status::Probing,
         Some(State::Synchronizing) => Status::Synchronizing,
         Some(State::Down) => Status::Down,
+        None if has_answered_probe => Status::Outside,
         None if observed.in_quorum == Some(false) => Status::Missing,
         None => Status::Unknown,
     };
     let known = match observed.state {
+        None if has_answered_probe => Known::Concluded,
         None => Known::Unknown,
         Some(_) if observed.is_inferred => Known::Concluded,
         Some(_) => Known::InLog,

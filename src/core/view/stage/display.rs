@@ -333,10 +333,8 @@ impl Draw<'_> {
         let disc = |spot: &Spot| {
             let mon = scene.mon(spot.id)?;
             let label = label(mon, layout.detail, around);
-            let place = match scene.groups.is_empty() {
-                true => spot.label,
-                false => spot.label_parted,
-            };
+            let is_outlined = scene.groups.iter().any(|group| group.contains(&mon.id));
+            let place = if is_outlined { spot.label_parted } else { spot.label };
             Some(Disc {
                 id: mon.id,
                 at: (spot.x, spot.y),

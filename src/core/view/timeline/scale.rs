@@ -171,8 +171,9 @@ pub struct Scale<'a> {
     folding: &'a Folding,
     stretches: &'a [Stretch],
     squeezed: bool,
-    /// The width of a second of open time, in 256ths of a pixel.
+    /// The width of `per_us` microseconds of open time, in 256ths of a pixel.
     pace: u64,
+    per_us: u64,
     /// The width of folds against that at the natural zoom, in millionths.
     folds: u64,
     /// Up to when time is known.
@@ -204,14 +205,15 @@ impl<'a> Scale<'a> {
     /// The scale over all that is known up to `end`, at a zoom in millionths.
     pub fn new(folding: &'a Folding, squeezed: bool, zoom: u64, end: Time) -> Self {
         let natural = if squeezed { FLIGHT_PX * 256 * 1_000_000 / folding.usual.0.max(1) } else { SECOND_PX * 256 };
-        Self {
-            folding,
-            stretches: &folding.stretches,
-            squeezed,
-            pace: (natural * zoom / ZOOM_ONE).max(1),
-            folds: zoom.min(ZOOM_ONE),
-            end,
-        }
+        Self::with_pace(folding, squeezed, natural, zoom, end)
+    }
+
+    /// `natural` is the width of a second of open time at zoom 1.
+    fn with_pace(folding: &'a Folding, squeezed: bool, natural: u64, zoom: u64, end: Time) -> Self {
+        // Days of logs need a finer unit than a 256th of a pixel per second.
+        let seconds = if natural * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
+        let (pace, per_us) = ((natural * zoom * seconds / ZOOM_ONE).max(1), seconds * 1_000_000);
+        Self { folding, stretches: &folding.stretches, squeezed, pace, per_us, folds: zoom.min(ZOOM_ONE), end }
     }
 
     /// The zoom at which everything fits into so many pixels; never closer than the natural one.
@@ -223,11 +225,8 @@ impl<'a> Scale<'a> {
     /// The highest zoom at which everything fits into `width` pixels.
     pub fn filling(folding: &'a Folding, squeezed: bool, width: f32, end: Time) -> u64 {
         let fits = |zoom| Self::new(folding, squeezed, zoom, end).x(end) <= (width * SUB as f32) as i64;
-        let (mut low, mut high) = (ZOOM_MIN, Self::fitting(folding, squeezed, width, end));
         // Above the natural zoom folds stop growing, so the width is not proportional to the zoom.
-        if high == ZOOM_ONE {
-            high = ZOOM_MAX;
-        }
+        let (mut low, mut high) = (1, ZOOM_MAX);
         while high - low > low / 1_000 + 1 {
             let middle = u64::midpoint(low, high);
             if fits(middle) { low = middle } else { high = middle }
@@ -237,7 +236,7 @@ impl<'a> Scale<'a> {
 
     /// A shortened scale that does not enlarge bursts of messages, and so leaves most of the width to the waits.
     pub fn of_waits(folding: &'a Folding, zoom: u64, end: Time) -> Self {
-        Self { pace: (WAIT_PX * 256 * zoom / ZOOM_ONE).max(1), ..Self::new(folding, true, zoom, end) }
+        Self::with_pace(folding, true, WAIT_PX * 256, zoom, end)
     }
 
     pub const fn is_squeezed(&self) -> bool {
@@ -245,7 +244,7 @@ impl<'a> Scale<'a> {
     }
 
     fn width(&self, open: Span) -> i64 {
-        (open.0 * self.pace / 1_000_000) as i64
+        (open.0.saturating_mul(self.pace) / self.per_us) as i64
     }
 
     fn folded(&self, sub: u64) -> i64 {
@@ -318,7 +317,7 @@ impl<'a> Scale<'a> {
             let length = part.to.since(part.from);
             length.0.saturating_mul(way) / (end - start).unsigned_abs().max(1)
         } else {
-            way.saturating_mul(1_000_000) / self.pace
+            way.saturating_mul(self.per_us) / self.pace
         };
         (part.from + Span(done)).min(part.to).min(self.end)
     }
@@ -338,6 +337,6 @@ impl<'a> Scale<'a> {
 
     /// How much of open time one pixel is.
     pub fn per_pixel(&self) -> Span {
-        Span(256 * 1_000_000 / self.pace)
+        Span(256 * self.per_us / self.pace)
     }
 }
