@@ -129,7 +129,7 @@ fn held_messages_are_drawn_as_one_count_for_each_link() {
     use monscope_core::view::{Moving, gather};
     use monscope_core::{Player, Time, parse_scenario};
 
-    let mut player = Player::new(parse_scenario("monitors 3\nat 5s cut 0 1").expect("a scenario"));
+    let mut player = Player::new(parse_scenario("monitors 3\nat 5s cut 0 - 1").expect("a scenario"));
     player.advance_to(Time::from_ms(14_000));
     let scene = gather(&player);
     let held: Vec<u32> = scene.flights.iter().filter(|flight| flight.due.is_none()).map(|flight| flight.id).collect();

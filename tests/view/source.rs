@@ -243,3 +243,12 @@ fn ten_thousand_elections_make_a_small_image() {
         assert!((900..=1_000).contains(&width), "all of it fits the timeline: {width} px");
     }
 }
+
+#[test]
+fn the_leader_before_the_first_election_is_inferred() {
+    for case in ["S9", "S11"] {
+        let recording = field(case);
+        assert_eq!(recording.scene(Time::ZERO).leader, Some(MonId(0)), "{case}");
+        assert_eq!(recording.provenance(Time::ZERO)[0].known, Known::Concluded);
+    }
+}

@@ -114,7 +114,7 @@ const SMALL: Type = Type::new("ink-2", 12.0);
 /// What a run is called: by its author, or else by where it is from.
 pub fn title(scenario: &Scenario, lang: Lang) -> &str {
     match &scenario.origin {
-        _ if !scenario.title.is_empty() => lang.told(&scenario.title),
+        _ if !scenario.title.is_empty() => scenario.title_in(lang),
         Origin::Ceph { .. } => lang.say(Phrase::PageYourCluster),
         Origin::Written => lang.say(Phrase::PageUntitled),
     }

@@ -28,7 +28,7 @@ pub fn told(run: &RunHandle) -> Option<MonId> {
 
 /// What the author says now.
 pub fn note(page: &PageHandle) -> Option<String> {
-    let note = page.run.look(|player| player.note().map(|note| page.lang.told(&note.text).to_owned()));
+    let note = page.run.look(|player| player.note_in(page.lang).map(str::to_owned));
     note.filter(|_| !page.run.is_recorded())
 }
 

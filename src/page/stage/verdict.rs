@@ -1,32 +1,24 @@
 //! The verdict over the stage: who leads, or for how long nobody has.
 
 use monscope_core::text::glossary::Term;
-use monscope_core::view::wording::Lang;
 use monscope_core::view::{Verdict, note};
 use yew::prelude::*;
 
 use super::svg::line;
 use crate::page::state::PageHandle;
 
-/// The verdict, and what the author says at this time.
-pub fn view(v: &Verdict, note: Option<&str>, lang: Lang) -> Html {
-    with_children(v, note.map(|text| html! { <p class="note">{ line(&note::line(text)) }</p> }), lang)
-}
-
 /// The verdict. With `has_notes` also the current note, in a box that fits the longest one.
-pub fn with_note(page: &PageHandle, verdict: &Verdict, has_notes: bool) -> Html {
+pub fn with_note(page: &PageHandle, v: &Verdict, has_notes: bool) -> Html {
     let note = has_notes.then(|| {
         let longest = page.run.look(|player| {
-            let notes = player.scenario().notes.iter().map(|note| page.lang.told(&note.text));
+            let scenario = player.scenario();
+            let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, page.lang));
             notes.max_by_key(|text| text.len()).map(str::to_owned)
         });
         let current = super::prose::note(page).map(|text| line(&note::line(&text)));
         html! { <p class="note" data-longest={longest}><span>{ current }</span></p> }
     });
-    with_children(verdict, note, page.lang)
-}
-
-fn with_children(v: &Verdict, note: Option<Html>, lang: Lang) -> Html {
+    let lang = page.lang;
     let headline = v.headline.text();
     let calm = v.headline.0.len() == 1;
     // What a word means is no part of the headline, for those who listen.

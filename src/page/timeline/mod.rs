@@ -9,6 +9,7 @@ mod pointer;
 use std::rc::Rc;
 
 use monscope_core::mon::MonId;
+use monscope_core::view::MonScene;
 use monscope_core::view::log::short_name;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
@@ -85,7 +86,9 @@ fn names(page: &PageHandle) -> Html {
         _ => page.run.look(|player| short_name(player, id)),
     };
     let monitors = scene.monitors.iter().filter(|_| scene.monitors.len() <= MAX_LABELLED_LANES);
-    monitors
-        .map(|mon| html! { <li class={(page.selected == Some(mon.id)).then_some("sel")}>{ name(mon.id, &mon.name) }</li> })
-        .collect()
+    let item = |mon: &MonScene| {
+        let class = (page.selected == Some(mon.id)).then_some("sel");
+        html! { <li {class}>{ name(mon.id, &mon.name) }</li> }
+    };
+    monitors.map(item).collect()
 }

@@ -76,10 +76,10 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
     let mut pace = Pace::default();
     recorder.record(&player);
     if shot.notes
-        && let Some(note) = player.note()
+        && let Some(note) = player.note_in(shot.lang)
     {
         recorder.record(&player);
-        pace.hold(reading_ms(shot.lang.told(&note.text)));
+        pace.hold(reading_ms(note));
     }
     while player.now() < shot.to {
         let next_note = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
@@ -90,7 +90,7 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
         recorder.record(&player);
         if shot.notes && next_note == Some(next) {
             recorder.record(&player);
-            pace.hold(player.note().map_or(0, |note| reading_ms(shot.lang.told(&note.text))));
+            pace.hold(player.note_in(shot.lang).map_or(0, reading_ms));
         }
     }
     let times = if shot.as_on_page { as_on_page(scenario, recorder.steps()) } else { pace.develop() };

@@ -7,7 +7,7 @@ use super::Shot;
 use super::layers::Layers;
 use crate::mon::{Kind, Time};
 use crate::player::Player;
-use crate::scenario::Note;
+
 use crate::view::draw::film::{Act, Film, Track};
 use crate::view::draw::text_width::wrapped;
 use crate::view::draw::{Form, Pen, Point, Shape, Type, glyph};
@@ -77,16 +77,19 @@ type HeldKey = (u32, u32, Kind, Queue);
 
 impl<'a> Recorder<'a> {
     pub fn new(player: &Player, shot: &'a Shot) -> Self {
-        let notes = player.scenario().notes.iter().filter(|note| shot.notes && note.at <= shot.to);
-        let lines = notes.map(|note| note_lines(&note.text, shot).len()).max();
+        let scenario = player.scenario();
+        let texts =
+            scenario.notes.iter().enumerate().map(|(index, note)| (note.at, scenario.note_in(index, shot.lang)));
+        let shown = texts.clone().filter(|(at, _)| shot.notes && *at <= shot.to);
+        let lines = shown.map(|(_, text)| note_lines(text, shot).len()).max();
         let notes = lines.map_or(0.0, |lines| lines as f32 * NOTE_LINE + 1.5 * MARGIN);
         let ring = (shot.width * 0.6).clamp(240.0, 480.0);
         let height = shot.height.map_or(ring, |height| (height - notes - PROGRESS).max(240.0));
-        let said = |note: &Note| (note.at.0 / 1_000, shot.lang.told(&note.text).to_owned());
+
         Self {
             shot,
             title: title(player.scenario(), shot.lang).to_owned(),
-            notes: player.scenario().notes.iter().map(said).collect(),
+            notes: texts.map(|(at, text)| (at.0 / 1_000, text.to_owned())).collect(),
             discs: Vec::new(),
             stage: (shot.width, height),
             height: height + notes + PROGRESS,
@@ -158,10 +161,10 @@ impl<'a> Recorder<'a> {
     }
 
     fn note(&self, player: &Player) -> Vec<Shape> {
-        let Some(note) = player.note().filter(|_| self.shot.notes) else {
+        let Some(note) = player.note_in(self.shot.lang).filter(|_| self.shot.notes) else {
             return Vec::new();
         };
-        let lines = note_lines(&note.text, self.shot).into_iter().zip(1_u8..);
+        let lines = note_lines(note, self.shot).into_iter().zip(1_u8..);
         let base = |nth: u8| self.stage.1 + f32::from(nth) * NOTE_LINE;
         lines.map(|(line, nth)| Shape::text(line, (MARGIN, base(nth)), NOTE)).collect()
     }
@@ -291,7 +294,7 @@ fn resting(scene: &Scene) -> Scene {
 }
 
 fn note_lines(text: &str, shot: &Shot) -> Vec<Line> {
-    wrapped(&note::line(shot.lang.told(text)), shot.width - 2.0 * MARGIN, NOTE.size, shot.text)
+    wrapped(&note::line(text), shot.width - 2.0 * MARGIN, NOTE.size, shot.text)
 }
 
 /// A message, drawn around the origin, on a ground of this radius.

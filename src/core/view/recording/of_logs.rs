@@ -72,6 +72,8 @@ impl Recording {
             recording.add_process_change(at, kind, &ids);
             recording.add_network_change(at, kind, &ids);
         }
+        let first_election = recording.elections.first().map_or(0, |election| election.at);
+        recording.monitors.iter_mut().for_each(|monitor| monitor.extend_first_role(first_election));
         recording
     }
 
@@ -112,6 +114,20 @@ impl Recording {
         cuts.dedup();
         if cuts != before {
             self.cuts.push((at, cuts));
+        }
+    }
+}
+
+impl Monitor {
+    /// A role held before the first election was held from the start, because a change would have been logged.
+    fn extend_first_role(&mut self, first_election: u64) {
+        if let [Period(start, Status::Unknown, _), Period(from, Status::Leader | Status::Peon, _), ..] =
+            self.periods[..]
+            && from < first_election
+            && self.starts.first().is_none_or(|at| *at > from)
+        {
+            self.periods.remove(0);
+            self.periods[0] = Period(start, self.periods[0].1, Known::Concluded);
         }
     }
 }
