@@ -3,7 +3,9 @@
 use std::fs;
 use std::path::PathBuf;
 
-use monscope_core::mon::Span;
+use monscope_core::Action;
+use monscope_core::lesson::{Command, Lesson, Phase, Progress, TaskStatus};
+use monscope_core::mon::{MonId, Span};
 use monscope_core::player::{Breakpoint, Met, Player};
 use monscope_core::scenario::{Ask, Scenario, read};
 
@@ -24,11 +26,6 @@ fn lessons() -> Vec<(String, Vec<Scenario>)> {
         (name.to_owned(), texts.map(read).collect())
     };
     names.lines().map(lesson).collect()
-}
-
-/// The only answer of a question without a choice: what is to be brought about.
-fn is_free(ask: &Ask) -> bool {
-    matches!(&ask.answers[..], [only] if only.right && only.text.contains([' ', '_']))
 }
 
 /// What the author expects and doesn't come true.
@@ -70,7 +67,11 @@ fn each_question_is_answered_and_each_belief_spoken_to() {
     for (name, scenarios) in lessons() {
         for scenario in scenarios {
             assert_eq!(scenario.remarks(), [], "{name}");
-            let (free, asked): (Vec<&Ask>, Vec<&Ask>) = scenario.asks.iter().partition(|ask| is_free(ask));
+            let of_kind = |task: bool| {
+                let asks = scenario.asks.iter().enumerate();
+                asks.filter(|(index, _)| scenario.is_task(*index) == task).map(|(_, ask)| ask).collect::<Vec<&Ask>>()
+            };
+            let (free, asked) = (of_kind(true), of_kind(false));
             assert!((3..=6).contains(&asked.len()), "{name}: {} questions", asked.len());
             assert_eq!(free.len(), 2, "{name}: things to try");
             for ask in &asked {
@@ -104,9 +105,9 @@ fn a_lesson_is_the_same_run_in_every_language() {
             let mut run = scenario.clone();
             run.title.clear();
             run.notes.iter_mut().for_each(|note| note.text.clear());
-            for ask in &mut run.asks {
+            for (index, ask) in run.asks.iter_mut().enumerate() {
                 ask.question.clear();
-                let chosen = !is_free(ask);
+                let chosen = !scenario.is_task(index);
                 for answer in &mut ask.answers {
                     answer.because = None;
                     // Ranks and times are the same everywhere.
@@ -123,12 +124,65 @@ fn a_lesson_is_the_same_run_in_every_language() {
 }
 
 #[test]
-fn what_is_said_around_a_question_is_said_in_every_language() {
-    let names = LANGUAGES.map(|lang| {
-        let path = format!("src/core/text/questions.{lang}.txt");
-        let text = fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path)).expect("its sentences");
-        let name = |line: &str| line.split_once(" = ").map(|(name, _)| name.to_owned());
-        text.lines().map(name).collect::<Option<Vec<_>>>().expect("a name and a sentence in each line")
-    });
-    assert_eq!(names[0], names[1]);
+fn every_question_has_an_id() {
+    for (name, scenarios) in lessons() {
+        assert!((0..scenarios[0].asks.len()).all(|ask| scenarios[0].question_id(ask).is_some()), "{name}");
+    }
+}
+
+/// Each question text of f725a9c must count for its lesson, whichever language is open now.
+#[test]
+fn guesses_that_f725a9c_stored_still_count_in_both_languages() {
+    let released: serde_json::Value =
+        serde_json::from_str(include_str!("../e2e/fixtures/questions-f725a9c.json")).expect("JSON");
+    for stored_in in LANGUAGES {
+        let texts = released[stored_in].as_array().expect("a list of lessons");
+        assert_eq!(texts.len(), 13);
+        for ((name, scenarios), texts) in lessons().into_iter().zip(texts) {
+            for text in texts.as_array().expect("a list of questions") {
+                let progress = Progress::parse(&format!("{{{text}: true}}"));
+                for (scenario, lang) in scenarios.iter().zip(LANGUAGES) {
+                    let mut reworded = scenario.clone();
+                    reworded.asks.iter_mut().for_each(|ask| ask.question.clear());
+                    let src = format!("course/{name}/lesson.{lang}.txt");
+                    assert_eq!(progress.score(&reworded, Some(&src)), (1, 1), "{src}: {text}");
+                }
+            }
+        }
+    }
+}
+
+/// Whether `action` solves a task within a minute.
+fn solves(scenario: &Scenario, id: &str, action: Action) -> bool {
+    let ask = (0..scenario.asks.len()).find(|ask| scenario.question_id(*ask) == Some(id)).expect("a task");
+    let (mut lesson, mut player) = (Lesson::new(scenario), Player::new(scenario.clone()));
+    let start = scenario.asks[ask].at;
+    lesson.skip_to(&mut player, start);
+    lesson.handle(Command::StartTask(ask), &mut player, false).expect("all questions are closed");
+    lesson.attach(&mut player);
+    player.seek(start);
+    player.apply(action).expect("a valid action");
+    while player.stopped().is_none() && player.now() < start + Span::from_secs(60) {
+        player.go_on();
+    }
+    assert!(player.stopped().is_some(), "{id}: the goal is reached, by fair means or not");
+    lesson.sync(&mut player);
+    lesson.phase(&player) == Phase::Task(ask, TaskStatus::Solved)
+}
+
+#[test]
+fn tasks_enforce_the_constraints_that_they_state() {
+    let (kill, pause) = (|mon| Action::Kill(vec![MonId(mon)]), |mon| Action::Pause(vec![MonId(mon)]));
+    let lessons = lessons();
+    for (lesson, id, allowed, not_allowed) in [
+        (2, "single-kill", kill(0), pause(0)),
+        (3, "lead-without-kill", pause(0), kill(0)),
+        (8, "pause-peon", pause(4), pause(3)),
+        (12, "end-quorum-without-kill", Action::QuorumExit(MonId(0)), kill(0)),
+        (12, "drop-without-kill", pause(3), kill(3)),
+    ] {
+        let scenario = &lessons[lesson - 1].1[0];
+        assert!(solves(scenario, id, allowed), "{id}");
+        assert!(!solves(scenario, id, not_allowed), "{id}");
+    }
 }

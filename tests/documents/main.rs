@@ -6,6 +6,7 @@ mod claims;
 mod clinic;
 mod damaged;
 mod glossary;
+mod lessons;
 mod limits;
 mod links;
 mod manual;

@@ -88,25 +88,21 @@ fn script_texts(script: &str) -> Vec<(String, &str)> {
 fn the_catalogs_of_the_scripts_match_their_english_texts() {
     let page = include_str!("../../index.html").split_once("<main>").expect("the content").1;
     let page = page.split_once("<noscript>").expect("the fallback").0;
-    let mut doors = script_texts(include_str!("../../www/page/doors.js"));
+    let mut texts = Vec::new();
     for (tag, text) in page.split('<').filter_map(|element| element.split_once('>')) {
         let attribute = |name: &str| tag.split_once(&format!("{name}=\""))?.1.split('"').next();
         if !["", "monscope"].contains(&text.trim()) {
-            doors.push((attribute("data-text").expect("each text has an id").to_owned(), text));
+            texts.push((attribute("data-text").expect("each text has an id").to_owned(), text));
         }
         if let Some(label) = attribute("aria-label") {
-            doors.push((attribute("data-label").expect("each label has an id").to_owned(), label));
+            texts.push((attribute("data-label").expect("each label has an id").to_owned(), label));
         }
     }
     let failure = script_texts(include_str!("../../www/element/failure.js"));
-    let questions = parse_catalog(include_str!("../../src/core/text/questions.en.txt")).flatten();
-    let questions = questions.map(|(id, text)| (id.to_owned(), text)).collect();
     for tag in Lang::ALL.iter().filter(|lang| **lang != Lang::En).map(|lang| lang.tag()) {
-        for (path, english) in [
-            (format!("www/languages/{tag}/doors.txt"), &doors),
-            (format!("www/languages/{tag}/failure.txt"), &failure),
-            (format!("src/core/text/questions.{tag}.txt"), &questions),
-        ] {
+        for (path, english) in
+            [(format!("www/languages/{tag}/page.txt"), &texts), (format!("www/languages/{tag}/failure.txt"), &failure)]
+        {
             let source = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&path)).unwrap_or_default();
             assert_eq!(check(&source, english), [""; 0], "{path}");
         }

@@ -8,8 +8,7 @@ fn an_apostrophe_is_the_one_that_people_type() {
     let tables =
         english_catalogs().into_iter().flat_map(|(_, entries)| entries).map(|(id, text)| (id, text.to_owned()));
     let notes = gallery::GALLERY.iter().map(|entry| (entry.slug.to_owned(), entry.text.to_owned()));
-    let questions = (String::from("questions"), include_str!("../../src/core/text/questions.en.txt").to_owned());
-    for (name, text) in tables.chain(notes).chain([questions]) {
+    for (name, text) in tables.chain(notes) {
         let other = text.lines().find(|line| line.contains(['\u{2019}', '\u{2bc}', '´']));
         assert_eq!(other, None, "{name}");
     }

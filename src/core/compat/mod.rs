@@ -34,3 +34,17 @@ mod retired;
 pub(crate) mod scenario;
 pub(crate) mod sim;
 pub(crate) mod text;
+
+#[cfg(test)]
+mod tests {
+    use super::tour::{STOPS, decision, player};
+
+    #[test]
+    fn every_stop_of_the_tour_still_has_its_run() {
+        for (place, stop) in STOPS.iter().enumerate() {
+            assert_eq!(player(place).map(|player| player.now()), Some(stop.section.0));
+        }
+        assert!(player(STOPS.len()).is_none());
+        assert!(player(6).as_ref().and_then(decision).is_some());
+    }
+}

@@ -94,17 +94,3 @@ pub fn player(place: usize) -> Option<Player> {
 pub fn decision(player: &Player) -> Option<EventId> {
     player.events().iter().rev().find(|event| event.kind == EventKind::Victory)?.cause
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_stop_still_has_its_run() {
-        for (place, stop) in STOPS.iter().enumerate() {
-            assert_eq!(player(place).map(|player| player.now()), Some(stop.section.0));
-        }
-        assert!(player(STOPS.len()).is_none());
-        assert!(player(6).as_ref().and_then(decision).is_some());
-    }
-}

@@ -36,19 +36,22 @@ pub(super) fn related_stories(page: &PageHandle) -> Vec<&'static Entry> {
     entry.iter().flat_map(|entry| entry.next.iter()).filter_map(|slug| gallery::find(slug)).collect()
 }
 
+/// Whether the step is a lesson's closing statement.
+pub(super) fn is_takeaway(page: &PageHandle, position: &Position) -> bool {
+    position.is_end() && !tasks(page).is_empty() && page.run.lesson(Lesson::due_questions).is_empty()
+}
+
 fn note(page: &PageHandle, position: &Position) -> Html {
     let title = || page.run.look(|player| player.scenario().title_in(page.lang).to_owned());
     let text = note_text(page).unwrap_or_else(title);
     // While the run plays on, the note may no longer be true.
     let is_past = position.advancing && position.step > Some(0);
-    let is_takeaway = position.is_end() && !tasks(page).is_empty() && page.run.lesson(Lesson::due_questions).is_empty();
+    let (verdicts, other_answers) = verdicts(page);
     html! {
         <>
-            { verdicts(page) }
-            if is_takeaway {
-                <h2 class="story-label">{ page.lang.say(Phrase::LessonTakeaway) }</h2>
-            }
+            { verdicts }
             <p class={classes!("note", is_past.then_some("past"))}>{ prose::view(page, &text) }</p>
+            { other_answers }
             { ending(page, position) }
         </>
     }
@@ -67,7 +70,7 @@ fn question(page: &PageHandle, ask: usize) -> Html {
         true => Some(Phrase::QuestionPickMonitor),
         false => None,
     };
-    let scene = page.run.scene();
+    let (scene, (verdicts, other_answers)) = (page.run.scene(), verdicts(page));
     let answer = |(index, label): (usize, &AnswerLabel)| {
         let rank = label.monitor.and_then(|mon| scene.mon(mon)?.rank);
         html! {
@@ -84,7 +87,8 @@ fn question(page: &PageHandle, ask: usize) -> Html {
     };
     html! {
         <>
-            { verdicts(page) }
+            { verdicts }
+            { other_answers }
             if let Some(text) = note_text(page) {
                 <p class="lead">{ prose::view(page, &text) }</p>
             }
@@ -108,6 +112,7 @@ fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
         };
         lesson.due_questions(player).is_empty().then(|| status.text(page.lang))
     });
+    let (verdicts, other_answers) = verdicts(page);
     html! {
         <>
             if let Some(text) = note_text(page).filter(|_| !position.advancing) {
@@ -117,26 +122,36 @@ fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
             if let Some(status) = status {
                 <p>{ status }</p>
             }
-            { verdicts(page) }
+            { verdicts }
+            { other_answers }
             { ending(page, position) }
         </>
     }
 }
 
-fn verdicts(page: &PageHandle) -> Html {
-    let verdicts: Vec<Verdict> = page.run.lesson(|lesson, player| {
-        let verdict = |ask| Verdict::new(player.scenario(), ask, lesson.chosen(ask), page.lang);
+/// The verdicts that are due, and separately the explanations of all answers to questions that were only revealed.
+/// Those are long, and must not push the note out of view.
+fn verdicts(page: &PageHandle) -> (Html, Html) {
+    let due: Vec<(Verdict, bool)> = page.run.lesson(|lesson, player| {
+        let verdict = |ask| {
+            let chosen = lesson.chosen(ask);
+            (Verdict::new(player.scenario(), ask, chosen, page.lang), chosen.is_some())
+        };
         lesson.due_questions(player).into_iter().map(verdict).collect()
     });
-    let view = |verdict: Verdict| {
+    let explanations = |verdict: &Verdict| -> Html {
+        verdict.explanations.iter().map(|text| html! { <p class="because">{ prose::view(page, text) }</p> }).collect()
+    };
+    let view = |(verdict, was_chosen): &(Verdict, bool)| {
         html! {
             <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
-                <p><b>{ verdict.summary }</b></p>
-                { for verdict.explanations.iter().map(|text| html! { <p>{ prose::view(page, text) }</p> }) }
+                <p><b>{ verdict.summary.clone() }</b></p>
+                { was_chosen.then(|| explanations(verdict)) }
             </div>
         }
     };
-    verdicts.into_iter().map(view).collect()
+    let revealed = due.iter().filter(|(_, was_chosen)| !was_chosen).map(|(verdict, _)| explanations(verdict));
+    (due.iter().map(view).collect(), revealed.collect())
 }
 
 fn tasks(page: &PageHandle) -> Vec<(usize, String)> {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::{StoryProps, on_click};
 use crate::page::browser::{listen, use_element};
-use crate::page::state::use_page;
+use crate::page::state::{View, use_page};
 
 /// Covers the lanes from the playhead on. Answers that are time ranges can be clicked there.
 #[component]
@@ -16,7 +16,9 @@ pub fn TimelineCover(_props: &StoryProps) -> Html {
     let page = &use_page();
     let cover = use_node_ref();
     let labels = match page.run.lesson(Lesson::phase) {
-        Phase::Question(ask) => page.run.look(|player| answer_labels(player.scenario(), ask, page.lang)),
+        Phase::Question(ask) if page.view == View::Run => {
+            page.run.look(|player| answer_labels(player.scenario(), ask, page.lang))
+        }
         _ => Vec::new(),
     };
     use_element(&cover, labels.clone(), {
@@ -30,12 +32,12 @@ pub fn TimelineCover(_props: &StoryProps) -> Html {
     if labels.is_empty() {
         return Html::default();
     }
+    let has_ranges = labels.iter().any(|label| label.range.is_some());
     let range = |(index, label): (usize, &AnswerLabel)| {
         let text = label.range_text(page.lang)?;
         // The story has the same buttons for keyboards and screen readers.
         Some(html! { <span class="range" onclick={on_click(page, Command::Answer(index))}>{ text }</span> })
     };
-    let has_ranges = labels.iter().any(|label| label.range.is_some());
     html! {
         <div class={classes!("unseen", has_ranges.then_some("ranges"))} aria-hidden="true" ref={cover}>
             { for labels.iter().enumerate().filter_map(range) }

@@ -68,6 +68,20 @@ pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
     });
 }
 
+/// Sets `data-lesson` on the element while it has a lesson, which needs more height than a story.
+#[hook]
+pub(super) fn use_lesson_attribute(page: &PageHandle, section: &NodeRef) {
+    let (run, section) = (page.run.clone(), section.clone());
+    use_effect_with(run.asks(), move |_| {
+        let host = section.cast::<Element>().as_ref().and_then(shadow_root).map(|root| root.host());
+        let update =
+            move || drop(host.as_ref().map(|host| host.toggle_attribute_with_force("data-lesson", run.asks())));
+        update();
+        // The attribute stays while the list of lessons replaces the story.
+        update
+    });
+}
+
 /// Whether a usable control inside `container` has the focus.
 pub(super) fn has_focus(container: &Element) -> bool {
     let active = shadow_root(container).and_then(|root| root.active_element());

@@ -71,6 +71,7 @@ pub fn Story(_props: &StoryProps) -> Html {
     let placement = use_placement(page);
     effects::use_playback(page, &position);
     effects::use_answer_events(page, &section);
+    effects::use_lesson_attribute(page, &section);
     effects::use_step_focus(page, &section, &position);
     effects::use_scrolling(page, &text, &position);
     let class =
@@ -94,8 +95,8 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
     let dot = |step: usize| {
         let name = count(Phrase::StoryStep, step, position.step_count);
         html! {
-            <li>
-                <button type="button" class={(step < current).then_some("been")} aria-label={name.clone()} title={name}
+            <li class={classes!((step < current).then_some("been"), (step == current).then_some("current"))}>
+                <button type="button" aria-label={name.clone()} title={name}
                     aria-current={(step == current).then_some("step")} disabled={step > last_reachable}
                     onclick={on_click(page, Command::GoTo(step))}></button>
             </li>
@@ -120,6 +121,9 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
                 <div class="steps-bar">
                     <ol>{ for (0..position.step_count).map(dot) }</ol>
                     <span>{ count(Phrase::StoryPlace, current, position.step_count) }</span>
+                    if content::is_takeaway(page, position) {
+                        <b>{ lang.say(Phrase::LessonTakeaway) }</b>
+                    }
                 </div>
             }
         </div>

@@ -1,10 +1,10 @@
 //! Reads notes and questions, with their ids, translations, rules and actions.
 
-use super::{Mons, list, refuse_action, text, time};
+use super::{Mons, list, text, time};
 use crate::scenario::format::grammar::actions;
 use crate::scenario::lesson_spec::{AnswerSpec, QuestionKind, QuestionSpec, TaskRules, Translations};
 use crate::scenario::syntax::{DocError, Node};
-use crate::scenario::{Action, Answer, Ask, By, Note, Scenario, Scripted, limits, read_conditions};
+use crate::scenario::{Answer, Ask, By, Note, Scenario, Scripted, limits, read_conditions};
 use crate::text::Phrase;
 
 const RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
@@ -119,7 +119,7 @@ impl QuestionReader<'_> {
             if at <= time(question, "at_ms")? {
                 return Err(line.need("at_ms")?.error(Phrase::DocAnswerTooEarly));
             }
-            Ok(Scripted { at, action: self.action(line, &["at_ms"])?, by: By::Author })
+            Ok(Scripted { at, action: actions::read(line, self.mons, &["at_ms"])?, by: By::Author })
         })?;
         script.sort_by_cached_key(|scripted| scripted.at.0);
         let spec = AnswerSpec {
@@ -128,11 +128,6 @@ impl QuestionReader<'_> {
             script,
         };
         Ok((answer, spec))
-    }
-
-    fn action(&self, node: &Node<'_>, around: &[&str]) -> Result<Action, DocError> {
-        refuse_action(node, self.scenario)?;
-        actions::read(node, self.mons, around)
     }
 
     fn rules(&self, node: &Node<'_>) -> Result<TaskRules, DocError> {
@@ -150,7 +145,7 @@ impl QuestionReader<'_> {
             forbid: list(node, "forbid", name)?,
             only: list(node, "only", name)?,
             limit: limit.transpose()?.map(|limit| limit as u32),
-            require: list(node, "require", |action| self.action(action, &[]))?,
+            require: list(node, "require", |action| actions::read(action, self.mons, &[]))?,
         })
     }
 

@@ -154,6 +154,12 @@ fn each_action(doc: &Node<'_>, look: &mut dyn FnMut(&Node<'_>) -> Result<(), Doc
             }
         }
     }
+    for question in doc.get("ask").iter().flat_map(Node::items_or_one) {
+        for answer in question.get("answers").iter().flat_map(Node::items_or_one) {
+            answer.get("script").iter().flat_map(Node::items_or_one).try_for_each(|line| look(&line))?;
+        }
+        question.get("require").iter().flat_map(Node::items_or_one).try_for_each(|action| look(&action))?;
+    }
     Ok(())
 }
 

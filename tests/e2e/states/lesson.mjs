@@ -1,0 +1,54 @@
+// The states of stories, lessons and the list of lessons. See STATES in ../states.mjs.
+
+export const LESSON = "?src=course/03-the-leader-dies/lesson.en.txt&speed=100";
+
+/** Locators for the story or lesson. */
+export function lessonOf({ region }) {
+  const story = region.getByRole("region", { name: "Story" });
+  const button = (name) => story.getByRole("button", { name, exact: true });
+  const heading = (name) => story.getByRole("heading", { name });
+  return { story, button, heading, goOn: button("Continue") };
+}
+
+/** @type {{ name: string, part?: string, search?: string, enter: (page: any) => any }[]} */
+export const STATES = [
+  {
+    name: "an open question",
+    search: `${LESSON}&t=19340`,
+    enter: (page) => lessonOf(page).button("mon.b").waitFor(),
+  },
+  {
+    name: "the verdict on an answer",
+    part: ".story",
+    search: `${LESSON}&t=12000`,
+    async enter(page) {
+      await lessonOf(page).button("in 0 to 2 s").click();
+      await lessonOf(page).button("Show me").waitFor();
+    },
+  },
+  {
+    name: "the end of a lesson",
+    part: ".story",
+    search: `${LESSON}&t=81000&autoplay=0`,
+    enter: (page) => lessonOf(page).button("Next: The waiting room").waitFor(),
+  },
+  {
+    name: "a task",
+    part: ".story",
+    search: `${LESSON}&t=81000&autoplay=0`,
+    async enter(page) {
+      await lessonOf(page).button(/^Bring all five/).click();
+      await lessonOf(page).story.getByText("Hint").click();
+    },
+  },
+  {
+    name: "the list of lessons",
+    part: ".course",
+    search: `${LESSON}&t=12000`,
+    async enter(page) {
+      await lessonOf(page).button("in 0 to 2 s").click();
+      await lessonOf(page).button("All lessons").click();
+      await page.region.getByRole("link", { name: "Too old to vote" }).waitFor();
+    },
+  },
+];
