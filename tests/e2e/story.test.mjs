@@ -29,6 +29,8 @@ test("time stops at each note until its reader goes on", () =>
     await page.frames(20);
     assert.equal(await page.now(), first, "nothing moves before somebody goes on");
     await goOn.click();
+    await note.getByText("has the lowest number").waitFor();
+    await goOn.click();
     await note.getByText("has crashed").waitFor();
     await page.until(async () => (await page.now()) === 12_000, "it stops at the note's own instant");
     await page.frames(20);
@@ -37,9 +39,9 @@ test("time stops at each note until its reader goes on", () =>
     await page.until(async () => (await page.now()) === 19_300, "a clicker's key goes on, too");
     await back.click();
     await page.until(async () => (await page.now()) === 12_000, "and back");
-    await step(5).click();
+    await step(6).click();
     await page.until(async () => (await page.now()) === 25_000, "a dot leads to its note");
-    assert.equal(await story.locator("[aria-current=step]").getAttribute("aria-label"), "Step 5 of 7");
+    assert.equal(await story.locator("[aria-current=step]").getAttribute("aria-label"), "Step 6 of 9");
     page.assertNoComplaints();
   }));
 
@@ -47,20 +49,70 @@ test("the last note offers two stories to go on with", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
     const { step, button, note } = storyOf(page);
-    await step(7).click();
-    await button("A peon dies").click();
+    await step(9).click();
+    await button(/^Related: /).waitFor();
+    await button("Next: A peon dies").click();
     await note.getByText("mon.e").waitFor();
     await button("Continue").waitFor();
-    await page.region.getByRole("button", { name: "A peon dies" }).first().waitFor();
+    await storyOf(page).story.getByText("A peon dies", { exact: true }).waitFor();
   }));
 
 test("the bare address plays at once, and waits at the second note", () =>
   withPage({}, async (page) => {
     await page.open("?speed=100");
     const { note } = storyOf(page);
-    await note.getByText("has crashed").waitFor();
+    await note.getByText("has the lowest number").waitFor();
     await page.frames(20);
-    assert.equal(await page.now(), 12_000);
+    assert.equal(await page.now(), 6_000);
+  }));
+
+for (const lang of ["en", "zh"]) {
+  test(`each note of the first story fits its box in large type (${lang})`, () =>
+    withPage({ viewport: { width: 1366, height: 768 } }, async (page) => {
+      await page.open(`${STORY}&lang=${lang}`);
+      const dots = page.page.locator("[part=story]").getByRole("list").getByRole("button");
+      assert.equal(await dots.count(), 9);
+      for (const dot of await dots.all()) {
+        await dot.click();
+        await dot.and(page.page.locator("[aria-current]")).waitFor();
+        const { size, hidden } = await page.page.locator(".story .note").evaluate((note) => ({
+          size: Number.parseFloat(getComputedStyle(note).fontSize),
+          hidden: note.parentElement.scrollHeight - note.parentElement.clientHeight,
+        }));
+        assert.ok(size >= 22 && hidden === 0, `${await dot.getAttribute("title")}: ${size} px, ${hidden} px hidden`);
+      }
+    }));
+}
+
+/** Waits until the run has jumped back twice, and returns the range of times that it covered. */
+async function watchLoop(page) {
+  const times = [await page.now()];
+  const jumps = () => times.filter((time, index) => time < times[index - 1]).length;
+  await page.until(async () => times.push(await page.now()) && jumps() >= 2, "the section repeats");
+  return [Math.min(...times), Math.max(...times)];
+}
+
+const LOOPING = `?speed=5&s=${encodeURIComponent('monitors 3\nnote 5s "One."\nnote 9s "Two."\nloop 4s..6s')}`;
+
+test("a loop repeats while its note waits, and Continue leaves it", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open(`${LOOPING}&notes=wait`);
+    const { note, goOn } = storyOf(page);
+    const [from, to] = await watchLoop(page);
+    assert.ok(from === 4_000 && to < 6_000, `${from} to ${to}`);
+    await note.getByText("One.").waitFor();
+    await goOn.click();
+    await page.expectVisible(note.getByText("Two."));
+    assert.equal(await page.now(), 9_000);
+  }));
+
+test("a loop repeats in free play, until the user seeks past it", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open(`${LOOPING}&t=4500`);
+    const [from, to] = await watchLoop(page);
+    assert.ok(from === 4_000 && to < 6_000, `${from} to ${to}`);
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(7_000));
+    await page.until(async () => (await page.now()) > 8_000, "it plays on");
   }));
 
 test("without notes=wait a run goes through its notes", () =>
@@ -77,6 +129,7 @@ test("whoever acts leaves the story, and can return", () =>
     await step(2).click();
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.apply({ do: "kill", mon: 1 }));
     await story.getByText("You have left the story").waitFor();
+    await page.until(async () => (await page.now()) > 6_000, "the run plays, to show what comes of it");
     await button("Return to the story").click();
     await step(2).waitFor();
     const up = await page.page.evaluate(() => document.querySelector("mon-scope").cluster.snapshot().monitors[1].state);
@@ -87,7 +140,7 @@ test("a story goes on by itself once there was time to read", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open(STORY);
     const { step, story } = storyOf(page);
-    await step(5).click();
+    await step(7).click();
     await story.getByLabel("autoplay").check();
     await page.until(async () => (await page.now()) === 40_000, "the note is short");
   }));
@@ -96,6 +149,7 @@ test("a word explains itself, and shows what it means", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
     const { story } = storyOf(page);
+    await storyOf(page).step(2).click();
     await story.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
     await story.getByRole("tooltip").getByText("counted from 0").waitFor();
   }));

@@ -1,0 +1,109 @@
+// A lesson from its first note to a solved task. course.test.mjs has the slower tests.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { harness } from "./harness.mjs";
+import { LESSON, lessonOf } from "./states/lesson.mjs";
+
+const withPage = harness();
+
+/** Nothing that is known of the run, or can be brought to the page, is later than the question. */
+async function assertHidden(page, at) {
+  for (const key of ["n", ".", "4"]) await page.page.keyboard.press(key);
+  await page.frames(5);
+  assert.equal(await page.now(), at);
+  for (const role of ["tab", "tabpanel"]) assert.equal(await page.region.getByRole(role).count(), 0, role);
+  await page.region.getByRole("group", { name: "Time" }).waitFor({ state: "hidden" });
+  await page.region.getByRole("heading", { level: 1 }).waitFor({ state: "hidden" });
+  assert.equal(await page.region.getByText(/lease timeout \d/).filter({ visible: true }).count(), 0, "timers");
+}
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 360, height: 740 },
+]) {
+  test(`a lesson is taken by mouse, and Continue never moves, at ${viewport.width} x ${viewport.height}`, () =>
+    withPage({ viewport }, async (page) => {
+      await page.open(LESSON);
+      const { story, button, heading, goOn } = lessonOf(page);
+      const corner = async (control) => {
+        const [box, page0] = [await control.boundingBox(), await page.region.boundingBox()];
+        return [box.x - page0.x, box.y - page0.y];
+      };
+      await story.getByText("Lesson 3 of 13").waitFor();
+      const first = await corner(goOn);
+      await goOn.click();
+      await heading("When do the others notice?").waitFor();
+      await assertHidden(page, 12_000);
+      await button("in 0 to 2 s").click();
+      await story.getByText("You chose: in 0 to 2 s. Correct answer: in 7 to 10 s.").waitFor();
+      await story.getByText("Their connections to it close").waitFor();
+      assert.deepEqual(await corner(goOn), first);
+      await button("Show me").click();
+      await page.until(async () => (await page.now()) === 19_300, "its instant is played once more");
+
+      await goOn.click();
+      await heading("Who will lead?").waitFor();
+      await assertHidden(page, 19_340);
+      // The monitor itself is an answer.
+      await page.monitor("b").click();
+      await story.getByText("Correct: mon.b.").waitFor();
+      await page.expectMonitor("b", "leader");
+
+      await goOn.click();
+      await button("Just show me").click();
+      await story.getByText("Answer: an election, mon.a wins.").waitFor();
+      await goOn.click();
+      await story.getByText("Key point").waitFor();
+      const next = button("Next: The waiting room");
+      assert.deepEqual(await corner(next), first);
+      assert.equal(await page.overhang(), 0);
+      await next.click();
+      await story.getByText("Lesson 4 of 13").waitFor();
+      page.assertNoComplaints();
+    }));
+}
+
+test("a lesson is taken by keyboard, and the focus follows its steps", () =>
+  withPage({}, async (page) => {
+    await page.open(LESSON);
+    const { button, heading, goOn } = lessonOf(page);
+    const { keyboard } = page.page;
+    const expectFocus = (control) =>
+      page.until(() => control.evaluate((element) => element.matches(":focus")), `${control} has the focus`);
+    await goOn.press("Enter");
+    await expectFocus(heading("When do the others notice?"));
+    await keyboard.press("Enter");
+    await keyboard.press("Tab");
+    await expectFocus(button("in 0 to 2 s"));
+    await keyboard.press("Enter");
+    await expectFocus(goOn);
+    await button("Step 1 of 8").press("Enter");
+    await page.until(async () => (await page.now()) === 10_000, "a dot goes to its step");
+    await expectFocus(button("Step 1 of 8"));
+    assert.ok(await button("Step 5 of 8").isDisabled(), "no dot leads past an open question");
+    await button("All lessons").press("Enter");
+    await expectFocus(page.region.getByRole("heading", { name: "Lessons" }));
+    await page.region.getByRole("link", { name: "Count the seats" }).press("Enter");
+    await expectFocus(goOn);
+  }));
+
+test("a task is solved only by actions that it allows", () =>
+  withPage({}, async (page) => {
+    await page.open(`${LESSON}&t=81000&autoplay=0`);
+    const { story, button } = lessonOf(page);
+    await button(/^Let mon.b lead without killing/).click();
+    await story.getByText("The run stops when the task is solved.").waitFor();
+    await (await page.tool("Kill")).click();
+    await page.monitor("a").click();
+    await story.getByText("Not solved: this task does not allow kill.").waitFor();
+    await page.expectMonitor("b", "leader");
+    assert.equal(await story.getByText("Solved.", { exact: true }).count(), 0);
+    await button("Try again").click();
+    await (await page.tool("Quorum exit")).click();
+    await page.monitor("a").click();
+    await story.getByText("Solved.", { exact: true }).waitFor();
+    await button("Back to the lesson").click();
+    await page.until(async () => (await page.now()) === 81_000, "the lesson is as it was");
+    await page.expectMonitor("a", "leader");
+    page.assertNoComplaints();
+  }));
