@@ -1,6 +1,7 @@
 // Everything that can stand on the page, each entered as a person enters it. What must hold everywhere (axe.test.mjs,
 // touch.test.mjs) goes through this list: a new panel, menu or window is one more entry.
 import { STATES as LESSON_STATES } from "./states/lesson.mjs";
+import { STATES as TIMELINE_STATES } from "./states/timeline.mjs";
 import { STATES as TROUBLESHOOT_STATES } from "./states/troubleshoot.mjs";
 
 export { LESSON, lessonOf } from "./states/lesson.mjs";
@@ -53,6 +54,7 @@ export const STATES = [
     enter: (page) => page.region.getByRole("alert").getByText("expected a whole number").waitFor(),
   },
   ...LESSON_STATES,
+  ...TIMELINE_STATES,
   ...TROUBLESHOOT_STATES,
   {
     name: "what can be done with a monitor",

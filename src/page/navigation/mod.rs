@@ -6,8 +6,8 @@ mod url;
 
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
-use monscope_core::scenario::{Origin, Scenario};
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsValue;
 use web_sys::window;
@@ -81,12 +81,12 @@ impl Mode {
     }
 
     pub fn open(self, page: &PageHandle) {
+        page.dispatch(Change::View(self.view()));
         if self == Self::Sandbox {
             open_sandbox(page);
         } else {
             page.run.set_playing(false);
         }
-        page.dispatch(Change::View(self.view()));
     }
 }
 
@@ -109,7 +109,7 @@ fn open_sandbox(page: &PageHandle) {
     if !story::is_there(page) && !troubleshoot::is_simulating(page) {
         return;
     }
-    let is_free = |it: &Scenario| it.notes.len() < 2 && it.asks.is_empty() && it.origin == Origin::Written;
+    let is_free = |it: &Scenario| it.notes.len() < 2 && it.asks.is_empty() && !troubleshoot::is_users_cluster(page, it);
     if page.run.bring_back_latest(is_free) {
         page.dispatch(Change::Loaded);
     } else {

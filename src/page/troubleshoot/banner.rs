@@ -1,7 +1,7 @@
 //! Starts simulations of the user's cluster, and labels them as such.
 
 use monscope_core::mon::Time;
-use monscope_core::scenario::{Origin, read};
+use monscope_core::scenario::{Origin, Scenario, read};
 use monscope_core::view::case::{Simulation, cluster_key};
 use monscope_core::view::wording::Phrase;
 use web_sys::Element;
@@ -15,13 +15,17 @@ use crate::page::widgets::focus;
 
 /// Whether the run on the stage is a simulation of the user's cluster.
 pub fn is_simulating(page: &PageHandle) -> bool {
-    page.view == View::Run
-        && (page.run.look(|player| player.scenario().origin != Origin::Written) || belongs_to_case(page))
+    page.view == View::Run && page.run.look(|player| is_users_cluster(page, player.scenario()))
 }
 
-fn belongs_to_case(page: &PageHandle) -> bool {
+/// Whether a scenario was imported from a real cluster, or made from the open case.
+pub fn is_users_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
+    scenario.origin != Origin::Written || belongs_to_case(page, scenario)
+}
+
+fn belongs_to_case(page: &PageHandle, scenario: &Scenario) -> bool {
     page.case.open.as_ref().is_some_and(|open| {
-        let key = page.run.look(|player| cluster_key(player.scenario()));
+        let key = cluster_key(scenario);
         [&open.case.named, &open.case.anonymous].iter().any(|variant| variant.keys.contains(&key))
     })
 }
@@ -46,7 +50,7 @@ pub fn SimulationBanner() -> Html {
         Some((label, _)) => Phrase::CaseSimulationOf.with("label", label).text(lang),
         None => lang.owned(Phrase::CaseSimulation),
     };
-    let report = page.case.report().filter(|_| belongs_to_case(page));
+    let report = page.case.report().filter(|_| page.run.look(|player| belongs_to_case(page, player.scenario())));
     let back = page.on(|page, _: MouseEvent| {
         if page.case.open.is_none() && !page.case.is_busy() {
             diagnose_run(page);

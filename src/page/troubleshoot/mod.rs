@@ -18,7 +18,7 @@ use super::browser::icon;
 use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, use_page};
 use super::widgets::icon_button;
-pub use banner::{SimulationBanner, is_simulating};
+pub use banner::{SimulationBanner, is_simulating, is_users_cluster};
 pub use intake::{opened, take};
 
 pub use lifecycle::opens_report;
