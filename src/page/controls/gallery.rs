@@ -66,7 +66,7 @@ pub fn Gallery(props: &GalleryProps) -> Html {
                     placeholder={Phrase::PickSearchHint.with("n", GALLERY.len() as u64).text(lang)} />
             </form>
             <p role="status">{ found.is_empty().then(|| lang.say(Phrase::PickNone)) }</p>
-            { for Group::ALL.into_iter().filter_map(group) }
+            <div>{ for Group::ALL.into_iter().filter_map(group) }</div>
         </section>
     }
 }
