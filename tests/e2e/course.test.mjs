@@ -54,7 +54,7 @@ test("in front of a class, hands go up before the answer is revealed", () =>
     await story.getByText("in 20 to 30 s: A lease").waitFor();
     await page.page.keyboard.press("PageDown");
     await button("Reveal").click();
-    await story.getByText("mon.c, mon.d, mon.e:").waitFor();
+    await story.getByText(/mon\.c, .*mon\.d, .*mon\.e:/).waitFor();
     assert.equal(await story.getByText("is alive, and has a lower").count(), 1);
   }));
 
@@ -75,8 +75,7 @@ test("what is to be tried is checked by its condition", () =>
     await story.getByText("The run stops when the task is solved.").waitFor();
     await (await page.tool("Kill")).click();
     await page.monitor("a").click();
-    await page.frames();
-    await story.getByText("Solved.", { exact: true }).waitFor();
+    await page.expectVisible(story.getByText("Solved.", { exact: true }));
     await button("Back to the lesson").click();
     await page.until(async () => (await page.now()) === 5_000, "all is as it was");
     await page.expectMonitor("a", "leader");
@@ -121,7 +120,7 @@ test("guesses are kept across languages, and can be forgotten", () =>
     await goOn.click();
     await button("in 7 to 10 s").click();
     await page.open("?src=course/03-the-leader-dies/lesson.zh.txt&lang=zh");
-    await page.button("全部课程").click();
+    await page.page.getByRole("button", { name: "全部课程" }).click();
     await page.page.getByText("1 题中首次答对 1 题").waitFor();
     await page.open(LESSON);
     await button("All lessons").click();

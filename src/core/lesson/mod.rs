@@ -178,8 +178,8 @@ impl Lesson {
     /// Makes the clock stop at the first step after `after` and the present, and returns its time.
     pub fn arm_next_stop(&self, player: &mut Player, after: Time) -> Option<Time> {
         let after = after.max(player.now());
-        let waits = self.follows_script(player) && !self.is_looping();
-        let stop = self.steps.iter().map(|step| step.at).find(|at| waits && *at > after);
+        let next = self.steps.iter().map(|step| step.at).find(|at| *at > after);
+        let stop = next.filter(|_| !self.is_looping() && self.follows_script(player));
         player.pause_at(stop);
         stop
     }
@@ -199,6 +199,9 @@ impl Lesson {
 
     /// Catches up with the player after it has played, moved or been acted on.
     pub fn sync(&mut self, player: &mut Player) {
+        if self.steps.is_empty() {
+            return;
+        }
         let (now, follows_script) = (player.now(), self.follows_script(player));
         if self.active_loop().is_some_and(|(from, to)| !follows_script || now < from || now > to) {
             self.looping = None;
