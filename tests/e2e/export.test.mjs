@@ -132,7 +132,7 @@ test("a picture that moves is a file of its own, for light pages and dark ones",
   }));
 
 for (const [run, search, count] of [
-  ["a story: one of each note", "?scenario=leader-dies&autoplay=0", 7],
+  ["a story: one of each note", "?scenario=leader-dies&autoplay=0", 9],
   ["any other run: one of each deed and each leader", address("title Mine\nmonitors 3\nat 12s kill 0\n"), 2],
 ]) {
   test(`slides of ${run}`, () =>

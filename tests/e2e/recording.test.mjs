@@ -30,14 +30,13 @@ test("the transport and the timeline step through a recording, and leave the sim
       ["observed", "inferred", "unknown"],
     );
     await page.button("Back to the start").click();
-    await page.expectVerdict("Leader unknown");
-    await page.expectMonitor("a", "unknown");
+    await page.expectVerdict("mon.a leads (inferred)");
     assert.match(await clock.textContent(), /^03:2\d:\d\d\.\d$/);
 
     await page.button("To the next election event").click();
     await page.expectVerdict("Map updates blocked");
     await page.region.press("n");
-    await page.expectVerdict("mon.a leads");
+    await page.expectVerdict("mon.a leads in epoch");
     await page.expectMonitor("a", "leader.*\\(observed\\)");
     await page.expectMonitor("d", "peon.*\\(inferred\\)");
     assert.match(await timeline.getAttribute("aria-valuetext"), /^03:24:\d\d\.\d\. mon\.a leads/);

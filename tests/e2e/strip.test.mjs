@@ -268,7 +268,7 @@ for (const colorScheme of ["light", "dark"]) {
   test(`on a telephone the lanes lie under the thumb and take it along (${colorScheme})`, () =>
     withPage({ viewport: { width: 360, height: 740 }, hasTouch: true, colorScheme }, async (page) => {
       const { strip, clock, box } = await at(page, 25_000);
-      assert.ok(box.height >= 40 && box.y > 500, JSON.stringify(box));
+      assert.ok(box.height >= 40 && box.y > 740 / 2, JSON.stringify(box));
       assert.equal(await page.overhang(), 0);
       await page.page.touchscreen.tap(box.x + box.width / 2, box.y + 1);
       assert.ok((await clock()) < 25);
@@ -312,5 +312,26 @@ test("a tooltip of the timeline names no branch of the specification", () =>
     const { box, mouse } = await at(page, 25_000);
     await mouse.move(box.x + 300, box.y + 34);
     assert.doesNotMatch(await page.region.locator(".strip .tip:visible").textContent(), /[A-Z]{3,}-\w/);
+    page.assertNoComplaints();
+  }));
+
+test("an open question covers the timeline from the playhead on, at any size, and locks it", () =>
+  withPage({}, async (page) => {
+    const lesson = 'monitors 3\nat 12s kill 0\nask 12s "Who leads?" leader\n';
+    await page.open(`?autoplay=0&t=12000#s=${encodeURIComponent(lesson)}`);
+    const strip = page.region.getByRole("slider", { name: "Timeline" });
+    const cover = page.region.getByText("Hidden until you answer");
+    await cover.waitFor();
+    for (const width of [1280, 1000]) {
+      await page.page.setViewportSize({ width, height: 860 });
+      await page.settle();
+      const parts = [strip, page.region.locator(".covered"), page.region.locator(".playhead")];
+      const [lanes, covered, playhead] = await Promise.all(parts.map((part) => part.boundingBox()));
+      assert.deepEqual([covered.y, covered.height], [lanes.y, lanes.height]);
+      assert.ok(Math.abs(covered.x - playhead.x) <= 2 && covered.x < lanes.x + lanes.width / 2);
+      assert.equal(Math.round(covered.x + covered.width), Math.round(lanes.x + lanes.width));
+      await page.page.mouse.click(lanes.x + 4, lanes.y + lanes.height - 10);
+      assert.equal(await page.now(), 12_000);
+    }
     page.assertNoComplaints();
   }));

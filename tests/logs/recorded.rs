@@ -28,7 +28,6 @@ fn the_stage_shows_what_was_true_then() {
     let states = |clock: &str| -> Vec<_> {
         recorded.scene(at(&recorded, clock)).monitors.into_iter().map(|mon| mon.state).collect()
     };
-    assert_eq!(states("03:24:01"), [None; 5], "nothing is known yet");
     let peon = Some(State::Peon);
     assert_eq!(states("03:24:12"), [Some(State::Leader), peon, peon, peon, peon]);
     assert_eq!(states("03:24:43"), [peon, Some(State::Down), peon, peon, peon]);
@@ -41,9 +40,9 @@ fn the_stage_shows_what_was_true_then() {
     assert!(!large.mons[1].words.contains("killed"), "no log says so: {}", large.mons[1].words);
     let names: Vec<&str> = stage.mons.iter().map(|mon| mon.name.as_str()).collect();
     assert!(names[0].ends_with("(observed)") && names[3].ends_with("(inferred)"), "{names:?}");
-    let nobody = recorded.stage(Time::ZERO, (600.0, 400.0), 1.0, Lang::En);
-    assert_eq!(nobody.headline, "Leader unknown at this time");
-    assert!(nobody.mons.iter().all(|mon| mon.name.ends_with(", unknown")));
+    let first = recorded.stage(Time::ZERO, (600.0, 400.0), 1.0, Lang::En);
+    assert_eq!(first.headline, "mon.a leads (inferred)");
+    assert!(first.mons.iter().all(|mon| mon.name.ends_with("(inferred)")), "no election has been logged yet");
 }
 
 #[test]

@@ -76,7 +76,12 @@ fn all_through_the_gallery_the_answer_is_true() {
                     let leader = player.world().monitor(leader);
                     check_leader(&player, leader, &short.sentence, &short.more);
                 }
-                None => assert!(short.sentence.starts_with("Map updates are blocked because ")),
+                None if short.sentence.starts_with("Map updates are blocked because ") => {}
+                None => {
+                    assert_eq!(player.world().unwritable_since(), Some(Time::ZERO), "only the first election is calm");
+                    let calm = ["There is no leader yet because ", "The monitors have not started yet."];
+                    assert!(calm.iter().any(|start| short.sentence.starts_with(start)));
+                }
             }));
             assert!(checked.is_ok(), "{place}");
         }

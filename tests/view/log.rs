@@ -109,6 +109,8 @@ fn a_start_is_calm_until_something_goes_wrong() {
         verdict(&gather(&player), player.now(), Lang::En).headline.text()
     };
     assert_eq!(headline("monitors 5", 0), "Not started yet");
+    let why = monscope_core::view::why::answer(&Player::new(Scenario::of(5)), Lang::En);
+    assert_eq!(why.sentence, "The monitors have not started yet.");
     assert_eq!(headline("monitors 5", 10), "Starting up: electing a leader");
     assert_eq!(headline("monitors 5\nat 5ms kill 0", 10), "No quorum yet");
     assert_eq!(headline("monitors 5\nat 0s boot 0 1", 3_000), "No quorum yet");

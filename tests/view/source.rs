@@ -147,7 +147,10 @@ fn status_output_shows_only_what_it_proves() {
     assert!(scene.flights.is_empty() && scene.unwritable_since.is_none());
     assert!(image(&quorum).contains(">out of quorum<"));
 
-    let probing = status("mon_status.no_quorum.json");
+    let mut answer: serde_json::Value =
+        serde_json::from_slice(&load("pasted/mon_status.no_quorum.json")).expect("JSON");
+    (answer["state"], answer["outside_quorum"]) = ("probing".into(), ["d", "e"].into());
+    let probing = pasted(answer.to_string().into_bytes());
     let scene = probing.scene();
     let known: Vec<Known> = probing.provenance().iter().map(|it| it.known).collect();
     assert_eq!(known[..3], [Known::Unknown; 3]);
@@ -249,6 +252,17 @@ fn the_leader_before_the_first_election_is_inferred() {
     for case in ["S9", "S11"] {
         let recording = field(case);
         assert_eq!(recording.scene(Time::ZERO).leader, Some(MonId(0)), "{case}");
-        assert_eq!(recording.provenance(Time::ZERO)[0].known, Known::Concluded);
+        assert_eq!(recording.verdict(&recording.scene(Time::ZERO), Lang::En).headline.text(), "mon.a leads (inferred)");
     }
+}
+
+#[test]
+fn nothing_is_known_before_a_first_election_without_a_cause() {
+    let log = "2026-03-01T00:00:00.000000+0000 mon.a (mon.0) 1 : cluster [INF] overall HEALTH_OK\n\
+        2026-03-01T00:10:00.000000+0000 mon.a (mon.0) 2 : cluster [INF] mon.a calling monitor election\n\
+        2026-03-01T00:10:01.000000+0000 mon.a (mon.0) 3 : cluster [INF] mon.a is new leader, mons a,b in quorum\n";
+    let mut replay = Replay::new(Rc::new(of_logs(read([("ceph.log", log.into())]))));
+    replay.seek(Time::ZERO);
+    assert_eq!(headline(&replay), "Leader unknown at this time");
+    assert!(replay.provenance().iter().all(|it| it.known == Known::Unknown));
 }

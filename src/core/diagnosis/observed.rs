@@ -15,6 +15,8 @@ pub(crate) struct ObservedMonitor {
     pub is_inferred: bool,
     pub in_quorum: Option<bool>,
     pub epoch: Option<u64>,
+    /// Whether the input has its own `mon_status`.
+    pub has_answered: bool,
     /// The monitors that have answered its probes, including itself.
     pub reached: Vec<String>,
 }
@@ -49,6 +51,7 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> ObservedMonitor {
         is_inferred,
         in_quorum: monitor.in_quorum,
         epoch,
+        has_answered: answer.is_some(),
         reached: probing.map(|answer| answer.reached.clone()).unwrap_or_default(),
     }
 }

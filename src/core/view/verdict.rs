@@ -45,20 +45,46 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         return verdict;
     }
     let since = scene.unwritable_since.filter(|t| *t > Time::ZERO);
-    let is_starting = since.is_none() && look.is_starting(now);
-    if is_starting && scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down)) {
+    let startup = startup(scene, now);
+    if startup == Some(Startup::NotStarted) {
         return Verdict { headline: lang.plain(Phrase::VerdictNotStarted), ..Verdict::default() };
     }
     let phrase = match since {
-        Some(_) if look.lacks_majority() => Phrase::VerdictNoQuorum,
+        Some(_) if lacks_majority(scene) => Phrase::VerdictNoQuorum,
         Some(_) => Phrase::VerdictNone,
-        None if is_starting => Phrase::VerdictStarting,
+        None if startup.is_some() => Phrase::VerdictStarting,
         None => Phrase::VerdictNoneYet,
     };
     verdict.headline = Said::from(phrase).line(lang);
     verdict.count = blocked_for(since, now, lang);
     verdict.line = look.why_none();
     verdict
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Startup {
+    NotStarted,
+    Electing,
+}
+
+/// How far a cluster without a leader is with its first election. `None` once something has gone wrong.
+pub(super) fn startup(scene: &Scene, now: Time) -> Option<Startup> {
+    let is_first = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= MAX_STARTUP;
+    let has_fault = scene.last_deed.as_ref().is_some_and(|deed| !matches!(deed.action, Action::Boot(_)));
+    if !is_first || has_fault || !scene.cuts.is_empty() || now >= BOOTED_BY && lacks_majority(scene) {
+        return None;
+    }
+    let is_down = scene.monitors.iter().all(|mon| mon.state == Some(StateName::Down));
+    Some(if is_down { Startup::NotStarted } else { Startup::Electing })
+}
+
+/// Whether too few monitors are running, or connected to each other, for any election to succeed.
+fn lacks_majority(scene: &Scene) -> bool {
+    let members = scene.monitors.iter().filter(|m| m.rank.is_some());
+    let running = members.clone().filter(|m| m.state != Some(StateName::Down));
+    let reach = |from: MonId| running.clone().filter(|to| !scene.cuts.contains(&(from, to.id))).count();
+    let half = members.count() / 2;
+    running.clone().all(|m| reach(m.id) <= half)
 }
 
 /// `for 3.0 s`
@@ -88,21 +114,6 @@ fn number(n: Option<u32>) -> String {
 }
 
 impl Look<'_> {
-    /// Whether the first election is under way and nothing has gone wrong.
-    fn is_starting(&self, now: Time) -> bool {
-        let has_fault = self.scene.last_deed.as_ref().is_some_and(|deed| !matches!(deed.action, Action::Boot(_)));
-        now <= MAX_STARTUP && !has_fault && self.scene.cuts.is_empty() && (now < BOOTED_BY || !self.lacks_majority())
-    }
-
-    /// Whether too few monitors are running, or connected to each other, for any election to succeed.
-    fn lacks_majority(&self) -> bool {
-        let members = self.scene.monitors.iter().filter(|m| m.rank.is_some());
-        let running = members.clone().filter(|m| m.state != Some(StateName::Down));
-        let reach = |from: MonId| running.clone().filter(|to| !self.scene.cuts.contains(&(from, to.id))).count();
-        let half = members.count() / 2;
-        running.clone().all(|m| reach(m.id) <= half)
-    }
-
     fn line_of(&self, phrase: Phrase, mon: &MonScene) -> Line {
         phrase.with("mon", &mon.name).with("epoch", number(mon.epoch)).toned_line(Tone::Leader, self.lang)
     }

@@ -25,6 +25,9 @@ const GROWS: f32 = 3.0;
 const MIN_FULL_HEIGHT: f32 = 90.0;
 const MIN_COMPACT_HEIGHT: f32 = 52.0;
 
+/// The names of closer lanes would overlap.
+const MIN_NAMED_PITCH: f32 = 9.0;
+
 /// A scale that fits everything is chosen for a multiple of this width in pixels, so that it rarely changes.
 const FIT_STEP: i64 = 48;
 
@@ -97,6 +100,7 @@ pub(super) struct Parts {
     pub(super) cover: Marker,
     /// Tells the style sheet where the lanes begin and end.
     pub(super) margins: Marker,
+    pub(super) names: Marker,
     /// What is played again and again.
     pub(super) section: Marker,
     /// The ring round the event whose family stands out.
@@ -426,6 +430,9 @@ impl Board {
         self.parts.margins.show(Some((heights.top, height - heights.bottom)), |strip, top, bottom| {
             set_length(strip, "--above-lanes", top);
             set_length(strip, "--below-lanes", bottom);
+        });
+        self.parts.names.show(Some((heights.pitch, 0.0)), |names, pitch, _| {
+            let _ = names.style().set_property("visibility", if pitch < MIN_NAMED_PITCH { "hidden" } else { "" });
         });
         if self.mode.is_locked || !run.playing() {
             self.parts.cover.show(Some(((x + 1.0).max(0.0), 0.0)), |cover, x, _| set_length(cover, "left", x));

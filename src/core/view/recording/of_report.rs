@@ -20,15 +20,11 @@ impl Recording {
         let is_member = |monitor: &ObservedMonitor| report.quorum.members.contains(&monitor.name);
         let winner = ids_where(&|monitor| is_member(monitor) && monitor.state == Some(State::Leader)).first().copied();
         let election = Election { winner, quorum: ids_where(&is_member), ..Election::default() };
-        let reached = observed.iter().map(|prober| ids_where(&|monitor| prober.reached.contains(&monitor.name)));
-        let mut reached: Vec<Vec<u8>> = reached.filter(|group| group.len() > 1).collect();
-        reached.sort_by_key(|group| std::cmp::Reverse(group.len()));
-        let mut groups: Vec<Vec<u8>> = Vec::new();
-        for group in reached {
-            if !groups.iter().flatten().any(|mon| group.contains(mon)) {
-                groups.push(group);
-            }
-        }
+        // With several answers, the evidence does not say which monitor reached which.
+        let mut answers = observed.iter().filter(|monitor| monitor.has_answered);
+        let prober = answers.next().filter(|_| answers.next().is_none());
+        let reached = prober.map(|prober| ids_where(&|monitor| prober.reached.contains(&monitor.name)));
+        let groups = reached.filter(|group| group.len() > 1).into_iter().collect();
         let has_answered_probe = |it: &ObservedMonitor| observed.iter().any(|other| other.reached.contains(&it.name));
         (!observed.is_empty()).then(|| Self {
             origin: Origin::Status(match report.quorum.state {

@@ -5,7 +5,7 @@ use crate::mon::{MonId, State};
 use crate::view::stage::label::state_word;
 use crate::view::verdict::{blocked_for, quorum_line};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
-use crate::view::{MonScene, Scene, Verdict};
+use crate::view::{Known, MonScene, Scene, Verdict};
 
 impl Recording {
     pub fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
@@ -18,7 +18,12 @@ impl Recording {
             let headline = phrase.with("mon", &leader.name).with("epoch", leader.epoch.unwrap_or_default().to_string());
             let line =
                 if leader.quorum.is_empty() { self.states(scene, lang) } else { quorum_line(scene, leader, lang) };
-            return Verdict { headline: headline.toned_line(Tone::Leader, lang), line, since, ..Verdict::default() };
+            let mut headline = headline.toned_line(Tone::Leader, lang);
+            if self.provenance(scene.now)[leader.id.index()].known == Known::Concluded {
+                let known = lang.say(Phrase::RecordedConcluded);
+                headline = Phrase::RecordedKnownAs.with("what", headline.text()).with("known", known).line(lang);
+            }
+            return Verdict { headline, line, since, ..Verdict::default() };
         }
         let phrase = match self.origin {
             Origin::Logs if scene.unwritable_since.is_some() => Phrase::VerdictNone,

@@ -108,6 +108,29 @@ pub struct Layout {
 
 impl Layout {
     pub fn new(room: &Room, scene: &Scene, lang: Lang) -> Self {
+        let centred = Self::centred(room, scene, lang);
+        if centred.detail <= Detail::Tiny || room.clear.is_empty() {
+            return centred;
+        }
+        // A low stage may have more room between the texts in its corners than below them.
+        let (at_left, at_right): (Vec<Rect>, _) = room.clear.iter().partition(|rect| rect.left < room.width / 2.0);
+        let left = at_left.iter().map(|rect| rect.right).fold(0.0, f32::max);
+        let right = at_right.iter().map(|rect| rect.left).fold(room.width, f32::min);
+        let between = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*room };
+        let mut layout = Self::centred(&between, scene, lang);
+        if layout.detail >= centred.detail {
+            return centred;
+        }
+        (layout.width, layout.middle.0) = (room.width, layout.middle.0 + left);
+        for spot in &mut layout.spots {
+            for x in [&mut spot.x, &mut spot.label.x, &mut spot.label_parted.x] {
+                *x += left;
+            }
+        }
+        layout
+    }
+
+    fn centred(room: &Room, scene: &Scene, lang: Lang) -> Self {
         let order = order(scene);
         let around = Around { scene, usual_epoch: 88, lang };
         let mut extents: Vec<Extent> = Vec::new();

@@ -201,6 +201,9 @@ fn less(step: u64) -> u64 {
 }
 
 fn seconds(at: Time, step: Span) -> String {
+    if at == Time::ZERO {
+        return String::from("0");
+    }
     let digits = [1_000_000, 100_000, 10_000, 1_000];
     let digits = digits.iter().position(|unit| step.0.is_multiple_of(*unit));
     let (digits, unit) = match digits {

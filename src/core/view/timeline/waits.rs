@@ -185,16 +185,16 @@ impl Strip<'_> {
             Phrase::Mon.with("mon", name).text(self.lang)
         };
         let missing: Vec<String> = wait.missing.iter().map(name).collect();
-        let phrases = match (wait.timer, missing.len()) {
-            (Timer::LeaseTimeout, _) => [Phrase::WaitLease, Phrase::WaitLeaseShort],
-            (Timer::Election, 0) => [Phrase::WaitElection, Phrase::WaitElectionShort],
-            (Timer::Election, 1) => [Phrase::WaitVote, Phrase::WaitElectionShort],
-            (Timer::Election, _) => [Phrase::WaitVotes, Phrase::WaitElectionShort],
-            (Timer::Probe, _) => [Phrase::WaitProbe, Phrase::WaitProbeShort],
+        let phrases: &[Phrase] = match (wait.timer, missing.len()) {
+            (Timer::LeaseTimeout, _) => &[Phrase::WaitLease, Phrase::WaitLeaseShort, Phrase::WaitLeaseWord],
+            (Timer::Election, 0) => &[Phrase::WaitElection, Phrase::WaitElectionShort, Phrase::WaitElectionWord],
+            (Timer::Election, 1) => &[Phrase::WaitVote, Phrase::WaitElectionShort, Phrase::WaitElectionWord],
+            (Timer::Election, _) => &[Phrase::WaitVotes, Phrase::WaitElectionShort, Phrase::WaitElectionWord],
+            (Timer::Probe, _) => &[Phrase::WaitProbe, Phrase::WaitProbeShort],
             (_, 0) => return Vec::new(),
-            _ => [Phrase::WaitAnswer, Phrase::WaitAnswerShort],
+            _ => &[Phrase::WaitAnswer, Phrase::WaitAnswerShort],
         };
         let mons = self.lang.list(&missing);
-        phrases.into_iter().map(|phrase| phrase.with("mons", &mons).text(self.lang)).collect()
+        phrases.iter().map(|phrase| phrase.with("mons", &mons).text(self.lang)).collect()
     }
 }

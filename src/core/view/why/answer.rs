@@ -4,7 +4,9 @@ use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer
 use crate::player::Player;
 use crate::scenario::Strategy;
 use crate::sim::{Event, EventKind, World};
+use crate::view::gather;
 use crate::view::inspect::fields::Names;
+use crate::view::verdict::{Startup, startup};
 use crate::view::wording::{Lang, Phrase, tenths};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,7 +27,12 @@ pub fn answer(player: &Player, lang: Lang) -> InShort {
     match world.serving().map(|leader| world.monitor(leader)) {
         Some(leader) => InShort { sentence: look.leads(leader), more: look.since(leader) },
         None => {
-            InShort { sentence: Phrase::AnswerNone.with("why", look.why_none()).text(lang), more: look.since_none() }
+            let phrase = match startup(&gather(player), player.now()) {
+                Some(Startup::NotStarted) => Phrase::AnswerNotStarted,
+                Some(Startup::Electing) => Phrase::AnswerStarting,
+                None => Phrase::AnswerNone,
+            };
+            InShort { sentence: phrase.with("why", look.why_none()).text(lang), more: look.since_none() }
         }
     }
 }

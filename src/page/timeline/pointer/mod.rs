@@ -88,6 +88,7 @@ impl Hands {
                 head: marker(".playhead")?,
                 section: marker(".section")?,
                 after: marker(".after")?,
+                names: marker(".names")?,
                 cover: marker(".covered")?,
                 margins: Marker::new(strip.clone().dyn_into().ok()?),
                 spot: marker(".spot")?,
