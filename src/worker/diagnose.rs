@@ -12,6 +12,8 @@ use crate::{Host, examples, guides};
 
 /// Streams deliver smaller chunks, and take three times as long.
 const CHUNK_BYTES: u64 = 4 << 20;
+/// Less than this is read before a progress report could be noticed.
+const MIN_PROGRESS_BYTES: u64 = 4_000_000;
 
 pub async fn files(files: &[File], known_files: usize, host: &Host, lang: Lang) -> Outcome {
     let mut session = session(lang);
@@ -54,18 +56,23 @@ async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host)
     let mut chunk = JsFuture::from(fetch(file, 0)?).await?;
     let reader = session.reader();
     reader.begin(&file.name());
+    let mut feed = |chunk: &JsValue| {
+        reader.feed(&Uint8Array::new(chunk).to_vec());
+        if bytes_total > MIN_PROGRESS_BYTES {
+            let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
+            host.progress(postcard::to_allocvec(&Response::Progress(progress)).unwrap_or_default());
+        }
+    };
     for offset in (CHUNK_BYTES..size(file)).step_by(CHUNK_BYTES as usize) {
         // The browser reads the next chunk while this one is parsed.
         let next = fetch(file, offset)?;
-        reader.feed(&Uint8Array::new(&chunk).to_vec());
-        let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
-        host.progress(postcard::to_allocvec(&Response::Progress(progress)).unwrap_or_default());
+        feed(&chunk);
         chunk = JsFuture::from(next).await?;
         if host.is_cancelled() {
             return Ok(false);
         }
     }
-    reader.feed(&Uint8Array::new(&chunk).to_vec());
+    feed(&chunk);
     Ok(true)
 }
 

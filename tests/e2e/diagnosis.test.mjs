@@ -46,15 +46,15 @@ test("what keeps a monitor out is shown, and still known after a reload", () =>
 test("what can't be read is refused, and nothing on the stage is lost", () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0&scenario=cold-start");
-    const health = "HEALTH_OK";
-    await page.drop(health);
+    const text = "bash: ceph: command not found";
+    await page.drop(text);
     await page.region.getByRole("alert").filter({ hasText: "ceph daemon mon.X mon_status" }).waitFor();
     await page.monitor("a").waitFor();
-    await submit(page, health);
+    await submit(page, text);
     const alert = page.region.getByRole("alert").filter({ hasText: "The input could not be read." });
     assert.match(await alert.innerText(), /ceph daemon mon\.X mon_status/);
     assert.doesNotMatch(await alert.innerText(), /`/);
-    assert.equal(await page.region.getByRole("textbox", { name: "Document" }).inputValue(), health);
+    assert.equal(await page.region.getByRole("textbox", { name: "Document" }).inputValue(), text);
     const title = await page.page.evaluate(() => document.querySelector("mon-scope").cluster.scenario().title);
     assert.equal(title, "Cold start");
     page.assertNoComplaints();
@@ -63,7 +63,7 @@ test("what can't be read is refused, and nothing on the stage is lost", () =>
 test("a link can go into a public ticket: one press takes all names out", () =>
   withPage({}, async (page) => {
     await diagnose(page, monStat("0,1 a,b").replaceAll(/\b([a-e])=/g, "acme-$1=").replace(" a,b", " acme-a,acme-b"));
-    await page.button("Share").click();
+    await page.share("Link");
     const dialog = page.region.getByRole("dialog");
     await dialog.getByRole("button", { name: "Replace all names, addresses and sites" }).click();
     await page.monitor("e").waitFor();
@@ -202,4 +202,18 @@ test("if the engine cannot be fetched, the text stays and a second try works", (
     await page.region.getByRole("alert").filter({ hasText: "The diagnosis engine failed" }).waitFor();
     await page.button("Diagnose").click();
     await reportOf(page).getByRole("heading", { name: /^Quorum: 3 of 5/ }).waitFor();
+  }));
+
+test("the case and its anonymity survive a change of language", () =>
+  withPage({}, async (page) => {
+    await diagnose(page, monStat("0,1 a,b").replaceAll("c=", "acme="));
+    await page.button("Anonymise").click();
+    await page.region.getByText("中文").click();
+    const report = page.page.getByRole("region", { name: "诊断" });
+    await report.getByRole("button", { name: "匿名化", pressed: true }).waitFor();
+    assert.doesNotMatch(await report.textContent(), /acme/);
+    await report.getByRole("button", { name: "匿名化" }).click();
+    await report.getByText("mon.acme").first().waitFor();
+    assert.doesNotMatch(page.page.url(), /acme|[?#&]s=/);
+    page.assertNoComplaints();
   }));

@@ -39,6 +39,50 @@ for (const viewport of [{ width: 1366, height: 768 }, { width: 360, height: 740 
     }));
 }
 
+test("several logs are one case: findings with their lines, the stage and the event log", () =>
+  withPage({}, async (page) => {
+    const report = await openLogs(page);
+    await report.getByRole("heading", { level: 2, name: /^2026-11-23: 5 elections in 65 s\. mon\.b is out/ }).waitFor();
+    const stop = report.getByRole("listitem").filter({ hasText: /^mon\.b stopped/ }).first();
+    await stop.getByText("Evidence (2)").click();
+    await stop.getByText(/^mon\.[abc]\.log\.gz:\d+/).first().waitFor();
+    await stop.getByText("systemctl status ceph-mon@b", { exact: true }).waitFor();
+
+    await page.expectVerdict("mon.c leads");
+    await stop.getByRole("button", { name: "Show me" }).press("Enter");
+    await page.expectVerdict("Map updates blocked");
+    await page.expectMonitor("b", "down.*inferred");
+
+    await page.monitor("b").press("Enter");
+    await report.getByText("mon.b won epoch 14 with mon.d and mon.e.").waitFor();
+    const events = report.getByRole("button", { name: /\d\d:\d\d:\d\d$/ });
+    const own = await events.count();
+    await report.getByRole("button", { name: "All monitors" }).click();
+    await page.until(async () => (await events.count()) > own, "the events of the other monitors are back");
+    page.assertNoComplaints();
+  }));
+
+test("text that is pasted on a story is diagnosed, with commands for the deployment and a guide", () =>
+  withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+    const paste = async (/** @type {string} */ text) => {
+      await page.page.evaluate((it) => navigator.clipboard.writeText(it), text);
+      await page.page.keyboard.press("ControlOrMeta+v");
+    };
+    await page.open("?autoplay=0");
+    await paste(`> Hi all,\n> ceph mon stat says:\n> ${monStat("0,1 a,b")}\n> Any idea?`);
+    const report = reportOf(page);
+    await report.getByRole("heading", { name: /^No quorum: only 2 of 5 monitors were heard from/ }).waitFor();
+    await report.getByText("If they are down, start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
+    await report.getByText("systemctl status ceph-mon@c").waitFor();
+    await report.getByRole("combobox", { name: "Commands for" }).selectOption("cephadm");
+    await report.getByText("systemctl status ceph-FSID@mon.c").waitFor();
+    await report.getByText("Too few monitors are left", { exact: true }).click();
+    await report.getByText("A quorum needs more than half of those in").waitFor();
+    await paste("HEALTH_WARN mon a is low on available space");
+    await report.getByText("Read: paste 1 and paste 2.").waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("a fix is labelled as a simulation, and leads back to what was observed", () =>
   withPage({}, async (page) => {
     const report = await openLogs(page, await recorded("majority-killed", /^mon_status/));
@@ -76,15 +120,17 @@ test("evidence is added to the case, bad input changes nothing, and a reload kee
     assert.ok(page.page.url().endsWith(TROUBLESHOOT), page.page.url());
 
     await page.button("New case").press("Enter");
+    const title = page.region.getByRole("heading", { name: "What is wrong with your cluster?" });
+    await page.until(() => isFocused(title), "the start screen has the focus");
     await page.page.reload();
-    await page.region.getByRole("heading", { name: "What is wrong with your cluster?" }).waitFor();
+    await title.waitFor();
     page.assertNoComplaints();
   }));
 
 test("Anonymise applies to the screen, the copy and the print", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     const status = monStat("0,1,2 acme-a,acme-b,acme-c").replaceAll(/\b([a-e])=/g, "acme-$1=");
-    const report = await diagnose(page, status);
+    const report = await diagnose(page, status.replaceAll("10.0.0.", "172.30.9."));
     const copy = async () => {
       await page.button("Copy as Markdown").click();
       await page.button("Copied").waitFor();
@@ -94,7 +140,7 @@ test("Anonymise applies to the screen, the copy and the print", () =>
     await page.button("Anonymise").click();
     await report.getByRole("heading", { name: /^Quorum: 3 of 5 \(mon\.a\b/ }).waitFor();
     await page.monitor("e").waitFor();
-    const secret = /acme|10\.0\.0\./;
+    const secret = /acme|172\.30\.9\./;
     assert.doesNotMatch(await copy(), secret);
     assert.doesNotMatch(await page.region.innerHTML(), secret);
 

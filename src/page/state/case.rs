@@ -109,6 +109,8 @@ pub struct CaseState {
     pub simulation: Option<(String, u32)>,
     /// A document was loaded and has not been examined yet. `true` if its run should stay in view.
     pub loaded_document: Option<bool>,
+    /// Changes when the player gets the case's scenario, so that an open Share dialog renders its link again.
+    scenario_loads: u32,
 }
 
 #[derive(Clone, PartialEq)]
@@ -118,6 +120,7 @@ pub enum CaseChange {
         keeps_run: bool,
     },
     DocumentExamined,
+    ScenarioLoaded,
     Downloading,
     Submit(Shared<Submission>),
     Progress(Progress),
@@ -138,6 +141,7 @@ impl CaseState {
         match change {
             CaseChange::DocumentLoaded { keeps_run } => self.loaded_document = Some(keeps_run),
             CaseChange::DocumentExamined => self.loaded_document = None,
+            CaseChange::ScenarioLoaded => self.scenario_loads += 1,
             CaseChange::Downloading => self.is_downloading = true,
             CaseChange::Submit(submission) => {
                 self.finish(Vec::new());

@@ -234,6 +234,7 @@ fn load_scenario(page: &PageHandle, is_outdated: bool) {
         let (at, _) = opened(&mut scenario, page.lang);
         page.run.replace(scenario);
         page.run.go_to(at);
+        page.dispatch(Change::Case(CaseChange::ScenarioLoaded));
         page.dispatch(Change::Select(None));
         page.dispatch(Change::SelectEvent(None));
     }

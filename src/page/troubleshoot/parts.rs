@@ -80,7 +80,10 @@ pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
     };
     let (text, on_copy, on_leave) = (props.text.clone(), copied.setter(), copied.setter());
     html! {
-        <button type="button" class={props.class} onblur={move |_| on_leave.set(None)}
-            onclick={move |_| on_copy.set(Some((text.clone(), write_to_clipboard(&text))))}>{ lang.say(label) }</button>
+        <button type="button" class={classes!("copy", props.class)} data-label={lang.say(props.label)}
+            onblur={move |_| on_leave.set(None)}
+            onclick={move |_| on_copy.set(Some((text.clone(), write_to_clipboard(&text))))}>
+            <span>{ lang.say(label) }</span>
+        </button>
     }
 }

@@ -97,10 +97,10 @@ impl CaseReport {
         let summary = summary.text.line(lang);
         let count = summary.0.iter().find(|part| part.role == Role::Strong);
         let count = count.map_or_else(|| summary.text(), |part| part.text.clone());
-        if context.is_anonymous {
-            self.elections = Some(count.clone());
-        } else {
-            self.elections = Some(summary.text());
+        // Without elections, the rest of the summary asks for evidence that status output has already given.
+        let is_brief = context.is_anonymous || context.has_status && run.elections.is_empty();
+        self.elections = Some(if is_brief { count.clone() } else { summary.text() });
+        if !context.is_anonymous {
             self.add_events(report, incidents, context, options);
         }
         let lines = self.elections.iter().chain(self.events.iter().map(|event| &event.title)).cloned();
@@ -117,7 +117,7 @@ impl CaseReport {
         let worded = report.log_findings(context.run, options);
         let worded = &worded[worded.len() - incidents.len()..];
         let mut kept: Vec<_> = incidents.iter().zip(worded).take(MAX_EVENTS).collect();
-        kept.sort_by_key(|(incident, _)| incident.when.from);
+        kept.sort_by_key(|(incident, _)| (incident.when.from, incident.lines.first()));
         let events = kept.into_iter().map(|(incident, worded)| Entry {
             severity: None,
             confidence: worded.confidence,
