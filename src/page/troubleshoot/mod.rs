@@ -12,17 +12,17 @@ mod start;
 mod storage;
 
 use monscope_core::view::wording::Phrase;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
 use yew::prelude::*;
 
-use super::browser::icon;
+use super::browser::{icon, use_element};
 use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, use_page};
-use super::widgets::icon_button;
+use super::widgets::{focus, icon_button};
 pub use banner::{SimulationBanner, is_simulating, is_users_cluster};
 pub use intake::{opened, take};
-
-pub use lifecycle::opens_report;
-pub use lifecycle::use_case;
+pub use lifecycle::{opens_report, use_case};
 
 /// The text column: the symptoms, or the report once there is evidence.
 #[component]
@@ -30,8 +30,16 @@ pub fn Troubleshoot() -> Html {
     let page = &use_page();
     // The symptoms would only flash up before a case that the user did not just submit.
     let is_arriving = page.case.is_downloading || page.case.pending.as_ref().is_some_and(|it| it.is_automatic());
+    let (root, is_open) = (use_node_ref(), page.case.open.is_some());
+    let was_open = use_mut_ref(|| is_open);
+    use_element(&root, is_open, move |root: Element| {
+        if was_open.replace(is_open) && !is_open {
+            // After the page has moved the focus out of the closed report.
+            spawn_local(async move { focus(root.query_selector("h2").ok().flatten()) });
+        }
+    });
     html! {
-        <div class="troubleshoot">
+        <div class="troubleshoot" ref={root}>
             <div class="case-notices">
                 <div role="status">{ progress(page) }</div>
                 <div role="alert">{ errors(page) }</div>

@@ -117,14 +117,14 @@ impl CaseReport {
         let worded = report.log_findings(context.run, options);
         let worded = &worded[worded.len() - incidents.len()..];
         let mut kept: Vec<_> = incidents.iter().zip(worded).take(MAX_EVENTS).collect();
-        kept.sort_by_key(|(incident, _)| (incident.when.from, incident.lines.first()));
+        kept.sort_by_key(|(incident, _)| (moment(incident), incident.lines.first()));
         let events = kept.into_iter().map(|(incident, worded)| Entry {
             severity: None,
             confidence: worded.confidence,
             title: worded.text.clone(),
             likely: None,
             when: None,
-            at_us: context.time(incident.when.from),
+            at_us: context.time(moment(incident)),
             evidence: incident.lines.iter().take(MAX_QUOTES_PER_EVENT).map(|line| context.quote(*line)).collect(),
             next: worded.next.clone(),
         });
@@ -134,6 +134,11 @@ impl CaseReport {
             self.notes.push(Phrase::RecordedOmitted.with("count", omitted).text(options.lang));
         }
     }
+}
+
+/// The first instant at which the stage shows an incident. A silent stop is known only by the end of its interval.
+fn moment(incident: &logs::Finding) -> logs::Instant {
+    if incident.kind == logs::Kind::Stop && incident.count <= 1 { incident.when.to } else { incident.when.from }
 }
 
 /// `2026-11-23`, or `2026-11-23 to 2026-11-25`.
