@@ -317,7 +317,7 @@ test("a tooltip of the timeline names no branch of the specification", () =>
 
 test("an open question covers the timeline from the playhead on, at any size, and locks it", () =>
   withPage({}, async (page) => {
-    const lesson = 'monitors 3\nat 12s kill 0\nask 12s "Who leads?" leader\n';
+    const lesson = 'monitors 3\nat 12s kill 0\nask 12s "Who leads?" 1* 2\n';
     await page.open(`?autoplay=0&t=12000#s=${encodeURIComponent(lesson)}`);
     const strip = page.region.getByRole("slider", { name: "Timeline" });
     const cover = page.region.getByText("Hidden until you answer");
