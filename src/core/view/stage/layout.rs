@@ -109,7 +109,7 @@ pub struct Layout {
 impl Layout {
     pub fn new(room: &Room, scene: &Scene, lang: Lang) -> Self {
         let centred = Self::centred(room, scene, lang);
-        if centred.detail <= Detail::Tiny || room.clear.is_empty() {
+        if centred.detail <= Detail::Tiny || room.clear.is_empty() || centred.spots.len() > 9 {
             return centred;
         }
         // A low stage may have more room between the texts in its corners than below them.
@@ -118,7 +118,9 @@ impl Layout {
         let right = at_right.iter().map(|rect| rect.left).fold(room.width, f32::min);
         let between = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*room };
         let mut layout = Self::centred(&between, scene, lang);
-        if layout.detail >= centred.detail {
+        let is_covered = |spot: &Spot| room.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centred.disc));
+        let is_clearer = centred.spots.iter().any(is_covered) && layout.radius > 4.0 * layout.disc;
+        if layout.detail >= centred.detail && !is_clearer {
             return centred;
         }
         (layout.width, layout.middle.0) = (room.width, layout.middle.0 + left);
