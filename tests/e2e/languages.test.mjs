@@ -80,7 +80,7 @@ test("the front page is Chinese, and so are the built-in stories; their document
   withPage({ locale: "zh-CN" }, async (page) => {
     await page.page.goto(`${page.origin}/docs/monscope/`);
     const region = chinese(page);
-    await region.getByText("Ceph 把数据存在很多台机器上。").first().waitFor();
+    await region.getByText("每个圆圈是一个 Ceph monitor。").first().waitFor();
     await region.getByRole("link", { name: "故事" }).click();
     await region.getByRole("searchbox").fill("宕机 peon");
     await region.getByRole("link", { name: "peon 宕机" }).click();

@@ -78,7 +78,8 @@ fn secondary(page: &PageHandle, position: &Position) -> Html {
         }
         Phase::Note if !page.run.asks() && !position.is_end() => html! {
             <label class="check">
-                <input type="checkbox" checked={page.by_itself} onclick={page.press(Change::ByItself(!page.by_itself))} />
+                <input type="checkbox" checked={page.by_itself}
+                    onclick={page.press(Change::ByItself(!page.by_itself))} />
                 { page.lang.say(Phrase::StoryByItself) }
             </label>
         },

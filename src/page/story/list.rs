@@ -67,7 +67,9 @@ pub fn Course() -> Html {
             if !progress.is_empty() {
                 <div class="course-row">
                     <p>{ lang.say(Phrase::CourseStored) }</p>
-                    <button type="button" class="text-button" onclick={forget}>{ lang.say(Phrase::CourseForget) }</button>
+                    <button type="button" class="text-button" onclick={forget}>
+                        { lang.say(Phrase::CourseForget) }
+                    </button>
                 </div>
             }
         </section>
