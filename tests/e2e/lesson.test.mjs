@@ -13,7 +13,7 @@ async function assertHidden(page, at) {
   assert.equal(await page.now(), at);
   for (const role of ["tab", "tabpanel"]) assert.equal(await page.region.getByRole(role).count(), 0, role);
   await page.region.getByRole("group", { name: "Time" }).waitFor({ state: "hidden" });
-  await page.region.getByRole("heading", { level: 1 }).waitFor({ state: "hidden" });
+  assert.equal(await page.region.locator("[part=stage]").getByRole("heading").count(), 0, "the headline");
   assert.equal(await page.region.getByText(/lease timeout \d/).filter({ visible: true }).count(), 0, "timers");
 }
 
@@ -26,8 +26,8 @@ for (const viewport of [
       await page.open(LESSON);
       const { story, button, heading, goOn } = lessonOf(page);
       const corner = async (control) => {
-        const [box, page0] = [await control.boundingBox(), await page.region.boundingBox()];
-        return [box.x - page0.x, box.y - page0.y];
+        const [box, frame] = [await control.boundingBox(), await page.region.boundingBox()];
+        return [box.x - frame.x, box.y - frame.y];
       };
       await story.getByText("Lesson 3 of 13").waitFor();
       const first = await corner(goOn);

@@ -99,6 +99,17 @@ mod tests {
     }
 
     #[test]
+    fn playing_in_steps_at_high_speed_does_not_pass_a_note() {
+        let mut player = Player::new(read("monitors 3\nnote 2.5s \"Here.\"").expect("a scenario"));
+        let mut clock = Clock::default();
+        clock.set_speed_milli(100_000);
+        clock.slow_down = false;
+        player.wait_at_next_note(Time::ZERO);
+        clock.play_in_steps(0, &mut player);
+        assert_eq!(player.now(), Time::from_ms(2_500));
+    }
+
+    #[test]
     fn nothing_is_known_of_the_time_after_a_question() {
         let text = "monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*\nask 40s \"And now?\" 1* 2";
         let mut player = Player::new(read(text).expect("a scenario"));

@@ -59,7 +59,9 @@ fn note(page: &PageHandle, position: &Position) -> Html {
 
 fn heading(page: &PageHandle, ask: usize) -> Html {
     let text = page.run.look(|player| player.scenario().question_in(ask, page.lang).to_owned());
-    html! { <h2 class="question" tabindex="-1">{ prose::view(page, &text) }</h2> }
+    // An open question replaces the page's headline, which would give the answer away.
+    let level = if page.run.question_open() { "h1" } else { "h2" };
+    html! { <@{level} class="question" tabindex="-1">{ prose::view(page, &text) }</@> }
 }
 
 fn question(page: &PageHandle, ask: usize) -> Html {

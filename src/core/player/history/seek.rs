@@ -164,7 +164,10 @@ impl Player {
         let target = Time((self.now().0 / SECOND + 1) * SECOND);
         for _ in 0..SEARCH_EVENTS {
             let next = self.next_at().filter(|at| *at <= target);
+            let note = self.stops.note;
             if self.stop_by(next.unwrap_or(target)) {
+                // Further leaps in the same frame must not pass the note either.
+                self.stops.note = note;
                 return;
             }
             if next.is_none() {
