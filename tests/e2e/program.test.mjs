@@ -66,7 +66,7 @@ test("it opens a scenario file, shares it without the token, and rereads it on r
   await writeFile(file, "title First draft\nmonitors 3\n");
   await withServer([file], async (page, url) => {
     await waitForTitle(page, "First draft");
-    await page.button("Share").click();
+    await page.share("Link");
     const link = await page.region.getByRole("textbox", { name: "Link to this moment" }).inputValue();
     assert.match(link, /[#&]s=/);
     assert.ok(!link.includes(url.hash.slice(-32)), link);

@@ -72,13 +72,12 @@ export async function diagnose(page, text) {
   return reportOf(page);
 }
 
-/** @type {{ name: string, part?: string, search?: string, enter: (page: MonscopePage) => any }[]} */
-export const STATES = [
-  { name: "the symptoms", part: ".column", search: TROUBLESHOOT, enter: () => {} },
+/** @type {{ name: string, part?: string, enter: (page: MonscopePage) => any }[]} */
+const CASES = [
+  { name: "the symptoms", part: ".column", enter: () => {} },
   {
     name: "evidence that was refused",
     part: ".column",
-    search: TROUBLESHOOT,
     enter: async (page) => {
       await submit(page, "hello");
       await page.region.getByRole("alert").getByText("The input could not be read.").waitFor();
@@ -86,7 +85,6 @@ export const STATES = [
   },
   {
     name: "a report on status output, with its evidence and a guide",
-    search: TROUBLESHOOT,
     enter: async (page) => {
       const report = await openLogs(page, await recorded("majority-killed", /^mon_status/));
       await report.getByText(/^Evidence \(/).first().click();
@@ -95,13 +93,11 @@ export const STATES = [
   },
   {
     name: "a report on logs",
-    search: TROUBLESHOOT,
     enter: async (page) => (await openLogs(page)).getByRole("heading", { level: 2 }).waitFor(),
   },
   {
     name: "the event log of a case",
     part: ".column",
-    search: TROUBLESHOOT,
     enter: async (page) => {
       const report = await openLogs(page);
       await report.getByRole("button", { name: "Event log" }).click();
@@ -111,11 +107,21 @@ export const STATES = [
   {
     name: "a simulated fix",
     part: ".simulation",
-    search: TROUBLESHOOT,
     enter: async (page) => {
       const report = await openLogs(page, await recorded("majority-killed", /^mon_status/));
       await report.getByRole("button", { name: /^Simulate this fix/ }).first().click();
-      await page.button("Pause the run").click();
+      await page.button("Back to the report").waitFor();
     },
   },
 ];
+
+/** The states share one tab, which restores the case of the state before. */
+export const STATES = CASES.map((state) => ({
+  ...state,
+  search: TROUBLESHOOT,
+  async enter(/** @type {MonscopePage} */ page) {
+    if (await page.page.evaluate(() => "monscope-case" in sessionStorage)) await page.button("New case").click();
+    await page.region.getByRole("heading", { name: "What is wrong with your cluster?" }).waitFor();
+    await state.enter(page);
+  },
+}));
