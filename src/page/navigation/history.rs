@@ -200,6 +200,10 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
             entry.update(page);
             entry.track_step(page, history);
         }
+        // The URL stays, so that a reload reads the file again.
+        Some(entry) if entry.place.view == View::Troubleshoot && is_scenario_from_cli(page) => {
+            *entry = Entry::new(page, entry.index, Some(page.run.look(Player::as_made)));
+        }
         Some(entry) => {
             entry.leave();
             let ((params, original), index) = (describe(page), entry.index + 1);
@@ -207,6 +211,12 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
             *entry = Entry::new(page, index, original);
         }
     }
+}
+
+/// Whether the file of `monscope FILE` has turned out to be a scenario.
+fn is_scenario_from_cli(page: &PageHandle) -> bool {
+    let has_no_case = page.case.open.is_none() && page.case.errors.is_empty();
+    page.view == View::Run && has_no_case && Params::current().get("open").is_some()
 }
 
 fn unload(page: &PageHandle, current: &RefCell<Option<Entry>>) {

@@ -165,7 +165,7 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, st
                     if style.has_tools {
                         { tab(TOOLS, Phrase::ToolsTitle, None) } }
                 </div>
-                { event_buttons.clone().filter(|_| !style.narrow) }
+                { event_buttons.clone().filter(|_| !style.narrow).unwrap_or_default() }
                 if style.quiet && !is_summary && page.parts.has(Panel::Why) {
                     <span class="fold">
                         { icon_button(icon::CROSS, page.lang.say(Phrase::PanelCollapse), page.press(Change::Collapse)) }
@@ -175,7 +175,7 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, st
             if let Some(panel) = open {
                 <div class="body" part="panel" role="tabpanel" id={["panel-", panel.id].concat()}
                     aria-labelledby={["tab-", panel.id].concat()}>
-                    { event_buttons.filter(|_| style.narrow) }
+                    { event_buttons.filter(|_| style.narrow).unwrap_or_default() }
                     if is_summary {
                         <why::Summary {past} {shown} />
                     } else {

@@ -97,8 +97,9 @@ impl PageHandle {
     pub fn tell(&self, entry: &Entry) {
         let scenario = entry.scenario();
         let begins = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
+        self.put(scenario, Time::ZERO, false);
         self.run.set_waits_at_notes(Some(Time::ZERO));
-        self.put(scenario, begins, false);
+        self.run.go_to(begins);
         self.dispatch(Change::Collapse);
     }
 
@@ -133,8 +134,8 @@ impl PageHandle {
     /// Opens a scenario that was fetched from `src`, such as a lesson, at its first step.
     pub fn open_fetched(&self, scenario: Scenario, src: &str) {
         self.run.show_recording(None);
-        self.run.set_waits_at_notes(Some(Time::ZERO));
         self.run.replace(scenario);
+        self.run.set_waits_at_notes(Some(Time::ZERO));
         self.run.set_src(Some(src.into()));
         self.run.go_to_step(0);
         self.dispatch(Change::Loaded);

@@ -63,7 +63,8 @@ pub fn with_key(lang: Lang, what: &str, key: &str) -> String {
 /// A link that opens in place, unless the user asks for another tab. Without a URL it is a button.
 pub fn link(url: Option<String>, current: Option<&'static str>, open: Callback<()>, content: Html) -> Html {
     let Some(href) = url else {
-        return html! { <button type="button" aria-current={current} onclick={open.reform(|_| ())}>{ content }</button> };
+        let onclick = open.reform(|_| ());
+        return html! { <button type="button" aria-current={current} {onclick}>{ content }</button> };
     };
     let onclick = Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {

@@ -9,20 +9,22 @@ use crate::page::browser::{Icon, put_at, use_element};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
 
 #[derive(PartialEq, Properties)]
-pub struct ListProps {
+struct ListProps {
     pub name: &'static str,
+    pub onclick: Callback<MouseEvent>,
     pub children: Html,
 }
 
 /// A list of things to do. The focus moves into it; it closes when the focus leaves.
 #[component]
-pub fn List(props: &ListProps) -> Html {
+fn List(props: &ListProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
     use_borrowed_focus(&node, (), "button");
     html! {
         <div class="menu" role="menu" aria-label={props.name} ref={node} onkeydown={page.on(on_key)}
-            onfocusout={on_leave(page, "[role=menu]")} onmousedown={Callback::from(keep_focus)}>
+            onfocusout={on_leave(page, "[role=menu]")} onmousedown={Callback::from(keep_focus)}
+            onclick={props.onclick.clone()}>
             { props.children.clone() }
         </div>
     }
@@ -45,14 +47,20 @@ pub fn MenuButton(props: &MenuButtonProps) -> Html {
     let page = &use_page();
     let (name, open) = (props.name, page.menu == Some(props.menu));
     let toggle = if open { Change::CloseMenu } else { Change::Open(props.menu) };
+    let button = use_node_ref();
+    // A dialog that an item opens returns the focus to the button, because the item is gone by then.
+    let onclick = {
+        let button = button.clone();
+        Callback::from(move |_: MouseEvent| focus(button.cast()))
+    };
     html! {
         <div class={classes!("dropdown", props.class.clone())}>
-            <button type="button" aria-haspopup="menu" aria-expanded={open.to_string()} aria-label={name}
+            <button type="button" ref={button} aria-haspopup="menu" aria-expanded={open.to_string()} aria-label={name}
                 onclick={page.press(toggle)} onmousedown={open.then(|| Callback::from(keep_focus))}>
                 { props.icon.node() }<span>{ name }</span>
             </button>
             if open {
-                <List {name}>{ props.children.clone() }</List>
+                <List {name} {onclick}>{ props.children.clone() }</List>
             }
         </div>
     }

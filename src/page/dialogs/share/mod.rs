@@ -248,8 +248,9 @@ pub struct ShareProps {
 
 /// Gives the cluster on the stage neutral names, at this very moment of its run: all that is shared then has no others.
 fn hide_names(page: &PageHandle, then: Option<Dialog>) {
+    page.dispatch(Change::Case(CaseChange::Anonymize(true)));
     if page.view == View::Troubleshoot {
-        return page.dispatch(Change::Case(CaseChange::Anonymize(true)));
+        return;
     }
     let (scenario, (at, events)) = page.run.look(|player| (player.document().without_names(), player.moment()));
     page.run.replace(scenario);

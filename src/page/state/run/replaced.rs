@@ -18,6 +18,7 @@ pub(super) struct Replaced {
     pub(super) moment: (Time, Option<u32>),
     pub(super) section: Option<(Time, Time)>,
     pub(super) playing: bool,
+    pub(super) waits_at_notes: bool,
     pub(super) src: Option<Rc<str>>,
 }
 
@@ -30,7 +31,7 @@ impl RunHandle {
 
     /// Another run can be had back, as if it had been on the stage before.
     pub fn offer(&self, scenario: Scenario, moment: (Time, Option<u32>), playing: bool) {
-        self.0.keep(Replaced { scenario, moment, section: None, playing, src: None });
+        self.0.keep(Replaced { scenario, moment, section: None, playing, src: None, waits_at_notes: false });
     }
 
     /// Looks at the scenario of the run that [`Self::bring_back`] would bring back; `None`: there is none.
@@ -61,12 +62,14 @@ impl RunHandle {
             section: self.section(),
             playing: self.playing(),
             src: self.src(),
+            waits_at_notes: self.waits_at_notes(),
         });
     }
 
     fn resume(&self, last: Replaced) {
         let (at, events) = last.moment;
         self.show_recording(None);
+        self.set_waits_at_notes(last.waits_at_notes.then_some(Time::ZERO));
         self.load(last.scenario);
         self.set_src(last.src);
         self.0.section.set(last.section);
