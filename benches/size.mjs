@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
 import { MonscopePage } from "../tests/e2e/monscope-page.mjs";
+import { diagnose } from "../tests/e2e/states/troubleshoot.mjs";
 
 /** @param {string[]} urls */
 async function gzipKilobytes(urls) {
@@ -22,7 +23,7 @@ export async function measureSize(browser, origin) {
   await page.monitor("a").press("Enter");
   await page.region.getByRole("menuitem", { name: "Kill", exact: true }).waitFor();
   const untilInteractive = [...requested];
-  await page.diagnose(await readFile(new URL("../tests/pasted/mon_status.a.json", import.meta.url), "utf8"));
+  await diagnose(page, await readFile(new URL("../tests/pasted/mon_status.a.json", import.meta.url), "utf8"));
   page.assertNoComplaints();
   await page.close();
   console.log("size, kB (gzip)", {

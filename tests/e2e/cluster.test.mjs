@@ -3,19 +3,17 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { reportOf, simulateCluster } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
 const pasted = (name) => readFile(new URL(`../pasted/${name}`, import.meta.url), "utf8");
-const diagnosis = (page) => page.region.getByRole("region", { name: "Diagnosis" }).getByRole("heading", { level: 2 });
+
 
 /** A page on which a real `ceph mon dump` elects its leader in a hurry. */
 async function withRealCluster(page) {
   await page.open();
+  await simulateCluster(page, await pasted("mon_dump.json"));
   await page.hurry();
-  await page.drop(await pasted("mon_dump.json"));
-  // Not the scenario that the page began with, in which mon.a leads as well.
-  await page.region.getByRole("button", { name: "Your cluster" }).waitFor();
-  await diagnosis(page).waitFor();
   await page.expectVerdict("mon.a leads in epoch");
   return page;
 }
@@ -23,24 +21,23 @@ async function withRealCluster(page) {
 test("a real ceph mon dump elects its rank 0 with the full quorum, and rank 1 when that is killed by a click", () =>
   withPage({ clock: "manual" }, async (page) => {
     await withRealCluster(page);
-    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 0 1 2 3 4" }));
-    await page.region.getByText("modern").first().waitFor();
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c d e" }));
+    await page.region.getByRole("button", { name: /^Settings of this run: .*modern/ }).waitFor();
 
     await page.button("Kill").click();
     await page.monitor("a").click();
     await page.expectMonitor("a", "down");
     await page.expectVerdict("mon.b leads in epoch");
-    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 1 2 3 4" }));
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum b c d e" }));
     page.assertNoComplaints();
   }));
 
 test("a cluster opens as it was printed, and says what it would lose with each monitor", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?autoplay=0");
-    await page.drop(await pasted("quorum_status.peon_down.json"));
-    await diagnosis(page).waitFor();
+    await simulateCluster(page, await pasted("quorum_status.peon_down.json"));
     await page.expectVerdict("mon.a leads in epoch 10");
-    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 0 1 2 3" }));
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c d" }));
     await page.expectMonitor("e", "down");
 
     await page.region.getByRole("tab", { name: "What if" }).click();
@@ -68,10 +65,10 @@ test("quorum exit leaves a monitor outside, quorum enter brings it back", () =>
     await withRealCluster(page);
     await page.button("Quorum exit").click();
     await page.monitor("d").click();
-    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 0 1 2 4" }));
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c e" }));
     await page.expectVisible(page.verdictLines.filter({ hasText: "mon.d is outside it" }));
     await page.monitor("d").click();
-    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 0 1 2 3 4" }));
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c d e" }));
     page.assertNoComplaints();
   }));
 
@@ -83,7 +80,7 @@ test("in a partition the majority leads and the minority does not", () =>
     await page.monitor("b").click();
     await page.region.getByRole("button", { name: "Cut off" }).click();
     await page.expectVerdict("mon.c leads in epoch");
-    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum 2 3 4" }));
+    await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum c d e" }));
     for (const name of ["a", "b"]) {
       await page.expectMonitor(name, "(probing|electing|candidate)");
     }
@@ -112,19 +109,16 @@ test("a paste without monitors names the command to use instead", () =>
   withPage({}, async (page) => {
     await page.open();
     await page.drop(await pasted("connection_scores.json"));
-    await page.region.getByRole("alert").waitFor();
-    assert.match(await page.region.getByRole("alert").textContent(), /ceph (mon dump|quorum_status)/);
+    await reportOf(page).getByText(/ceph (mon dump|quorum_status|daemon .* mon_status)/).first().waitFor();
     page.assertNoComplaints();
   }));
 
 test("a pasted map elects in its own edition, by its own strategy", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open();
+    await simulateCluster(page, await pasted("mon_dump.connectivity.json"));
     await page.hurry();
-    await page.drop(await pasted("mon_dump.connectivity.json"));
-    for (const word of [/modern/, /connectivity/]) {
-      await page.region.getByText(word).first().waitFor();
-    }
+    await page.region.getByRole("button", { name: /^Settings of this run: .*modern · connectivity/ }).waitFor();
     await page.expectVerdict("mon.a leads in epoch");
     page.assertNoComplaints();
   }));
@@ -132,14 +126,11 @@ test("a pasted map elects in its own edition, by its own strategy", () =>
 test("the gallery opens, plays and steps by keyboard alone", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?autoplay=0");
-    const picker = page.region.getByRole("button", { name: "The leader dies" });
-    await picker.focus();
+    await page.mode("Stories").press("Enter");
+    await page.region.getByRole("link", { name: "Cold start" }).waitFor();
+    await page.page.keyboard.press("ArrowDown");
     await page.page.keyboard.press("Enter");
-    await page.region.getByRole("menuitemradio", { name: "Cold start" }).waitFor();
-    await page.page.keyboard.press("ArrowUp");
-    await page.page.keyboard.press("Home");
-    await page.page.keyboard.press("Enter");
-    await page.region.getByRole("button", { name: "Cold start" }).waitFor();
+    await page.region.getByRole("region", { name: "Story" }).getByText("Cold start").waitFor();
     const clock = () => page.region.getByRole("status", { name: "Virtual time" }).textContent();
     await page.monitor("a").focus();
     await page.page.keyboard.press(".");

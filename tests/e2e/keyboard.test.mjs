@@ -157,7 +157,7 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
     await page.region.press("+");
     await page.region.press("Space");
     await hear("An election begins, called by mon.");
-    await hear("mon.b leads in epoch 6. Quorum 1 2 3 4. mon.a is outside it.");
+    await hear("mon.b leads in epoch 6. Quorum b c d e. mon.a is outside it.");
     const lines = await said();
     assert.ok(lines.length <= 8, lines.join("\n"));
     assert.equal(new Set(lines).size, lines.length);

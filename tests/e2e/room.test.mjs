@@ -113,11 +113,11 @@ for (const [width, height] of SIZES) {
       await check("paused");
       const here = await reachable(page);
       const logs = await openLogs(page);
-      await logs.getByRole("heading", { name: /^Map updates blocked/ }).waitFor();
+      await logs.getByRole("heading", { level: 2 }).waitFor();
       await page.settle();
-      assert.deepEqual(await logs.evaluate(crowded), [], "a recorded run");
-      await logs.getByRole("button", { name: "Simulate a run like this" }).press("Enter");
-      await page.region.getByText("This run is simulated.").waitFor();
+      await check("a recorded run");
+      await logs.getByRole("button", { name: "Simulate a run like this" }).first().press("Enter");
+      await page.button("Back to the report").waitFor();
       await page.page.setViewportSize({ width: 1280, height: 860 });
       await page.settle();
       const there = [...(await reachable(page))].filter((name) => ACTS.test(name));

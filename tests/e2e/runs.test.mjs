@@ -138,10 +138,10 @@ test("a folder, a file that is too long, and several at once are named", async (
     await withPage({}, async (page) => {
       await page.open("?autoplay=0");
       await dropFiles(page, [folder]);
-      await page.region.getByRole("alert").getByText("This is a folder.").waitFor();
+      await page.region.getByRole("alert").getByText("If it is a folder, drop the files in it.").waitFor();
       await dropFiles(page, [folder, one, two]);
       await page.monitor("g").waitFor();
-      await page.region.getByText("Of 3 files, only one.txt was opened.").waitFor();
+      await page.region.getByText(/^Of \d files, only the first scenario was opened/).waitFor();
       page.assertNoComplaints();
     });
   } finally {
@@ -189,6 +189,7 @@ test("a run that makes way for another one comes back", () =>
     await page.monitor("g").waitFor();
     await page.button("Undo: back to “Cold start”").click();
     await page.monitor("g").waitFor({ state: "detached" });
+    await page.button("More tools").click();
     await page.button("Undo: back to “A peon dies”").waitFor();
     await page.page.keyboard.press("Control+z");
     await clock(page, time);

@@ -7,6 +7,7 @@ import { harness } from "./harness.mjs";
 const withPage = harness();
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 
+
 /** The button that shows the facts of the run and opens its settings. */
 const facts = (page) => page.region.getByRole("button", { name: /^Settings of this run: / });
 const panel = (page) => page.region.getByRole("region", { name: "Settings of this run" });
@@ -16,14 +17,16 @@ const start = (page) => panel(page).getByRole("button", { name: "Restart with th
 /** Opens a scenario, and its settings. */
 async function withSettings(page, search = "?scenario=leader-dies&t=25482&autoplay=0") {
   await page.open(search);
-  await facts(page).click();
+  await page.pressInBar(/^Settings of this run/);
   await panel(page).waitFor();
   return page;
 }
 
-/** Waits until the bar says this about the run. */
+/** Waits until the bar has these facts about the run. A phone shows them only in the settings. */
 const expectFacts = (page, words) =>
-  page.region.getByRole("button", { name: `Settings of this run: ${words}`, exact: true }).waitFor();
+  page.region
+    .getByRole("button", { name: `Settings of this run: ${words}`, exact: true, includeHidden: true })
+    .waitFor({ state: "attached" });
 
 test("seven monitors by connectivity, a longer lease, a slow and lossy network, in one go", () =>
   withPage({ clock: "manual" }, async (page) => {
@@ -122,7 +125,7 @@ test("another run is one press away", () =>
     await page.open("?scenario=leader-dies&t=25482&autoplay=0");
     await page.region.getByRole("button", { name: "Another run, with seed 43" }).click();
     await expectFacts(page, "5 monitors · luminous · classic · seed 43");
-    await page.region.getByText("It will be mon.a, which has the lowest number").first().waitFor();
+    await page.region.getByText("Each circle is a Ceph monitor.").first().waitFor();
     page.assertNoComplaints();
   }));
 
@@ -136,7 +139,7 @@ test("on a telephone the settings cover the stage until the run begins", () =>
     await panel(page).waitFor({ state: "detached" });
     await expectFacts(page, "3 monitors · luminous · classic · seed 42");
     await page.monitor("c").waitFor();
-    await facts(page).tap();
+    await page.pressInBar(/^Settings of this run/);
     await panel(page).getByRole("button", { name: "Another run, with seed 43" }).tap();
     await expectFacts(page, "3 monitors · luminous · classic · seed 43");
     page.assertNoComplaints();

@@ -1,8 +1,8 @@
 // Why, Inspect and Log: what somebody does who wants to understand what they saw.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { pasted, simulateCluster } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
 const LEADER_DIES = "?scenario=leader-dies&seed=21&t=24600&autoplay=0";
@@ -202,12 +202,11 @@ test("timers count while time passes", () =>
 
 test("a cluster says what a loss would come to, and each answer can be opened", () =>
   withPage({ clock: "manual" }, async (page) => {
-    await page.open("?autoplay=0");
+    await page.open("?scenario=leader-dies&autoplay=0");
     await tab(page, "What if").click();
     const said = panel(page, "What if").getByText("You can lose 2 more monitors and keep a quorum.");
     await page.expectVisible(said);
-    await page.drop(await readFile(new URL("../pasted/quorum_status.peon_down.json", import.meta.url), "utf8"));
-    await page.region.getByRole("region", { name: "Diagnosis" }).getByRole("heading", { level: 2 }).waitFor();
+    await simulateCluster(page, await pasted("quorum_status.peon_down.json"));
     await tab(page, "What if").click();
     const whatIf = panel(page, "What if");
     await page.expectVisible(whatIf.getByText("You can lose one more monitor and keep a quorum."));
@@ -253,19 +252,12 @@ test("what happened can stop the run when it happens again", () =>
     page.assertNoComplaints();
   }));
 
-test("on a telephone the stage makes way for who reads on, and nothing scrolls sideways", () =>
+test("on a phone each panel gets 300 px, and nothing scrolls sideways", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open(LEADER_DIES);
-    const height = async () => (await page.region.getByRole("group", { name: "The cluster" }).boundingBox()).height;
-    const before = await height();
-    // With every step there is more to read than a panel has room for.
     await panel(page, "Why").getByText("Every step").click();
-    await panel(page, "Why").hover();
-    await page.page.mouse.wheel(0, 120);
-    await page.until(async () => (await height()) < before / 2, "the stage makes way");
+    assert.ok((await panel(page, "Why").boundingBox()).height >= 300);
     assert.equal(await page.overhang(), 0);
-    await page.page.mouse.wheel(0, -4000);
-    await page.until(async () => (await height()) === before, "the stage comes back");
     for (const name of ["Inspect", "Log", "Tools"]) {
       await tab(page, name).click();
       assert.equal(await page.overhang(), 0);

@@ -72,6 +72,17 @@ export async function diagnose(page, text) {
   return reportOf(page);
 }
 
+/**
+ * Drops status output on the page, and opens the model of that cluster in the sandbox.
+ * @param {MonscopePage} page
+ * @param {string} text
+ */
+export async function simulateCluster(page, text) {
+  await page.drop(text);
+  await reportOf(page).getByRole("listitem").filter({ hasText: "A model of your cluster" }).getByRole("button").click();
+  await page.button("Back to the report").waitFor();
+}
+
 /** @type {{ name: string, part?: string, enter: (page: MonscopePage) => any }[]} */
 const CASES = [
   { name: "the symptoms", part: ".column", enter: () => {} },
