@@ -33,7 +33,7 @@ const IN_PAGE: Arrows = &[
     ("story", &["browser", "stage", "state", "widgets"]),
     ("troubleshoot", &["browser", "panels", "stage", "state", "widgets"]),
     ("navigation", &["browser", "state", "story", "troubleshoot"]),
-    ("dialogs", &["browser", "navigation", "panels", "stage", "state", "timeline", "widgets"]),
+    ("dialogs", &["browser", "navigation", "panels", "stage", "state", "timeline", "troubleshoot", "widgets"]),
 ];
 
 const WEB_CRATES: &[&str] = &["gloo", "js-sys", "serde-wasm-bindgen", "wasm-bindgen", "web-sys", "yew"];

@@ -207,7 +207,7 @@ for (const { lang, viewport } of [
     withPage({ clock: "manual", viewport }, async (page) => {
       for (const lesson of LESSONS) {
         await page.open(`?src=course/${lesson}/lesson.${lang}.txt&speed=100&lang=${lang}`);
-        await page.page.locator(".story h2, .story .note").first().waitFor();
+        await page.page.locator(".story .question, .story .note").first().waitFor();
         const end = page.page.getByText(/^(Key point|要点)$/);
         const said = new Set();
         const text = () => page.page.locator(".story").first().textContent();

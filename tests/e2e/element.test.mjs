@@ -257,7 +257,9 @@ test("a scenario's text is never markup", () =>
     ];
     const tags = () =>
       ask(page, ({ shadowRoot }) =>
-        shadowRoot.querySelectorAll("script, img, iframe, a, b b, svg[onload], [onerror], object, embed").length,
+        shadowRoot
+          .querySelectorAll("script, img, iframe, a:not(.brand a, .modes a), b b, svg[onload], [onerror], object, embed")
+          .length,
       );
     for (const attack of attacks) {
       const note = attack.replaceAll("\u0000", "");

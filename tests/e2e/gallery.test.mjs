@@ -35,7 +35,7 @@ test("typing searches the stories and their notes, and Enter opens the first", (
     await page.region.getByText("No story mentions this.").waitFor();
     for (let i = 0; i < " nonsense".length; i += 1) await keyboard.press("Backspace");
     await keyboard.press("Enter");
-    await story(page, "A wrong MTU").waitFor();
+    await story(page, /^A wrong MTU/).waitFor();
     await gallery.waitFor({ state: "hidden" });
     page.assertNoComplaints();
   }));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
-import { monStat } from "./states.mjs";
+import { monStat, openLogs, pasted } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
 
@@ -195,4 +195,32 @@ test("the focus stays in the page when a mode replaces the focused control", () 
     await page.page.keyboard.press("o");
     await isInMode(page, "Troubleshoot");
     assert.ok(await hasFocus(page));
+  }));
+
+test("a run made from logs stays a simulation after a reload, and after its case is closed", () =>
+  withPage({}, async (page) => {
+    const report = await openLogs(page);
+    await report.getByRole("button", { name: "Simulate a run like this" }).first().click();
+    await hasTitle(page, "Simulation");
+    const entries = await page.page.evaluate(() => history.length);
+    await reload(page);
+    await page.button("Back to the report").waitFor();
+    assert.equal(await page.page.evaluate(() => history.length), entries);
+    await page.button("Back to the report").click();
+    await page.button("New case").click();
+    await page.mode("Sandbox").click();
+    await hasTitle(page, "Five monitors");
+    assert.equal(await page.page.evaluate(() => localStorage.length), 0);
+  }));
+
+test("a link to an imported cluster opens the panel that it names, and an element can close the report", () =>
+  withPage({}, async (page) => {
+    const document = `#s=${encodeURIComponent(await pasted("quorum_status.peon_down.json"))}`;
+    await page.open(`?panel=log${document}`);
+    await page.region.getByRole("tabpanel", { name: "Log" }).waitFor();
+    await page.open(`?embed${document}`);
+    await page.region.getByRole("region", { name: "Diagnosis" }).getByRole("heading", { name: "Findings" }).waitFor();
+    await page.button("Close").click();
+    await page.region.getByRole("tab", { name: "Why" }).waitFor();
+    page.assertNoComplaints();
   }));

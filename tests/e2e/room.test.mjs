@@ -59,7 +59,9 @@ function crowded(page) {
   }
   boxes.forEach(({ text: one, box: a, node }, place) => {
     for (const { text: other, box: b, node: next } of boxes.slice(place + 1)) {
-      if (node === next) continue;
+      // The report scrolls behind its opaque row of actions.
+      const isAction = (text) => Boolean(text.parentElement.closest(".case-actions"));
+      if (node === next || isAction(node) !== isAction(next)) continue;
       const wide = Math.min(a.right, b.right) - Math.max(a.left, b.left);
       const high = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
       // The boxes of two lines share a little air.
@@ -118,6 +120,7 @@ for (const [width, height] of SIZES) {
       await check("a recorded run");
       await logs.getByRole("button", { name: "Simulate a run like this" }).first().press("Enter");
       await page.button("Back to the report").waitFor();
+      await page.button("Pause the run").press("Enter");
       await page.page.setViewportSize({ width: 1280, height: 860 });
       await page.settle();
       const there = [...(await reachable(page))].filter((name) => ACTS.test(name));

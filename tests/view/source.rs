@@ -49,7 +49,7 @@ fn status(file: &str) -> Replay {
 fn pasted(output: Vec<u8>) -> Replay {
     let evidence = read([("paste", output)]).evidence;
     let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
-    Replay::new(Rc::new(Recording::of_report(&report, &evidence, Lang::En).expect("it names monitors")))
+    Replay::new(Rc::new(Recording::of_report(&report, &evidence).expect("it names monitors")))
 }
 
 fn sources() -> [Box<dyn Source>; 2] {

@@ -65,11 +65,9 @@ const loadWasm = once(async () => {
     painter,
     /** @param {Parameters<typeof import("./files.js").run>} job */
     run: (...job) => import("./files.js").then(({ run }) => run(...job)),
-    };
+  };
   return { ...api, mount: (host, root, text, shown) => api.attempt(() => mount(host, root, text, kit, shown)) };
 });
-
-
 
 /** Gives an element its style. */
 function dress(element, sheet) {
@@ -196,7 +194,6 @@ class MonScope extends Base {
       if (isOver()) return;
       life.page = mount(this, root, text, poster.stop());
       enlarge(this);
-      
       life.cluster = new Cluster(life.page.run());
       life.release = () => release(life.cluster);
       // Once it is drawn.

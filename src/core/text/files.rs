@@ -14,7 +14,7 @@ phrases! {
     PickSearch = "Search titles and notes",
     PickSearchHint = "Search {n} stories: lease, split, restart …",
     PickNone = "No story mentions this.",
-    PickPaste = "Paste or open …",
+    PickPaste = "go to Troubleshoot, to paste or open a file",
     PasteLabel = "Document",
     PasteFile = "Open a file …",
     PasteDrop = "Drop status output, logs or a scenario",

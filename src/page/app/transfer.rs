@@ -25,7 +25,7 @@ pub fn on_drop(page: &PageHandle, event: DragEvent) {
     event.prevent_default();
     page.dispatch(Change::Dragging(false));
     if let Some(data) = event.data_transfer() {
-        troubleshoot::take(page, &data, event.target_dyn_into());
+        troubleshoot::take(page, &data);
     }
 }
 
@@ -44,7 +44,7 @@ pub fn use_paste(page: &PageHandle, root: &NodeRef, standalone: bool) {
             let is_active = standalone || root.matches(":focus-within").unwrap_or_default();
             if is_active && !is_typing && !has("dialog[open]") && !event.default_prevented() {
                 event.prevent_default();
-                troubleshoot::take(&page, &data, Some(root.clone()));
+                troubleshoot::take(&page, &data);
             }
         }))
     });

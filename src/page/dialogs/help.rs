@@ -46,7 +46,7 @@ pub fn view(page: &PageHandle) -> Html {
     let panels = PANELS.iter().map(|panel| (panel.key, panel.title));
     let keys = KEYS.into_iter().chain(panels);
     let children = html! {
-        <div class="help">
+        <div class="help" tabindex="0">
 
             <h3>{ lang.say(Phrase::HelpKeys) }</h3>
             <dl>{ for keys.map(|(key, phrase)| html! {

@@ -76,6 +76,12 @@ impl Asked {
         }
     }
 
+    /// Whether an imported cluster should open as a run rather than as a report.
+    pub fn wants_run(&self) -> bool {
+        let PageOptions { at, panel, autoplay, presents, .. } = self.options;
+        at.is_some() || panel.is_some() || autoplay == Some(true) || presents
+    }
+
     pub fn view(&self) -> View {
         self.mode.map_or(View::Run, Mode::view)
     }

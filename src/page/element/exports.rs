@@ -44,12 +44,6 @@ pub fn mount(
     Ok(Mounted { container, page })
 }
 
-/// Translates a title or note of a built-in scenario, for the scripts that display one.
-#[wasm_bindgen(js_name = galleryText)]
-pub fn gallery_text(text: &str, tag: &str) -> String {
-    Lang::from_tag(tag).unwrap_or_default().told(text).to_owned()
-}
-
 #[wasm_bindgen]
 impl Mounted {
     pub fn run(&self) -> Run {
@@ -68,7 +62,7 @@ impl Mounted {
     }
 }
 
-/// What `www/panels/questions.js` does with a run, besides what every program can.
+/// Released methods that the page itself no longer calls.
 #[wasm_bindgen]
 impl Run {
     /// Time goes on up to the first question from that instant on, in milliseconds. Does it pass by itself?

@@ -49,7 +49,7 @@ impl Page {
         let mut asked = address.clone();
         let saved = asked.standalone.then(SavedRun::reloaded).flatten();
         let (back, view) = (saved.is_some(), saved.as_ref().map_or(asked.view(), SavedRun::view));
-        if let Some(saved) = saved {
+        if let Some(saved) = &saved {
             asked.options = saved.options(&asked.options);
         }
         let mut ui = Ui {
@@ -75,12 +75,12 @@ impl Page {
         };
         let at;
         (at, ui.notice) = opened(&mut scenario, ui.lang);
-        if back {
+        if let Some(saved) = &saved {
             // It was said before.
             ui.notice = None;
-        }
-        if !back {
-            let keeps_run = asked.options.at.is_some();
+            saved.case_change().into_iter().for_each(|change| ui.case.apply(change));
+        } else {
+            let keeps_run = asked.wants_run();
             ui.case.apply(CaseChange::DocumentLoaded { keeps_run });
             if !keeps_run && ui.parts.all() && opens_report(&scenario) {
                 ui.view = View::Troubleshoot;
@@ -180,7 +180,7 @@ impl Page {
                     run.set_src(self.host.get_attribute("src").map(Into::into));
                     self.dispatch(Change::Loaded);
                     self.dispatch(Change::Say(notice));
-                    self.dispatch(Change::Case(CaseChange::DocumentLoaded { keeps_run: asked.options.at.is_some() }));
+                    self.dispatch(Change::Case(CaseChange::DocumentLoaded { keeps_run: asked.wants_run() }));
                 }
                 Err(error) => {
                     if !problems.contains(&error) {

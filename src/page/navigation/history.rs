@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
+use monscope_core::mon::Time;
 use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
@@ -46,7 +47,7 @@ struct Entry {
     run: SavedRun,
     /// The revision of `run.scenario`, which is too large to copy on each render.
     revision: Option<(u32, u32)>,
-    step: Option<usize>,
+    step: Option<Time>,
 }
 
 impl Entry {
@@ -59,7 +60,7 @@ impl Entry {
             src: None,
             scenario: Scenario::default(),
         };
-        let step = page.run.look(Player::step_told);
+        let step = page.run.step_time();
         let mut entry = Self { index, place: Place::of(page), original, run, revision: None, step };
         entry.update(page);
         entry.run.url = location().unwrap_or_default();
@@ -91,16 +92,15 @@ impl Entry {
 
     /// Puts the current step of a story into the URL.
     fn track_step(&mut self, page: &PageHandle, history: &History) {
-        let step = page.run.look(Player::step_told);
-        let is_waiting = page.view == View::Run && page.run.tells_story() && !page.run.playing();
-        let is_asked = page.run.question_open();
-        if !is_waiting || self.run.changed || step == self.step && !is_asked {
+        let step = page.run.step_time();
+        let is_waiting = !page.run.playing() || page.run.lesson(|lesson, _| lesson.is_looping());
+        if page.view != View::Run || !page.run.tells_story() || !is_waiting || self.run.changed || step == self.step {
             return;
         }
         let mut params = Params::current();
         if ["scenario", "src", "s"].iter().all(|name| params.get(name).is_none()) {
             // The front page plays to its second step by itself, and should stay fit for a bookmark.
-            if step <= Some(1) && params.get("t").is_none() {
+            if page.run.look(Player::step_told) <= Some(1) && params.get("t").is_none() {
                 return;
             }
             params = describe(page).0;

@@ -121,6 +121,7 @@ fn open_sandbox(page: &PageHandle) {
 pub fn restore(page: &PageHandle, saved: &SavedRun) {
     let run = &page.run;
     let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved.position;
+    saved.case_change().into_iter().for_each(|change| page.dispatch(Change::Case(change)));
     if saved.view != View::Troubleshoot {
         run.show_recording(None);
     }

@@ -7,9 +7,12 @@
 use js_sys::Reflect;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{Scenario, read};
+use monscope_core::view::case::cluster_key;
 use web_sys::{Storage, window};
 
+use super::Mode;
 use super::url::{Params, location};
+use crate::page::state::case::CaseChange;
 use crate::page::state::{RunHandle, View};
 
 /// In session storage: the run when the page was last unloaded.
@@ -77,6 +80,13 @@ impl SavedRun {
             waits_at_notes,
             ..asked.clone()
         }
+    }
+
+    /// What the case must know before this run is shown: that it was made from the user's evidence.
+    pub fn case_change(&self) -> Option<CaseChange> {
+        let is_simulation =
+            self.view == View::Run && Mode::named(&Params::parse(&self.url)) == Some(Mode::Troubleshoot);
+        is_simulation.then(|| CaseChange::MarkDerived(cluster_key(&self.scenario)))
     }
 
     pub const fn view(&self) -> View {

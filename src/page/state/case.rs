@@ -109,6 +109,8 @@ pub struct CaseState {
     pub simulation: Option<(String, u32)>,
     /// A document was loaded and has not been examined yet. `true` if its run should stay in view.
     pub loaded_document: Option<bool>,
+    /// The keys of scenarios made from evidence. They outlive their case, because the scenarios do.
+    pub derived_keys: Vec<String>,
     /// Changes when the player gets the case's scenario, so that an open Share dialog renders its link again.
     scenario_loads: u32,
 }
@@ -133,6 +135,8 @@ pub enum CaseChange {
     Method(Method),
     Anonymize(bool),
     Simulate(String, u32),
+    /// A restored scenario with this key was made from evidence.
+    MarkDerived(String),
     Close,
 }
 
@@ -141,7 +145,7 @@ impl CaseState {
         match change {
             CaseChange::DocumentLoaded { keeps_run } => self.loaded_document = Some(keeps_run),
             CaseChange::DocumentExamined => self.loaded_document = None,
-            CaseChange::ScenarioLoaded => self.scenario_loads += 1,
+            CaseChange::ScenarioLoaded => (self.scenario_loads, self.simulation) = (self.scenario_loads + 1, None),
             CaseChange::Downloading => self.is_downloading = true,
             CaseChange::Submit(submission) => {
                 self.finish(Vec::new());
@@ -154,6 +158,7 @@ impl CaseState {
                 if !open.evidence.is_restored && !matches!(open.evidence.cause, Cause::Added(_) | Cause::Removed) {
                     self.is_anonymous = false;
                 }
+                self.derived_keys.extend(open.case.named.keys.iter().chain(&open.case.anonymous.keys).cloned());
                 (self.open, self.simulation) = (Some(open), None);
             }
             CaseChange::Finish(errors) => self.finish(errors),
@@ -161,7 +166,10 @@ impl CaseState {
             CaseChange::Method(method) => self.chosen_method = Some(method),
             CaseChange::Anonymize(is_anonymous) => self.is_anonymous = is_anonymous,
             CaseChange::Simulate(label, loads) => self.simulation = Some((label, loads)),
-            CaseChange::Close => *self = Self::default(),
+            CaseChange::MarkDerived(key) => self.derived_keys.push(key),
+            CaseChange::Close => {
+                *self = Self { derived_keys: std::mem::take(&mut self.derived_keys), ..Self::default() }
+            }
         }
     }
 

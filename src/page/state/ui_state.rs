@@ -317,7 +317,7 @@ impl Ui {
             self.picked.clear();
         } else if self.settings {
             self.settings = false;
-        } else if matches!(self.view, View::Lessons | View::Stories) {
+        } else if matches!(self.view, View::Lessons | View::Stories) || self.view != View::Run && !self.parts.bar() {
             self.view = View::Run;
         } else if self.notice.take().is_none() && self.event.take().is_none() && self.selected.take().is_none() {
             // First the panel goes, then all of it.

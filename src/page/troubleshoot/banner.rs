@@ -18,14 +18,15 @@ pub fn is_simulating(page: &PageHandle) -> bool {
     page.view == View::Run && page.run.look(|player| is_users_cluster(page, player.scenario()))
 }
 
-/// Whether a scenario was imported from a real cluster, or made from the open case.
+/// Whether a scenario was imported from a real cluster, or made from its logs.
 pub fn is_users_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
-    scenario.origin != Origin::Written || belongs_to_case(page, scenario)
+    scenario.origin != Origin::Written || page.case.derived_keys.contains(&cluster_key(scenario))
 }
 
-fn belongs_to_case(page: &PageHandle, scenario: &Scenario) -> bool {
+/// Whether the player has a scenario of the open case.
+pub fn belongs_to_case(page: &PageHandle) -> bool {
     page.case.open.as_ref().is_some_and(|open| {
-        let key = cluster_key(scenario);
+        let key = page.run.look(|player| cluster_key(player.scenario()));
         [&open.case.named, &open.case.anonymous].iter().any(|variant| variant.keys.contains(&key))
     })
 }
@@ -50,9 +51,10 @@ pub fn SimulationBanner() -> Html {
         Some((label, _)) => Phrase::CaseSimulationOf.with("label", label).text(lang),
         None => lang.owned(Phrase::CaseSimulation),
     };
-    let report = page.case.report().filter(|_| page.run.look(|player| belongs_to_case(page, player.scenario())));
+    let report = page.case.report().filter(|_| belongs_to_case(page));
     let back = page.on(|page, _: MouseEvent| {
-        if page.case.open.is_none() && !page.case.is_busy() {
+        let is_imported = page.run.look(|player| player.scenario().origin != Origin::Written);
+        if is_imported && !belongs_to_case(page) && !page.case.is_busy() {
             diagnose_run(page);
         }
         page.dispatch(Change::View(View::Troubleshoot));

@@ -8,14 +8,14 @@ use monscope_core::scenario::limits::DOCUMENT_MAX;
 use monscope_core::scenario::{ENGINE, Origin, Scenario, read};
 use monscope_core::view::wording::{Lang, Line, Phrase};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{DataTransfer, Element, File, FileList};
+use web_sys::{DataTransfer, File, FileList};
 
 use super::is_simulating;
 use crate::page::state::case::{CaseChange, Cause, Submission};
 use crate::page::state::{Change, Notice, PageHandle, View};
 
 /// Opens files or text that were dropped or pasted on the page.
-pub fn take(page: &PageHandle, data: &DataTransfer, _target: Option<Element>) {
+pub fn take(page: &PageHandle, data: &DataTransfer) {
     match data.files().filter(|files| files.length() > 0) {
         Some(files) => take_files(page, list(&files)),
         None => data.get_data("text/plain").iter().filter(|it| !it.is_empty()).for_each(|it| take_text(page, it)),

@@ -153,7 +153,7 @@ impl Task {
         let Some(page) = self.page() else { return };
         match outcome {
             Outcome::Case(case) => {
-                let is_unsaved = self.standalone && !storage::save(&self.submission, &case).await;
+                let is_unsaved = self.standalone && !storage::save(&self.submission, &case, &self.is_current).await;
                 let Some(page) = self.page() else { return };
                 page.dispatch(Change::Case(CaseChange::Open(OpenCase::new(
                     self.submission.clone(),
@@ -210,7 +210,7 @@ fn use_stage(page: &PageHandle) {
         let run = page.run.clone();
         let tracker = open.as_ref().map(|open| {
             let is_new = shown.replace(Some(open.clone())).as_ref() != Some(open);
-            load_scenario(&page, is_new && !open.evidence.is_automatic());
+            load_scenario(&page, is_new && !open.evidence.is_automatic() || page.case.simulation.is_some());
             run.show_recording(page.case.recording().cloned());
             position.get().filter(|_| run.is_recorded()).into_iter().for_each(|at| run.go_to(at));
             // Other code may hide the recording before this effect ends.

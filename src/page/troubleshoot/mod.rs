@@ -18,9 +18,9 @@ use yew::prelude::*;
 
 use super::browser::{icon, use_element};
 use super::state::case::CaseChange;
-use super::state::{Change, PageHandle, use_page};
+use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{focus, icon_button};
-pub use banner::{SimulationBanner, is_simulating, is_users_cluster};
+pub use banner::{SimulationBanner, belongs_to_case, is_simulating, is_users_cluster};
 pub use intake::{opened, take};
 pub use lifecycle::{opens_report, use_case};
 
@@ -40,6 +40,11 @@ pub fn Troubleshoot() -> Html {
     });
     html! {
         <div class="troubleshoot" ref={root}>
+            if !page.parts.bar() {
+                <button type="button" class="line case-close" onclick={page.press(Change::View(View::Run))}>
+                    { page.lang.say(Phrase::PageClose) }
+                </button>
+            }
             <div class="case-notices">
                 <div role="status">{ progress(page) }</div>
                 <div role="alert">{ errors(page) }</div>

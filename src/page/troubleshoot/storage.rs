@@ -1,5 +1,7 @@
 //! Keeps the standalone page's case across reloads. Session storage belongs to one tab, and is deleted with it.
 
+use std::cell::Cell;
+
 use js_sys::{Array, Uint8Array};
 use monscope_core::diagnosis::Method;
 use monscope_core::view::case::{Case, Symptom};
@@ -56,7 +58,7 @@ pub(super) fn load() -> Option<Saved> {
 }
 
 /// Returns `false` if the evidence could not be kept.
-pub(super) async fn save(evidence: &Submission, case: &Case) -> bool {
+pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<bool>) -> bool {
     let example = if let Cause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
     let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
     let mut saved = Saved { keys, example, is_document: evidence.cause == Cause::Document, files: Vec::new() };
@@ -71,7 +73,8 @@ pub(super) async fn save(evidence: &Submission, case: &Case) -> bool {
             saved.files.push((file.name(), file.last_modified(), Uint8Array::new(&buffer).to_vec()));
         }
     }
-    write(EVIDENCE_KEY, &saved)
+    // The user may have discarded the case while its files were being read.
+    is_current.get() && write(EVIDENCE_KEY, &saved)
 }
 
 pub(super) fn save_options(method: Option<Method>, is_anonymous: bool) {

@@ -155,7 +155,7 @@ impl Parts {
         let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
         let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status(), is_anonymous };
         let mut options = Options::new(&evidence, lang);
-        let snapshot = Recording::of_report(&diagnosis::diagnose(&evidence, &options), &evidence, lang);
+        let snapshot = Recording::of_report(&diagnosis::diagnose(&evidence, &options), &evidence);
         let reports = Method::ALL.map(|method| {
             options.install.method = method;
             let mut report = diagnosis::diagnose(&evidence, &options);

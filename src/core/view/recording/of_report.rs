@@ -6,12 +6,12 @@ use crate::diagnosis::{QuorumState, Report};
 use crate::input::Evidence;
 use crate::mon::State;
 use crate::mon::rank::MONITORS_MAX;
-use crate::text::Lang;
+
 use crate::view::Known;
 
 impl Recording {
     /// The state of the cluster that `report` describes. Returns `None` if the evidence names no monitor.
-    pub fn of_report(report: &Report, evidence: &Evidence, _lang: Lang) -> Option<Self> {
+    pub fn of_report(report: &Report, evidence: &Evidence) -> Option<Self> {
         let mut observed = observed::monitors(evidence);
         observed.truncate(MONITORS_MAX);
         let ids_where = |is_wanted: &dyn Fn(&ObservedMonitor) -> bool| -> Vec<u8> {

@@ -21,7 +21,7 @@ use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Ui, View, use_page};
 use crate::page::widgets::{MenuButton, Window, menu_item};
-use crate::page::{navigation, panels};
+use crate::page::{navigation, panels, troubleshoot};
 
 pub use embed::EmbedView;
 
@@ -32,7 +32,7 @@ pub fn menu(page: &PageHandle) -> Html {
     let is_report = page.view == View::Troubleshoot;
     let has_run = !is_report || page.case.has_cluster();
     // Of a real cluster, only imported status output has a scenario that stands for it.
-    let has_link = has_page() && (!is_report || !has_run || is_imported(page));
+    let has_link = has_page() && (!is_report || !has_run || is_imported(page) && troubleshoot::belongs_to_case(page));
     html! {
         <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
