@@ -220,7 +220,11 @@ class MonScope extends Base {
     MonScope.#near.unobserve(this);
     this.#life?.page?.unmount();
     this.#life?.release?.();
-    for (const over of this.shadowRoot.querySelectorAll(".until")) over.remove();
+    for (const preview of this.shadowRoot.querySelectorAll(".until")) {
+      // A running fade would keep it in memory.
+      for (const animation of preview.getAnimations({ subtree: true })) animation.finish();
+      preview.remove();
+    }
     this.#life = undefined;
   }
 
