@@ -258,7 +258,7 @@ test("a scenario's text is never markup", () =>
     const tags = () =>
       ask(page, ({ shadowRoot }) =>
         shadowRoot
-          .querySelectorAll("script, img, iframe, a:not(.brand a, .modes a), b b, svg[onload], [onerror], object, embed")
+          .querySelectorAll("script, img, iframe, a:not(.bar a), .title *, b b, svg[onload], [onerror], object, embed")
           .length,
       );
     for (const attack of attacks) {

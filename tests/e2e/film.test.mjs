@@ -153,13 +153,17 @@ test("with load=click, a picture is all until somebody wants more", async () => 
   await page.close();
 });
 
-for (const [name, target, result] of [
-  ["a mode", (page) => page.getByRole("button", { name: "Stories" }), (page) => page.getByRole("searchbox")],
-  [
-    "a monitor",
-    (page) => page.locator(".until [data-disc]").nth(2),
-    (page) => page.getByRole("menu", { name: "Actions on mon.c" }),
-  ],
+for (const { name, target, result } of [
+  {
+    name: "a mode",
+    target: (page) => page.getByRole("button", { name: "Stories" }),
+    result: (page) => page.getByRole("searchbox"),
+  },
+  {
+    name: "a monitor",
+    target: (page) => page.locator(".until [data-disc]").nth(2),
+    result: (page) => page.getByRole("menu", { name: "Actions on mon.c" }),
+  },
 ]) {
   test(`a click on ${name} before the wasm arrives shows that it is loading, and then takes effect`, async () => {
     for (const address of ["/docs/monscope/", "/docs/monscope/?scenario=leader-dies"]) {

@@ -37,6 +37,8 @@ test("typing searches the stories and their notes, and Enter opens the first", (
     await keyboard.press("Enter");
     await story(page, /^A wrong MTU/).waitFor();
     await gallery.waitFor({ state: "hidden" });
+    await page.page.goBack();
+    await page.until(async () => (await gallery.getByRole("searchbox").inputValue()) === "mtu", "the search is kept");
     page.assertNoComplaints();
   }));
 

@@ -50,7 +50,8 @@ test("what is wrong with a document is said in Chinese", () =>
     await region.getByRole("link", { name: "故障排查" }).click();
     await region.getByRole("textbox", { name: "文档" }).fill("Dear list, what is wrong?");
     await region.getByRole("button", { name: "诊断", exact: true }).click();
-    await region.getByRole("alert").filter({ hasText: "无法读取输入。" }).filter({ hasText: /quorum_status|你是不是|不是/ }).waitFor();
+    const alert = region.getByRole("alert").filter({ hasText: "无法读取输入。" });
+    await alert.filter({ hasText: /quorum_status|你是不是|不是/ }).waitFor();
     page.assertNoComplaints();
   }));
 

@@ -137,12 +137,13 @@ test("pasted evidence reaches neither the URL nor local storage, until the user 
     const recipient = await page.page.context().newPage();
     await recipient.goto(link);
     await recipient.getByRole("heading", { name: /^No quorum/, level: 2 }).waitFor();
+    await recipient.getByRole("button", { name: "Copy as Markdown" }).waitFor();
     page.assertNoComplaints();
   }));
 
-for (const [name, html, inside] of [
-  ["an element", '<mon-scope scenario="leader-dies" notes="wait"></mon-scope>', (page) => page],
-  ["a frame", '<iframe src="/docs/monscope/?autoplay=0" width="1200" height="800">', (it) => it.frameLocator("iframe")],
+for (const [name, html] of [
+  ["an element", '<mon-scope scenario="leader-dies" notes="wait"></mon-scope>'],
+  ["a frame", '<iframe src="/docs/monscope/?autoplay=0" width="1200" height="800">'],
 ]) {
   test(`${name} never touches its host's history or title`, () =>
     withPage({}, async (page) => {
@@ -150,7 +151,7 @@ for (const [name, html, inside] of [
       const host = () => page.page.evaluate(() => [location.href, history.length, history.state, document.title]);
       const before = await host();
       await page.page.evaluate((markup) => document.body.insertAdjacentHTML("beforeend", markup), html);
-      const scope = inside(page.page);
+      const scope = name === "a frame" ? page.page.frameLocator("iframe") : page.page;
       await scope.getByRole("button", { name: /^Step 3 of/ }).click();
       await scope.getByRole("link", { name: "Stories", exact: true }).click();
       await scope.getByRole("link", { name: "A peon dies" }).click();
@@ -169,6 +170,7 @@ test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
     const exit = page.button("Exit presenter mode");
     const isShown = () => exit.evaluate((button) => getComputedStyle(button.parentElement).opacity === "1");
     await exit.waitFor();
+    assert.match(fragment(page), /present=1/);
     await mouse.move(300, 400);
     assert.ok(await hasFocus(page));
     await keyboard.press("PageDown");
@@ -180,6 +182,8 @@ test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
     await step(page, 2).click();
     await keyboard.press("v");
     await exit.waitFor();
+    await keyboard.press("ArrowLeft");
+    assert.equal(await page.now(), 0);
     await keyboard.press("Escape");
     await page.mode("Learn").waitFor();
     page.assertNoComplaints();
@@ -222,5 +226,26 @@ test("a link to an imported cluster opens the panel that it names, and an elemen
     await page.region.getByRole("region", { name: "Diagnosis" }).getByRole("heading", { name: "Findings" }).waitFor();
     await page.button("Close").click();
     await page.region.getByRole("tab", { name: "Why" }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("an example has a URL and a title, and Back returns to the symptoms", () =>
+  withPage({}, async (page) => {
+    await page.open("#mode=troubleshoot");
+    const examples = page.region.getByRole("button", { name: /^Show an example/ });
+    const verdict = (scope) => scope.getByRole("heading", { name: /^No quorum/, level: 2 });
+    await examples.first().click();
+    await hasTitle(page, "Example: ceph -s hangs");
+    const shown = await verdict(page.region).innerText();
+    await page.share("Link");
+    const link = await page.region.getByRole("textbox", { name: "Link to this moment" }).inputValue();
+    assert.equal(link, page.page.url());
+    await page.page.goBack();
+    await examples.first().waitFor();
+    await page.page.goForward();
+    await verdict(page.region).waitFor();
+    const recipient = await page.page.context().newPage();
+    await recipient.goto(link);
+    assert.equal(await verdict(recipient).innerText(), shown);
     page.assertNoComplaints();
   }));

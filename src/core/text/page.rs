@@ -55,7 +55,10 @@ phrases! {
     PresentKeys = "PageDown, PageUp: next, previous · Space: play · B: blank · Esc: exit",
     PresentExit = "Exit presenter mode",
     ShareLinkItem = "Link",
-    ShareCluster = "This link contains your monitors' names, addresses and quorum, but no logs.",
+    ShareCluster = "This link contains your monitors' names, addresses and quorum, but not the evidence, so its report \
+        may be less specific. To pass on the whole report, use Copy as Markdown.",
+    ShareNoLink = "Logs do not fit in a link. Use Copy as Markdown.",
+    NavExample = "Example: {symptom}",
 
     StoryTitle = "Story",
     StoryPlace = "{n} of {all}",

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::page::browser::{has_coarse_pointer, use_element};
 use crate::page::dialogs::share::page_url;
-use crate::page::state::use_page;
+use crate::page::state::{Change, use_page};
 use crate::page::widgets::{focus, link};
 
 #[derive(PartialEq, Properties)]
@@ -25,17 +25,22 @@ pub fn Gallery(props: &GalleryProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let field = use_node_ref();
-    // On a phone, the keyboard would cover the list.
-    use_element(&field, (), |field: Element| focus(Some(field).filter(|_| !has_coarse_pointer())));
-    let pictures = use_pictures();
-    let query = use_state(String::new);
-    let set_query = query.setter();
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            set_query.set(field.value());
+    let query = page.query.clone();
+    use_element(&field, (), move |field: HtmlInputElement| {
+        field.set_value(&query);
+        // On a phone, the keyboard would cover the list.
+        if !has_coarse_pointer() {
+            focus(Some(field.clone().into()));
+            field.select();
         }
     });
-    let found: Vec<_> = GALLERY.iter().enumerate().filter(|(_, entry)| entry.speaks_of(&query, lang)).collect();
+    let pictures = use_pictures();
+    let oninput = page.on(|page, event: InputEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+            page.dispatch(Change::Search(field.value()));
+        }
+    });
+    let found: Vec<_> = GALLERY.iter().enumerate().filter(|(_, entry)| entry.speaks_of(&page.query, lang)).collect();
     let first = found.first().map(|(_, entry)| *entry);
     let onsubmit = page.on(move |page, event: SubmitEvent| {
         event.prevent_default();

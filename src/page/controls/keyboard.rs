@@ -15,7 +15,12 @@ use crate::page::state::{Change, Dialog, Menu, PageHandle, Tool, View};
 use crate::page::story;
 
 pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
-    let key = event.key();
+    let key = match event.key().as_str() {
+        // Some clickers send arrow keys.
+        "ArrowRight" if page.presents => "PageDown".to_owned(),
+        "ArrowLeft" if page.presents => "PageUp".to_owned(),
+        key => key.to_owned(),
+    };
     let modified = event.ctrl_key() || event.meta_key() || event.alt_key();
     let undoes = !event.alt_key() && !event.shift_key() && key == "z";
     if event.default_prevented() || modified && !undoes {

@@ -20,7 +20,7 @@ use super::root::Root;
 use crate::page::app::Opening;
 use crate::page::browser::prefers_less_motion;
 use crate::page::dialogs::share;
-use crate::page::navigation::{SANDBOX_START, SavedRun};
+use crate::page::navigation::{SANDBOX_START, SavedRun, example_change};
 use crate::page::stage::ring::Ring;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Notice, Parts, RunHandle, Ui, View};
@@ -85,6 +85,9 @@ impl Page {
             if !keeps_run && ui.parts.all() && opens_report(&scenario) {
                 ui.view = View::Troubleshoot;
             }
+        }
+        if asked.standalone && view == View::Troubleshoot {
+            example_change(&ui.case).into_iter().for_each(|change| ui.case.apply(change));
         }
         let at = if asked.is_empty_sandbox() { SANDBOX_START } else { at };
         let run = RunHandle::new(scenario);

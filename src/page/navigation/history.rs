@@ -8,6 +8,7 @@ use monscope_core::mon::Time;
 use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::view::case::Symptom;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsValue;
@@ -16,7 +17,7 @@ use yew::prelude::*;
 
 use super::saved::SavedRun;
 use super::url::{Params, location};
-use super::{Mode, is_top_level, mode_of, restore, sandbox_scenario, with_step};
+use super::{Mode, is_top_level, restore, sandbox_scenario, shown_example, with_mode, with_step};
 use crate::page::state::{PageHandle, View};
 
 /// What the user would call another page. Each gets a history entry.
@@ -26,6 +27,7 @@ struct Place {
     src: Option<Rc<str>>,
     title: String,
     mode: Mode,
+    example: Option<Symptom>,
 }
 
 impl Place {
@@ -33,7 +35,13 @@ impl Place {
         // A list or a report stays the same page when the run beside it changes.
         let is_run = page.view == View::Run;
         let title = if is_run { page.run.look(|player| player.scenario().title.clone()) } else { String::new() };
-        Self { view: page.view, src: page.run.src().filter(|_| is_run), title, mode: Mode::of(page) }
+        Self {
+            view: page.view,
+            src: page.run.src().filter(|_| is_run),
+            title,
+            mode: Mode::of(page),
+            example: shown_example(page),
+        }
     }
 }
 
@@ -48,6 +56,7 @@ struct Entry {
     /// The revision of `run.scenario`, which is too large to copy on each render.
     revision: Option<(u32, u32)>,
     step: Option<Time>,
+    presents: bool,
 }
 
 impl Entry {
@@ -61,7 +70,8 @@ impl Entry {
             scenario: Scenario::default(),
         };
         let step = page.run.step_time();
-        let mut entry = Self { index, place: Place::of(page), original, run, revision: None, step };
+        let mut entry =
+            Self { index, place: Place::of(page), original, run, revision: None, step, presents: page.presents };
         entry.update(page);
         entry.run.url = location().unwrap_or_default();
         if let Some(document) = window().and_then(|window| window.document()) {
@@ -107,11 +117,20 @@ impl Entry {
         }
         let params = with_step(params, page);
         self.step = step;
-        if params.text() != self.run.url {
-            // Browsers refuse very frequent updates. The next step tries again.
-            let _ = history.replace_state_with_url(&self.index.into(), "", Some(&params.url()));
-            self.run.url = location().unwrap_or_default();
+        self.replace_url(&params, history);
+    }
+
+    fn track_presenter(&mut self, page: &PageHandle, history: &History) {
+        if std::mem::replace(&mut self.presents, page.presents) != page.presents {
+            let params = Params::current().without("present");
+            self.replace_url(&if page.presents { params.with("present", "1") } else { params }, history);
         }
+    }
+
+    fn replace_url(&mut self, params: &Params, history: &History) {
+        // Browsers refuse very frequent updates. The next step tries again.
+        let _ = history.replace_state_with_url(&self.index.into(), "", Some(&params.url()));
+        self.run.url = location().unwrap_or_default();
     }
 
     fn leave(&self) {
@@ -128,9 +147,9 @@ fn describe(page: &PageHandle) -> (Params, Option<Scenario>) {
     let params = Params::current().presentation();
     let unchanged = || page.run.look(|player| (player.by_hand() == 0).then(|| player.as_made()));
     let mode = Mode::of(page);
-    if let Some(name) = mode_of(page.view) {
+    if page.view != View::Run {
         // The run beside a list is worth keeping only if the user has acted on it.
-        return (params.with("mode", name), unchanged().filter(|_| page.view != View::Troubleshoot));
+        return (with_mode(params, page), unchanged().filter(|_| page.view != View::Troubleshoot));
     }
     let built_in = page.run.look(|player| player.built_in().filter(|it| it.seed() == player.scenario().seed));
     let params = match (page.run.src(), built_in) {
@@ -151,7 +170,10 @@ fn page_title(page: &PageHandle) -> String {
     let topic = match (page.view, Mode::of(page)) {
         (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
         (View::Run, _) => run(),
-        (_, mode) => lang.owned(mode.label()),
+        (_, mode) => match shown_example(page) {
+            Some(example) => Phrase::NavExample.with("symptom", lang.say(example.title()).replace('`', "")).text(lang),
+            None => lang.owned(mode.label()),
+        },
     };
     format!("{topic} · {}", lang.say(Phrase::PageName))
 }
@@ -199,6 +221,7 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
         Some(entry) if entry.place == Place::of(page) => {
             entry.update(page);
             entry.track_step(page, history);
+            entry.track_presenter(page, history);
         }
         // The URL stays, so that a reload reads the file again.
         Some(entry) if entry.place.view == View::Troubleshoot && is_scenario_from_cli(page) => {

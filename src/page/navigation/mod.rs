@@ -8,11 +8,13 @@ use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::view::case::Symptom;
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsValue;
 use web_sys::window;
 
 use super::browser::prefers_less_motion;
+use super::state::case::{CaseChange, CaseState, Cause, Submission};
 use super::state::{Change, PageHandle, View};
 use super::{story, troubleshoot};
 pub use history::use_history;
@@ -99,6 +101,25 @@ pub fn mode_of(view: View) -> Option<&'static str> {
     Mode::ALL.into_iter().find(|mode| view != View::Run && mode.view() == view).map(Mode::name)
 }
 
+/// What it takes to show the example that the URL names, or the symptoms if it names none. The user's own case stays.
+pub fn example_change(case: &CaseState) -> Option<CaseChange> {
+    let id = Params::current().get("example");
+    let wanted = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == id.as_deref());
+    let is_users = case.example().is_none() && (case.open.is_some() || case.is_busy());
+    let change = wanted.map_or(CaseChange::Close, |it| Submission::new(Cause::Example(it), Vec::new()).into());
+    (wanted != case.example() && !is_users).then_some(change)
+}
+
+/// Adds the mode, and in Troubleshoot the example that is shown.
+pub fn with_mode(params: Params, page: &PageHandle) -> Params {
+    let params = params.with("mode", Mode::of(page).name());
+    shown_example(page).into_iter().fold(params, |params, example| params.with("example", example.id()))
+}
+
+pub fn shown_example(page: &PageHandle) -> Option<Symptom> {
+    page.case.example().filter(|_| page.view == View::Troubleshoot)
+}
+
 pub fn sandbox_scenario(lang: Lang) -> Scenario {
     Scenario { title: lang.owned(Phrase::NavSandboxTitle), ..Scenario::of(5) }
 }
@@ -122,7 +143,9 @@ pub fn restore(page: &PageHandle, saved: &SavedRun) {
     let run = &page.run;
     let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved.position;
     saved.case_change().into_iter().for_each(|change| page.dispatch(Change::Case(change)));
-    if saved.view != View::Troubleshoot {
+    if saved.view == View::Troubleshoot {
+        example_change(&page.case).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
+    } else {
         run.show_recording(None);
     }
     // Reloading the same scenario would forget the answers given in a lesson.
@@ -160,7 +183,7 @@ pub async fn switch_language(page: PageHandle, tag: &str, link: String) {
         (Mode::Learn, View::Run, Some(src)) => with_step(presentation.with("src", &src), &page),
         (Mode::Learn | Mode::Stories | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
         // The case is restored from the tab's storage: evidence stays out of the URL.
-        (mode, ..) => presentation.with("mode", mode.name()),
+        _ => with_mode(presentation, &page),
     };
     let Some(window) = window() else { return };
     let url = params.with("lang", tag).url();

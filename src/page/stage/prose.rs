@@ -9,8 +9,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::svg::state_class;
-use crate::page::browser::into_sight;
-use crate::page::state::{PageHandle, RunHandle};
+use crate::page::browser::{into_sight, use_element};
+use crate::page::state::{PageHandle, RunHandle, use_page};
 
 /// The monitor that the story speaks of: the first that its note names.
 pub fn told(run: &RunHandle) -> Option<MonId> {
@@ -44,16 +44,37 @@ pub fn view(page: &PageHandle, text: &str) -> Html {
             let rank = mon.and_then(|mon| mon.rank).map(|rank| rank.0.to_string());
             html! {
                 <span class={classes!("named", state)}>
-                    <i aria-hidden="true">{ rank }</i><b>{ words.to_owned() }</b></span>
+                    <i aria-hidden="true" data-rank={rank}></i><b>{ words.to_owned() }</b></span>
             }
         }
-        Piece::Term(term, word) => explained(page, term, word),
+        Piece::Term(term, word) => explained(term, word),
     };
     pieces(text, &names).into_iter().map(piece).collect()
 }
 
 /// A word of the glossary: what it means stands below the text while it is pointed at or in focus.
-fn explained(page: &PageHandle, term: &'static Term, word: &str) -> Html {
+fn explained(term: &'static Term, word: &str) -> Html {
+    html! { <GlossaryTerm {term} word={word.to_owned()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct GlossaryTermProps {
+    term: &'static Term,
+    word: String,
+}
+
+#[component]
+fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
+    let page = &use_page();
+    // Until it is asked for, the definition stays out of the sentence, which can then be searched and copied whole.
+    let asked_for = use_state_eq(|| None::<&'static Term>);
+    let ask = {
+        let (asked_for, term) = (asked_for.setter(), *term);
+        Callback::from(move |()| asked_for.set(Some(term)))
+    };
+    let tooltip = use_node_ref();
+    // It may be at the end of a panel.
+    use_element(&tooltip, *asked_for, |tooltip: Element| into_sight(&tooltip));
     let show = gallery::find(term.scenario).map(|entry| {
         let open = page.on(move |page, _: MouseEvent| page.tell(entry));
         html! {
@@ -61,21 +82,16 @@ fn explained(page: &PageHandle, term: &'static Term, word: &str) -> Html {
                 { page.lang.say(Phrase::TermShow) }</button>
         }
     });
-    // It may stand at the end of a panel.
-    let show_all = Callback::from(|event: MouseEvent| {
-        let word = event.target_dyn_into::<Element>();
-        if let Some(meaning) = word.and_then(|word| word.next_element_sibling()) {
-            into_sight(&meaning);
-        }
-    });
     let meaning = term.means(page.lang);
     html! {
-        <span class="term" onmouseover={show_all}>
+        <span class="term" onmouseover={ask.reform(|_| ())} onfocusin={ask.reform(|_| ())}>
             // No `button`: a comma after that may begin a line.
-            <span role="button" tabindex="0" aria-label={[word, ": ", meaning].concat()}>{ word.to_owned() }</span>
-            <span class="meaning" role="tooltip">
-                <b>{ term.title(page.lang) }</b>{ " " }{ meaning }{ " " }{ show }
-            </span>
+            <span role="button" tabindex="0" aria-label={[word.as_str(), ": ", meaning].concat()}>{ word.to_owned() }</span>
+            if *asked_for == Some(*term) {
+                <span class="meaning" role="tooltip" ref={tooltip}>
+                    <b>{ term.title(page.lang) }</b>{ " " }{ meaning }{ " " }{ show }
+                </span>
+            }
         </span>
     }
 }
@@ -88,7 +104,7 @@ pub fn with_terms(page: &PageHandle, text: &str, before: &str) -> Html {
         known.iter().any(is_it)
     };
     let piece = |piece: Piece<'_>| match piece {
-        Piece::Term(term, word) if !is_known(term) => explained(page, term, word),
+        Piece::Term(term, word) if !is_known(term) => explained(term, word),
         Piece::Text(words) | Piece::Code(words) | Piece::Mon(_, words) | Piece::Term(_, words) => {
             html! { { words.to_owned() } }
         }

@@ -183,6 +183,14 @@ impl CaseState {
         self.recording().is_some()
     }
 
+    /// The example that is open or being read.
+    pub fn example(&self) -> Option<Symptom> {
+        match self.pending.as_ref().or(self.open.as_ref().map(|open| &open.evidence))?.cause {
+            Cause::Example(symptom) => Some(symptom),
+            _ => None,
+        }
+    }
+
     pub const fn is_busy(&self) -> bool {
         self.pending.is_some() || self.is_downloading
     }

@@ -146,6 +146,8 @@ pub struct Ui {
     /// Whether a story shows all time controls.
     pub time_controls: bool,
     pub view: View,
+    /// The search in the list of stories.
+    pub query: String,
     pub case: CaseState,
 }
 
@@ -187,6 +189,7 @@ pub enum Change {
     EveryStep(bool),
     TimeControls(bool),
     View(View),
+    Search(String),
     Case(CaseChange),
     Loaded,
 }
@@ -268,6 +271,7 @@ impl Reducible for Ui {
                     ..ui
                 }
             }
+            Change::Search(query) => ui.query = query,
             Change::Case(change) => ui.case.apply(change),
             Change::Loaded => {
                 ui = Self {
@@ -281,6 +285,7 @@ impl Reducible for Ui {
                     every_step: ui.every_step,
                     presents: ui.presents,
                     case: ui.case,
+                    query: ui.query,
                     ..Self::default()
                 }
             }

@@ -61,7 +61,8 @@ fn heading(page: &PageHandle, ask: usize) -> Html {
     let text = page.run.look(|player| player.scenario().question_in(ask, page.lang).to_owned());
     // An open question replaces the page's headline, which would give the answer away.
     let level = if page.run.question_open() { "h1" } else { "h2" };
-    html! { <@{level} class="question" tabindex="-1">{ prose::view(page, &text) }</@> }
+    // Without the label, its name would include the definitions of its glossary terms.
+    html! { <@{level} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }
 }
 
 fn question(page: &PageHandle, ask: usize) -> Html {

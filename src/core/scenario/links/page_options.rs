@@ -167,7 +167,7 @@ impl PageOptions {
             "theme" => self.theme = Theme::ALL[one_of(name, Phrase::LinkTheme, value, &Theme::NAMES)?],
             // The page reads these itself.
             "mode" => drop(one_of(name, Phrase::LinkMode, value, &["learn", "stories", "sandbox", "troubleshoot"])?),
-            "lang" | "open" => {}
+            "lang" | "open" | "example" => {}
             "show" => return self.set_show(value),
             _ => return Err(unknown(name, Phrase::LinkOption, name, NAMES)),
         }

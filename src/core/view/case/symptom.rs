@@ -15,6 +15,15 @@ pub enum Symptom {
 impl Symptom {
     pub const ALL: [Self; 3] = [Self::StatusHangs, Self::MonitorOut, Self::RepeatedElections];
 
+    /// The value of `example` in a URL.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::StatusHangs => "no-quorum",
+            Self::MonitorOut => "monitor-out",
+            Self::RepeatedElections => "elections",
+        }
+    }
+
     pub const fn title(self) -> Phrase {
         match self {
             Self::StatusHangs => Phrase::SymptomHangs,

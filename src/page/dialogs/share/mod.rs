@@ -6,7 +6,7 @@ mod embed;
 use std::num::NonZeroU32;
 
 use monscope_core::mon::Time;
-use monscope_core::player::Clock;
+use monscope_core::player::{Clock, Player};
 use monscope_core::scenario::Origin;
 use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
 use monscope_core::sim::EventId;
@@ -18,6 +18,7 @@ use yew::prelude::*;
 
 use super::export;
 use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
+use crate::page::navigation::Params;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Ui, View, use_page};
 use crate::page::widgets::{MenuButton, Window, menu_item};
@@ -32,14 +33,17 @@ pub fn menu(page: &PageHandle) -> Html {
     let is_report = page.view == View::Troubleshoot;
     let has_run = !is_report || page.case.has_cluster();
     // Of a real cluster, only imported status output has a scenario that stands for it.
-    let has_link = has_page() && (!is_report || !has_run || is_imported(page) && troubleshoot::belongs_to_case(page));
+    let has_scenario = !is_report || is_imported(page) && troubleshoot::belongs_to_case(page);
+    let has_link = has_page() && (has_scenario || !has_run || page.case.example().is_some());
     html! {
         <MenuButton menu={Menu::Share} name={lang.say(Phrase::ShareTitle)} icon={icon::OPEN}>
             if page.menu == Some(Menu::Share) {
                 if has_link {
                     { item(Phrase::ShareLinkItem, Change::Dialog(Dialog::Share)) }
+                } else if is_report {
+                    <span class="reason">{ lang.say(Phrase::ShareNoLink) }</span>
                 }
-                if has_link && has_run {
+                if has_page() && has_scenario && has_run {
                     { item(Phrase::EmbedTitle, Change::Dialog(Dialog::Embed)) }
                 }
                 if !is_report {
@@ -177,8 +181,15 @@ fn address(standalone: bool) -> String {
 pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
     let PageOptions { text, scenario, seed, at, .. } = wishes(page);
     let options = PageOptions { text, scenario, seed, at, ..PageOptions::default() };
-    let link = [&address(standalone), "#", &options.to_fragment(None)].concat();
-    (standalone || has_page()).then_some(link)
+    let fragment = match page.run.src().filter(|_| standalone && page.run.look(Player::by_hand) == 0) {
+        Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
+            .with("src", &src)
+            .text(),
+        // The document would print the answers.
+        None if page.run.asks() => return None,
+        None => format!("#{}", options.to_fragment(None)),
+    };
+    (standalone || has_page()).then(|| address(standalone) + &fragment)
 }
 
 /// The link to the page with these options; a shorter one as soon as the browser has compressed the document.
@@ -280,15 +291,18 @@ pub fn ShareView(props: &ShareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let loads = page.run.revision().loads;
-    let is_cluster = page.view == View::Troubleshoot && page.case.has_cluster();
-    let mode = navigation::mode_of(page.view).filter(|_| !is_cluster);
+    let is_cluster = page.view == View::Troubleshoot && page.case.has_cluster() && page.case.example().is_none();
+    let mode = (page.view != View::Run && !is_cluster).then(|| navigation::with_mode(Params::default(), page).text());
     let options = use_memo(loads, |_| match wishes(page) {
-        // Without a position, the link opens the report.
         PageOptions { text, theme, .. } if is_cluster => PageOptions { text, theme, ..PageOptions::default() },
         options => options,
     });
     let link = use_link(&options, props.standalone);
-    let link = mode.and_then(|mode| page_url(props.standalone, &format!("mode={mode}"))).unwrap_or(link);
+    let link = match &mode {
+        Some(fragment) => address(props.standalone) + fragment,
+        None if is_cluster => link.replacen('#', "#mode=troubleshoot&", 1),
+        None => link,
+    };
     let copy = use_copy(page, &link);
     let field = use_node_ref();
     use_element(&field, link.clone(), |field: Element| select(&field));
