@@ -147,7 +147,7 @@ fn beliefs(page: &PageHandle, view: &Inspect, lang: Lang) -> Html {
     let row = |belief: &Belief| {
         html! {
             <tr>
-                <th scope="row">{ with_terms(page, belief.what, "") }</th>
+                <th scope="row">{ with_terms( belief.what, "") }</th>
                 <td>{ &belief.believes }</td>
                 <td>{ svg::line(&belief.truth) }</td>
             </tr>

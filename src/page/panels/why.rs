@@ -111,7 +111,7 @@ fn WhyView(props: &WhyProps) -> Html {
             <h2 class="what">{ head(&told.head) }</h2>
             <p class="moment">{ &told.when }</p>
             if !told.story.is_empty() {
-                <p class="say">{ with_terms(page, &told.story.text(), &before) }</p>
+                <p class="say">{ with_terms( &told.story.text(), &before) }</p>
             }
             { causes(page, &told.causes, all, (all_of_them, &follow)) }
             <section class="sect">

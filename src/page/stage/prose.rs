@@ -86,7 +86,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     html! {
         <span class="term" onmouseover={ask.reform(|_| ())} onfocusin={ask.reform(|_| ())}>
             // No `button`: a comma after that may begin a line.
-            <span role="button" tabindex="0" aria-label={[word.as_str(), ": ", meaning].concat()}>{ word.to_owned() }</span>
+            <span role="button" tabindex="0" aria-label={format!("{word}: {meaning}")}>{ word.clone() }</span>
             if *asked_for == Some(*term) {
                 <span class="meaning" role="tooltip" ref={tooltip}>
                     <b>{ term.title(page.lang) }</b>{ " " }{ meaning }{ " " }{ show }
@@ -97,7 +97,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
 }
 
 /// Text whose words of the glossary explain themselves, those aside that stood in the text before it.
-pub fn with_terms(page: &PageHandle, text: &str, before: &str) -> Html {
+pub fn with_terms(text: &str, before: &str) -> Html {
     let known = pieces(before, &[]);
     let is_known = |term| {
         let is_it = |piece: &Piece<'_>| matches!(piece, Piece::Term(told, _) if *told == term);
