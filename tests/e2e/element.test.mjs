@@ -230,7 +230,7 @@ test("colours, height and parts can be styled from outside, and the page's schem
         css,
         property,
       ]);
-    assert.equal(await style(".bar", "backgroundColor"), "rgb(4, 5, 6)");
+    assert.equal(await style("[part=bar]", "backgroundColor"), "rgb(4, 5, 6)");
     assert.equal(await style(".legend .m-leader path", "fill"), "rgb(1, 2, 3)");
     assert.equal(await ask(page, (element) => element.offsetHeight), 333);
     const light = await style(".monscope", "backgroundColor");

@@ -44,7 +44,7 @@ export function wanted(host) {
     at: get("t") === null ? undefined : Number(get("t")),
     plays: !/^(0|false|no|off)$/.test(plays) && !has("speed"),
     tells: waits || isBare,
-    hasBar: !has("embed") && (standalone || !has("show")),
+    hasBar: !has("embed") && !has("present") && (standalone || !has("show")),
     isBare,
     show: get("show"),
     theme: get("theme"),
@@ -77,7 +77,7 @@ function ringOf(count) {
 function barOf(labels) {
   const modes = MODES.map((mode, index) => `<li data-mode="${mode}"><button>${labels[index]}</button></li>`);
   const brand = '<span class="brand"><span class="button"><i class="logo"></i><span>monscope</span></span></span>';
-  return `<div class="bar" part="bar">${brand}<ul class="modes">${modes.join("")}</ul></div>`;
+  return `<div class="bar">${brand}<ul class="modes">${modes.join("")}</ul></div>`;
 }
 
 /** The milliseconds of a film, and those of the run that it shows then. */
