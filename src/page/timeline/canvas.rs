@@ -3,14 +3,14 @@
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::sim::EventId;
-use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::still::Window;
 use monscope_core::view::timeline::scale::{SUB, ZOOM_MAX, ZOOM_MIN, ZOOM_ONE};
 use monscope_core::view::timeline::{Facts, Family, Folding, Room, Scale, Strip, Style};
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{Source, still};
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 
+use super::marker::{Marker, set_length, stretch};
 use crate::page::browser::{put_at, zoom_of};
 use crate::page::stage::canvas::{Canvas, text_scale, theme_of};
 use crate::page::state::RunHandle;
@@ -107,45 +107,6 @@ pub(super) struct Parts {
     pub(super) spot: Marker,
     /// The frame round what is in sight of the whole run.
     pub(super) frame: Marker,
-}
-
-/// An element over a canvas. It is touched only when it moves by a whole pixel: nothing else has to be drawn for what
-/// nobody sees.
-pub(super) struct Marker {
-    element: HtmlElement,
-    placed: Option<(i32, i32)>,
-}
-
-impl Marker {
-    pub(super) const fn new(element: HtmlElement) -> Self {
-        Self { element, placed: None }
-    }
-
-    /// Calls `place` with the element when it is to stand somewhere else; `None` hides it.
-    fn show(&mut self, at: Option<(f32, f32)>, place: fn(&HtmlElement, f32, f32)) {
-        let at = at.map(|(x, y)| (x as i32, y as i32));
-        if std::mem::replace(&mut self.placed, at) != at {
-            self.element.set_hidden(at.is_none());
-            if let Some((x, y)) = at {
-                place(&self.element, x as f32, y as f32);
-            }
-        }
-    }
-}
-
-/// Lets an element begin at a place; it has this width, unless that is 0.
-fn stretch(element: &HtmlElement, x: f32, width: f32) {
-    let px = |length| tenths(length) + "px";
-    let style = element.style();
-    // Setting a known property to a length is never refused.
-    let _ = style.set_property("transform", &["translateX(", &px(x), ")"].concat());
-    if width > 0.0 {
-        let _ = style.set_property("width", &px(width));
-    }
-}
-
-fn set_length(element: &HtmlElement, property: &str, length: f32) {
-    let _ = element.style().set_property(property, &(tenths(length) + "px"));
 }
 
 impl Board {

@@ -3,6 +3,7 @@
 //! yew renders the markup. `canvas` paints and moves the parts between renders, and `pointer` handles input.
 
 mod canvas;
+mod marker;
 mod pinch;
 mod pointer;
 

@@ -18,8 +18,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, PointerEvent, ShadowRoot, WheelEvent};
 use yew::prelude::*;
 
-use super::canvas::{Board, Marker, Mode, Parts};
+use super::canvas::{Board, Mode, Parts};
 use super::is_locked;
+use super::marker::Marker;
 use super::pinch::Fingers;
 use crate::page::browser::{SizeWatch, listen, put_at};
 use crate::page::stage::canvas::Canvas;

@@ -2,6 +2,9 @@
 //!
 //! yew knows one element of it: what is inside changes with every event.
 
+mod links;
+mod monitor;
+
 use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::rc::{Rc, Weak};
@@ -11,14 +14,16 @@ use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Look;
 use monscope_core::view::still::{OVERLAYS_FROM, overlay_of_story, overlays};
 use monscope_core::view::wording::{Lang, Phrase};
-use monscope_core::view::{Disc, FlyingMessage, Layout, Link, Moving, Point, Room, Scene, StagePicture};
+use monscope_core::view::{Disc, FlyingMessage, Layout, Moving, Room, Scene, StagePicture};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 
 use super::canvas::{Canvas, text_scale, theme_of};
-use super::drawn::{Drawn, set, svg};
+use super::drawn::{set, svg};
 use crate::page::browser::{SizeWatch, prefers_less_motion, zoom_of};
 use crate::page::state::{Painting, RunHandle};
+use links::Under;
+use monitor::{Marks, Monitor};
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Marked {
@@ -320,15 +325,6 @@ impl Inner {
     }
 }
 
-/// How far outside a disc its mark runs: outside the timer, inside the words.
-const fn halo(disc: f32) -> f32 {
-    match disc {
-        ..18.0 => 8.0,
-        ..34.0 => 10.0,
-        _ => 13.0,
-    }
-}
-
 impl State {
     fn show_monitors(&mut self, discs: Vec<Disc>, over: &Element, is_toggle: bool) {
         self.monitors.retain(|(id, monitor)| {
@@ -364,157 +360,5 @@ impl State {
                 self.monitors.push((id, monitor));
             }
         }
-    }
-}
-
-/// What lies below the messages: links, outlines, and who follows whom.
-struct Under {
-    element: Element,
-    back: Drawn,
-    wires: Element,
-    links: Vec<Wire>,
-    follows: Drawn,
-}
-
-/// A link: what is seen of it, and a broad line that takes clicks.
-struct Wire {
-    link: Option<Link>,
-    role: &'static str,
-    element: Element,
-    grip: Element,
-    drawn: Drawn,
-}
-
-impl Under {
-    fn new(parent: &Element) -> Option<Self> {
-        let element = svg(parent, "svg", "under")?;
-        set(&element, "role", "group");
-        let back = Drawn::new(&element)?;
-        let wires = svg(&element, "g", "wires")?;
-        let arrows = svg(&element, "g", "follows")?;
-        set(&arrows, "pointer-events", "none");
-        Some(Self { back, links: Vec::new(), wires, follows: Drawn::new(&arrows)?, element })
-    }
-
-    fn show(&mut self, links: Vec<Link>, role: &'static str) {
-        for gone in self.links.drain(links.len().min(self.links.len())..) {
-            gone.element.remove();
-        }
-        for (place, link) in links.into_iter().enumerate() {
-            if self.links.len() == place {
-                self.links.extend(Wire::new(&self.wires));
-            }
-            if let Some(wire) = self.links.get_mut(place) {
-                wire.show(link, role);
-            }
-        }
-    }
-}
-
-impl Wire {
-    fn new(parent: &Element) -> Option<Self> {
-        let element = svg(parent, "g", "wire")?;
-        set(&element, "tabindex", "-1");
-        Some(Self { link: None, role: "", grip: svg(&element, "line", "grip")?, drawn: Drawn::new(&element)?, element })
-    }
-
-    fn show(&mut self, link: Link, role: &'static str) {
-        if std::mem::replace(&mut self.role, role) != role {
-            set(&self.element, "role", role);
-        }
-        if self.link.as_ref() == Some(&link) {
-            return;
-        }
-        let ends = [link.a.0.to_string(), link.b.0.to_string()].join(" ");
-        set(&self.element, "data-link", &ends);
-        set(&self.element, "aria-label", &link.name);
-        let ((x1, y1), (x2, y2)) = (link.from, link.to);
-        for (name, value) in [("x1", x1), ("y1", y1), ("x2", x2), ("y2", y2)] {
-            set(&self.grip, name, &tenths(value));
-        }
-        self.drawn.show(link.shapes.clone());
-        self.link = Some(link);
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct Marks {
-    selected: bool,
-    told: bool,
-    picked: bool,
-    /// Does the Tab key stop at it?
-    stop: bool,
-    /// A press selects it, and opens no menu.
-    is_toggle: bool,
-}
-
-struct Monitor {
-    shown: Option<(Disc, Marks)>,
-    element: Element,
-    button: Element,
-    /// What takes clicks, and the ring of a selection.
-    rings: [Element; 2],
-    disc: Drawn,
-    label: Drawn,
-}
-
-impl Monitor {
-    fn new(over: &Element, id: MonId) -> Option<Self> {
-        let element = svg(over, "g", "mon")?;
-        set(&element, "data-mon", &id.0.to_string());
-        let button = svg(&element, "g", "disc-button")?;
-        set(&button, "role", "button");
-        let rings = [svg(&button, "circle", "grip")?, svg(&button, "circle", "halo-ring")?];
-        let disc = Drawn::new(&button)?;
-        let words = svg(&element, "g", "")?;
-        set(&words, "aria-hidden", "true");
-        Some(Self { shown: None, element, button, rings, disc, label: Drawn::new(&words)? })
-    }
-
-    /// Is its state another one than that which is shown?
-    fn changes_state(&self, disc: &Disc) -> bool {
-        let before = self.shown.as_ref();
-        before.is_some_and(|(shown, _)| shown.look != disc.look)
-    }
-
-    fn show(&mut self, disc: Disc, marks: Marks) {
-        let before = self.shown.as_ref();
-        if before.is_some_and(|(shown, with)| *shown == disc && *with == marks) {
-            return;
-        }
-        // Usually only a countdown has changed, and each attribute that is set costs a style recalculation.
-        if before.is_none_or(|(_, with)| *with != marks) {
-            self.mark(marks);
-        }
-        if before.is_none_or(|(shown, _)| shown.name != disc.name) {
-            set(&self.button, "aria-label", &disc.name);
-        }
-        if before.is_none_or(|(shown, _)| (shown.at, shown.r) != (disc.at, disc.r)) {
-            let ((x, y), r): (Point, _) = (disc.at, disc.r + halo(disc.r));
-            for ring in &self.rings {
-                for (name, value) in [("cx", x), ("cy", y), ("r", r)] {
-                    set(ring, name, &tenths(value));
-                }
-            }
-        }
-        self.disc.show(disc.shapes.clone());
-        self.label.show(disc.words.clone());
-        self.shown = Some((disc, marks));
-    }
-
-    fn mark(&self, marks: Marks) {
-        let mut class = String::from("mon");
-        let classes = [(" selected", marks.selected), (" told", marks.told), (" picked", marks.picked)];
-        for (name, holds) in classes {
-            class.push_str(if holds { name } else { "" });
-        }
-        set(&self.element, "class", &class);
-        set(&self.button, "tabindex", if marks.stop { "0" } else { "-1" });
-        let ((name, value), other) = match marks.is_toggle {
-            true => (("aria-pressed", if marks.selected { "true" } else { "false" }), "aria-haspopup"),
-            false => (("aria-haspopup", "menu"), "aria-pressed"),
-        };
-        set(&self.button, name, value);
-        let _ = self.button.remove_attribute(other);
     }
 }

@@ -1,0 +1,99 @@
+//! The SVG elements of one monitor.
+
+use monscope_core::mon::MonId;
+use monscope_core::view::draw::svg::tenths;
+use monscope_core::view::{Disc, Point};
+use web_sys::Element;
+
+use crate::page::stage::drawn::{Drawn, set, svg};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Marks {
+    pub(super) selected: bool,
+    pub(super) told: bool,
+    pub(super) picked: bool,
+    /// Does the Tab key stop at it?
+    pub(super) stop: bool,
+    /// A press selects it, and opens no menu.
+    pub(super) is_toggle: bool,
+}
+
+pub(super) struct Monitor {
+    shown: Option<(Disc, Marks)>,
+    pub(super) element: Element,
+    button: Element,
+    /// What takes clicks, and the ring of a selection.
+    rings: [Element; 2],
+    disc: Drawn,
+    label: Drawn,
+}
+
+impl Monitor {
+    pub(super) fn new(over: &Element, id: MonId) -> Option<Self> {
+        let element = svg(over, "g", "mon")?;
+        set(&element, "data-mon", &id.0.to_string());
+        let button = svg(&element, "g", "disc-button")?;
+        set(&button, "role", "button");
+        let rings = [svg(&button, "circle", "grip")?, svg(&button, "circle", "halo-ring")?];
+        let disc = Drawn::new(&button)?;
+        let words = svg(&element, "g", "")?;
+        set(&words, "aria-hidden", "true");
+        Some(Self { shown: None, element, button, rings, disc, label: Drawn::new(&words)? })
+    }
+
+    /// Is its state another one than that which is shown?
+    pub(super) fn changes_state(&self, disc: &Disc) -> bool {
+        let before = self.shown.as_ref();
+        before.is_some_and(|(shown, _)| shown.look != disc.look)
+    }
+
+    pub(super) fn show(&mut self, disc: Disc, marks: Marks) {
+        let before = self.shown.as_ref();
+        if before.is_some_and(|(shown, with)| *shown == disc && *with == marks) {
+            return;
+        }
+        // Usually only a countdown has changed, and each attribute that is set costs a style recalculation.
+        if before.is_none_or(|(_, with)| *with != marks) {
+            self.mark(marks);
+        }
+        if before.is_none_or(|(shown, _)| shown.name != disc.name) {
+            set(&self.button, "aria-label", &disc.name);
+        }
+        if before.is_none_or(|(shown, _)| (shown.at, shown.r) != (disc.at, disc.r)) {
+            let ((x, y), r): (Point, _) = (disc.at, disc.r + halo(disc.r));
+            for ring in &self.rings {
+                for (name, value) in [("cx", x), ("cy", y), ("r", r)] {
+                    set(ring, name, &tenths(value));
+                }
+            }
+        }
+        self.disc.show(disc.shapes.clone());
+        self.label.show(disc.words.clone());
+        self.shown = Some((disc, marks));
+    }
+
+    fn mark(&self, marks: Marks) {
+        let mut class = String::from("mon");
+        let classes = [(" selected", marks.selected), (" told", marks.told), (" picked", marks.picked)];
+        for (name, holds) in classes {
+            class.push_str(if holds { name } else { "" });
+        }
+        set(&self.element, "class", &class);
+        set(&self.button, "tabindex", if marks.stop { "0" } else { "-1" });
+        let ((name, value), other) = match marks.is_toggle {
+            true => (("aria-pressed", if marks.selected { "true" } else { "false" }), "aria-haspopup"),
+            false => (("aria-haspopup", "menu"), "aria-pressed"),
+        };
+        set(&self.button, name, value);
+        let _ = self.button.remove_attribute(other);
+    }
+}
+
+/// How far outside a disc its mark runs: outside the timer, inside the words.
+const fn halo(disc: f32) -> f32 {
+    match disc {
+        ..18.0 => 8.0,
+        ..34.0 => 10.0,
+        _ => 13.0,
+    }
+}
