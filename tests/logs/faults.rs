@@ -85,7 +85,9 @@ fn a_broken_link_names_its_ends() {
 #[test]
 fn an_outage_is_no_longer_than_the_period_beside_it() {
     let summary = sentences(&run_of("link-cut"));
-    assert!(summary.starts_with("13 elections in 90 s. Map updates were blocked for 89 s"), "{summary}");
+    let expected =
+        "13 elections in 84 s. Map updates were blocked for 83 s of that time, and for about 6.3 s before it.";
+    assert!(summary.starts_with(expected), "{summary}");
 }
 
 #[test]

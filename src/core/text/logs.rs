@@ -14,6 +14,7 @@ phrases! {
     LogsOneElection = "1 election",
     LogsSomeElections = "{count} elections",
     LogsOutage = "Map updates were blocked for {span} in total.",
+    LogsOutageAndBefore = "Map updates were blocked for {span} of that time, and for about {before} before it.",
     LogsNoOutage = "No outage is seen.",
     LogsOutageUnknown = "The log does not show how long map updates were blocked.",
     LogsNoQuorumSince = "These logs show no quorum since {at}.",

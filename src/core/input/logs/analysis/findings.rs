@@ -139,17 +139,26 @@ fn all(run: &Run) -> Finding {
     let outage = no_quorum.unwrap_or_else(|| match run.outage_ms() {
         0 if run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
         0 => Phrase::LogsNoOutage.into(),
-        ms => Phrase::LogsOutage.with("span", span(ms as i64 * 1_000)),
+        ms => outage_sentence(run, ms as i64 * 1_000),
     });
     let verdict = verdict(run, &run.episodes);
-    // An outage can begin before the first line, which is the timeout that detected it.
-    let from = run.outages.first().map_or(from, |outage| outage.from.min(from));
+
     let text = match pause(run) {
         Some(pause) => Phrase::LogsRhythm.with("pause", pause),
         None => Phrase::LogsElections.into(),
     };
     let text = text.with("count", elections).with("span", span(to.since(from)));
     finding(text.with("outage", outage).with("verdict", verdict))
+}
+
+/// An outage can begin before the first line, if that line is the timeout that detected it. This part is stated
+/// separately, because it is inferred and lies outside the period of the logs.
+fn outage_sentence(run: &Run, total_us: i64) -> Said {
+    let before_us = run.from.zip(run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
+    if before_us <= 0 || before_us >= total_us {
+        return Phrase::LogsOutage.with("span", span(total_us));
+    }
+    Phrase::LogsOutageAndBefore.with("span", span(total_us - before_us)).with("before", span(before_us))
 }
 
 /// From one election to the next, if that is always about as long.
