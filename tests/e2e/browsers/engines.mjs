@@ -62,6 +62,16 @@ function display() {
   });
 }
 
+const WEBKIT_WORKAROUNDS = {
+  // Its other way to paint can end the page where there is no graphics card.
+  WEBKIT_SKIA_ENABLE_CPU_RENDERING: "1",
+  // On x86-64, the wasm interpreter of WebKitGTK 2.50 reads its program counter from below the stack pointer after a
+  // call with many arguments. A signal at that moment overwrites it, and the wasm compilers send one for each function
+  // that they finish. Without them, no signal is sent. Any module that loops over a call with 12 arguments shows it.
+  JSC_useBBQJIT: "0",
+  JSC_useOMGJIT: "0",
+};
+
 /** A page of WebKitGTK, which needs a screen. */
 class WebKitVisitor {
   /** @type {import("selenium-webdriver").WebDriver} */
@@ -72,8 +82,7 @@ class WebKitVisitor {
     const visitor = new WebKitVisitor();
     const { server, name } = await display();
     const port = await freePort();
-    // Its other way to paint can end the page where there is no graphics card.
-    const env = { ...process.env, DISPLAY: name, WEBKIT_SKIA_ENABLE_CPU_RENDERING: "1" };
+    const env = { ...process.env, ...WEBKIT_WORKAROUNDS, DISPLAY: name };
     const helper = spawn("WebKitWebDriver", ["--host=127.0.0.1", `--port=${port}`], { env, stdio: "ignore" });
     visitor.close = async () => {
       await visitor.driver?.quit().catch(() => undefined);
