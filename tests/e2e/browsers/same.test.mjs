@@ -36,6 +36,11 @@ function look() {
   };
 }
 
+/** The text of an element of the page. Runs in the page. */
+function textOf(selector) {
+  return document.querySelector("mon-scope").shadowRoot.querySelector(selector).textContent;
+}
+
 /** Whether the cluster has replaced its preview. Runs in the page. */
 function isReady() {
   const { cluster, shadowRoot } = document.querySelector("mon-scope") ?? {};
@@ -157,6 +162,27 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       const link = await until(() => page.ask(readLink), "the link is shown");
       await open(link);
       assert.deepEqual(await page.ask(look), before);
+    });
+
+    test("a lesson asks its question, and judges the answer", async () => {
+      await open("?src=course/03-the-leader-dies/lesson.en.txt&t=12000&speed=100");
+      await press("in 0 to 2 s");
+      await find("Show me");
+      const text = await page.ask(textOf, ".story");
+      assert.match(text, /You chose: in 0 to 2 s\. Correct answer: in 7 to 10 s\./);
+      same("the verdict on an answer", text);
+    });
+
+    test("the worker diagnoses logs, and a simulation leads back to the report", async () => {
+      await open("#mode=troubleshoot&example=elections");
+      await find("Copy as Markdown");
+      const report = await page.ask(textOf, "[part=diagnosis]");
+      assert.match(report, /mon\.a and mon\.b are running but cannot reach each other/);
+      same("the report", report);
+      await open("#mode=troubleshoot&example=no-quorum");
+      await press("Simulate");
+      await press("Back to the report");
+      await find("Copy as Markdown");
     });
 
     test("the same scenario and seed give the same events", async () => {
