@@ -153,3 +153,13 @@ test("Anonymise applies to the screen, the copy and the print", () =>
     assert.doesNotMatch(await page.region.innerText(), secret);
     page.assertNoComplaints();
   }));
+
+test("a case that was closed can be reopened", () =>
+  withPage({}, async (page) => {
+    const report = await openLogs(page);
+    await page.button("New case").click();
+    await report.waitFor({ state: "detached" });
+    await page.button("Reopen the previous case").click();
+    await report.getByRole("heading", { level: 2, name: /5 elections in 65 s/ }).waitFor();
+    page.assertNoComplaints();
+  }));

@@ -75,6 +75,7 @@ phrases! {
     CaseAnonymizeTip = "Replace names, addresses and fsids on screen, in copies and in print",
     CasePrint = "Print",
     CaseNew = "New case",
+    CaseReopen = "Reopen the previous case",
 
     // Simulations.
     CaseSimulations = "Simulations",

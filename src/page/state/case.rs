@@ -95,6 +95,8 @@ impl OpenCase {
 #[derive(Clone, Default, PartialEq)]
 pub struct CaseState {
     pub open: Option<Shared<OpenCase>>,
+    /// The user's evidence in the case that was closed last, so that it can be reopened.
+    pub closed_files: Vec<File>,
     /// What the worker is reading. The open case stays until that succeeds.
     pub pending: Option<Shared<Submission>>,
     pub progress: Option<Progress>,
@@ -159,7 +161,9 @@ impl CaseState {
                     self.is_anonymous = false;
                 }
                 self.derived_keys.extend(open.case.named.keys.iter().chain(&open.case.anonymous.keys).cloned());
-                (self.open, self.simulation) = (Some(open), None);
+                // After a reload, the case arrives later than the simulation that was made from it.
+                self.simulation = self.simulation.take().filter(|_| open.evidence.is_restored);
+                self.open = Some(open);
             }
             CaseChange::Finish(errors) => self.finish(errors),
             CaseChange::DismissErrors => self.errors.clear(),
@@ -168,7 +172,9 @@ impl CaseState {
             CaseChange::Simulate(label, loads) => self.simulation = Some((label, loads)),
             CaseChange::MarkDerived(key) => self.derived_keys.push(key),
             CaseChange::Close => {
-                *self = Self { derived_keys: std::mem::take(&mut self.derived_keys), ..Self::default() }
+                let Self { open, closed_files, derived_keys, .. } = std::mem::take(self);
+                let files = open.filter(|open| open.evidence.is_users()).map(|open| open.evidence.files.clone());
+                *self = Self { closed_files: files.unwrap_or(closed_files), derived_keys, ..Self::default() }
             }
         }
     }
@@ -176,6 +182,11 @@ impl CaseState {
     fn finish(&mut self, errors: Vec<String>) {
         (self.pending, self.progress, self.is_stopping, self.is_downloading) = (None, None, false, false);
         self.errors = errors;
+    }
+
+    /// The label of the simulation that is still loaded, given the run's load count.
+    pub fn simulation_label(&self, loads: u32) -> Option<&str> {
+        self.simulation.as_ref().filter(|(_, started)| *started == loads).map(|(label, _)| label.as_str())
     }
 
     /// Whether there is a cluster to draw beside the report.

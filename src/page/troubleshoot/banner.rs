@@ -43,12 +43,13 @@ pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
 pub fn SimulationBanner() -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let started = page.case.simulation.clone().filter(|(_, loads)| *loads == page.run.revision().loads);
+    let loads = page.run.revision().loads;
+    let label = page.case.simulation_label(loads);
     let button = use_node_ref();
-    let takes_focus = started.is_some();
-    use_element(&button, started.clone(), move |button: Element| focus(takes_focus.then_some(button)));
-    let title = match &started {
-        Some((label, _)) => Phrase::CaseSimulationOf.with("label", label).text(lang),
+    let takes_focus = label.is_some();
+    use_element(&button, (takes_focus, loads), move |button: Element| focus(takes_focus.then_some(button)));
+    let title = match label {
+        Some(label) => Phrase::CaseSimulationOf.with("label", label).text(lang),
         None => lang.owned(Phrase::CaseSimulation),
     };
     let report = page.case.report().filter(|_| belongs_to_case(page));

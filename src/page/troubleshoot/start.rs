@@ -13,9 +13,15 @@ use crate::page::state::{Change, PageHandle, use_page};
 pub(super) fn Start() -> Html {
     let page = &use_page();
     let lang = page.lang;
+    let reopen = page.on(|page, _: MouseEvent| {
+        page.dispatch(Change::Case(Submission::new(Cause::NewCase, page.case.closed_files.clone()).into()));
+    });
     html! {
         <section class="case-start" aria-label={lang.say(Phrase::TroubleshootTitle)}>
             <h2 tabindex="-1">{ lang.say(Phrase::CaseStartTitle) }</h2>
+            if !page.case.closed_files.is_empty() {
+                <p><button type="button" class="link" onclick={reopen}>{ lang.say(Phrase::CaseReopen) }</button></p>
+            }
             <div class="case-row">
                 <p>{ lang.say(Phrase::CaseStartIntro) }</p>
                 { method_choice(page) }
