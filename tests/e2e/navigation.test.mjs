@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { LESSON, lessonOf } from "./states/lesson.mjs";
 import { monStat, openLogs, pasted } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
@@ -26,7 +27,7 @@ test("each mode has a URL and a title, and Back and Forward go through them", ()
     const modes = [
       ["Learn", "Learn", "#mode=learn"],
       ["Stories", "Stories", "#mode=stories"],
-      ["Sandbox", "Five monitors", "#mode=sandbox"],
+      ["Sandbox", "Test cluster", "#mode=sandbox"],
       ["Troubleshoot", "Troubleshoot", "#mode=troubleshoot"],
     ];
     for (const [mode, title, hash] of modes) {
@@ -94,6 +95,50 @@ test("a lesson has its own URL, and reloads at its open question", () =>
     page.assertNoComplaints();
   }));
 
+test("a lesson keeps its answers through a reload, Back and a change of language", () =>
+  withPage({}, async (page) => {
+    await page.open(`${LESSON}&t=12000`);
+    const { story, button } = lessonOf(page);
+    const verdict = story.getByText("You chose: in 0 to 2 s.");
+    await button("in 0 to 2 s").click();
+    await verdict.waitFor();
+    await page.until(() => fragment(page).includes("t=19300"), "the URL follows");
+    await reload(page);
+    await verdict.waitFor();
+    await page.mode("Sandbox").click();
+    await hasTitle(page, "Test cluster");
+    await page.page.goBack();
+    await verdict.waitFor();
+    const recipient = await page.page.context().newPage();
+    await recipient.goto(page.page.url());
+    await recipient.getByText("Answer: in 7 to 10 s.").waitFor();
+    await recipient.close();
+    await page.pressInBar("中文");
+    await page.page.getByText(/^你选的是/).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("a task goes on after a reload", () =>
+  withPage({}, async (page) => {
+    await page.open(`${LESSON}&t=81000&autoplay=0`);
+    const { story, button } = lessonOf(page);
+    await button(/^Let mon.b lead without killing/).click();
+    await button("Back to the lesson").waitFor();
+    await reload(page);
+    await story.getByText("The run stops when the task is solved.").waitFor();
+    await (await page.tool("Quorum exit")).click();
+    await page.monitor("a").click();
+    const solved = story.getByText("Solved.", { exact: true });
+    await solved.waitFor();
+    await reload(page);
+    await solved.waitFor();
+    await button("Back to the lesson").click();
+    await story.getByText("Key point").waitFor();
+    await reload(page);
+    await story.getByText("Key point").waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("the sandbox keeps the user's run through other modes, Back and reload", () =>
   withPage({}, async (page) => {
     await page.open("?autoplay=0#mode=sandbox");
@@ -101,14 +146,14 @@ test("the sandbox keeps the user's run through other modes, Back and reload", ()
     await page.expectMonitor("c", "down");
     await (await page.gallery()).getByRole("link", { name: "Cold start" }).click();
     await page.mode("Sandbox").click();
-    await hasTitle(page, "Five monitors");
+    await hasTitle(page, "Test cluster");
     await page.expectMonitor("c", "down");
     await reload(page);
     await page.page.evaluate(() => history.go(-3));
     await page.button("Undo: kill mon.c").waitFor();
     await page.page.goto("about:blank");
     await page.open();
-    await page.button("Your last run: Five monitors").click();
+    await page.button("Your last run: Test cluster").click();
     await page.expectMonitor("c", "down");
     page.assertNoComplaints();
   }));
@@ -132,7 +177,7 @@ test("pasted evidence reaches neither the URL nor local storage, until the user 
     const link = await page.region.getByRole("textbox", { name: "Link to this moment" }).inputValue();
     await page.page.keyboard.press("Escape");
     await page.mode("Sandbox").click();
-    await hasTitle(page, "Five monitors");
+    await hasTitle(page, "Test cluster");
     assert.doesNotMatch(await page.page.evaluate(() => JSON.stringify(localStorage)), /10\.0\.0\./);
     const recipient = await page.page.context().newPage();
     await recipient.goto(link);
@@ -156,7 +201,7 @@ for (const [name, html] of [
       await scope.getByRole("link", { name: "Stories", exact: true }).click();
       await scope.getByRole("link", { name: "A peon dies" }).click();
       await scope.getByRole("link", { name: "Sandbox" }).click();
-      await scope.getByText("Five monitors", { exact: true }).waitFor();
+      await scope.getByText("Test cluster", { exact: true }).waitFor();
       assert.deepEqual(await host(), before);
       page.assertNoComplaints();
     }));
@@ -208,12 +253,13 @@ test("a run made from logs stays a simulation after a reload, and after its case
     await hasTitle(page, "Simulation");
     const entries = await page.page.evaluate(() => history.length);
     await reload(page);
-    await page.button("Back to the report").waitFor();
+    await page.region.getByRole("heading", { name: /^Quorum at the end of the logs/ }).waitFor();
+    await page.region.getByText("Simulation: A run like your logs").waitFor();
     assert.equal(await page.page.evaluate(() => history.length), entries);
     await page.button("Back to the report").click();
     await page.button("New case").click();
     await page.mode("Sandbox").click();
-    await hasTitle(page, "Five monitors");
+    await hasTitle(page, "Test cluster");
     assert.equal(await page.page.evaluate(() => localStorage.length), 0);
   }));
 

@@ -6,6 +6,7 @@
 //! change of the player.
 
 mod answers;
+mod bookmark;
 mod course;
 mod progress;
 mod steps;

@@ -15,7 +15,7 @@ pub enum TaskStatus {
 #[derive(Clone, Debug)]
 pub(super) struct Attempt {
     pub(super) ask: usize,
-    solved: bool,
+    pub(super) solved: bool,
     /// Why the goal is not a condition.
     error: Option<Said>,
 }

@@ -44,6 +44,16 @@ impl Session {
         session
     }
 
+    /// What the page opens after a reload.
+    fn reloaded(&self, scenario: Scenario) -> Self {
+        let (mut lesson, mut player) = (Lesson::new(&scenario), Player::new(scenario));
+        lesson.resume(&self.lesson.bookmark(&self.player), &mut player);
+        lesson.skip_to(&mut player, self.player.now());
+        player.seek(self.player.now());
+        lesson.sync(&mut player);
+        Self { lesson, player, playing: false }
+    }
+
     fn send(&mut self, command: Command) -> bool {
         let Some(plan) = self.lesson.handle(command, &mut self.player, self.playing) else { return false };
         if plan.restart {
@@ -187,6 +197,38 @@ fn the_chosen_actions_survive_a_restart_and_are_saved_once() {
     assert_eq!(saved.timeline(), session.player.script());
     session.run(&[Command::Return]);
     assert_eq!((session.state(), session.player.world().leader()), ((50_000, Phase::Note), None));
+}
+
+#[test]
+fn a_reload_keeps_the_answers_and_the_run_that_they_chose() {
+    let session = at_the_end(LESSON, 1);
+    let mut reloaded = session.reloaded(session.player.as_made());
+    assert_eq!((reloaded.lesson.chosen(0), reloaded.lesson.chosen(1)), (Some(1), Some(1)));
+    assert_eq!((reloaded.state(), reloaded.player.world().leader()), ((50_000, Phase::Note), None));
+    assert_eq!(reloaded.lesson.take_reports(), [], "no answer is reported twice");
+}
+
+#[test]
+fn a_reload_keeps_the_task() {
+    let mut session = Session::new(LESSON);
+    session.run(&[Command::Next, Command::Next, Command::Next, Command::Next]).send(Command::StartTask(2));
+    session.act(Action::Pause(vec![MonId(1), MonId(2)]));
+    let mut session = session.reloaded(session.player.as_made());
+    assert_eq!(session.task_status(), "Open");
+    session.play();
+    assert_eq!(session.task_status(), "Solved");
+    assert_eq!(session.reloaded(session.player.as_made()).task_status(), "Solved");
+    let without_actions = session.player.begun_anew(false);
+    assert_eq!(session.reloaded(without_actions).task_status(), "Open");
+}
+
+#[test]
+fn a_bookmark_that_does_not_fit_is_ignored() {
+    for bookmark in ["", "9,-1", "task,solved,0", ",,,task", "\u{e9},1e3"] {
+        let Session { mut lesson, mut player, .. } = Session::new(LESSON);
+        lesson.resume(bookmark, &mut player);
+        assert_eq!((lesson.bookmark(&player).as_str(), lesson.last_reachable()), ("", 1), "{bookmark}");
+    }
 }
 
 #[test]

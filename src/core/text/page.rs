@@ -45,7 +45,7 @@ phrases! {
     NavSandbox = "Sandbox",
     NavTroubleshoot = "Troubleshoot",
     NavSimulation = "Simulation",
-    NavSandboxTitle = "Five monitors",
+    NavSandboxTitle = "Test cluster",
     NavLastRun = "Your last run: {title}",
     NavMore = "More",
     LinkMode = "a mode of the page",

@@ -65,7 +65,7 @@ pub fn Bar(props: &BarProps) -> Html {
     });
     let last_run = props.last_run.clone().map(|saved| {
         let label = Phrase::NavLastRun.with("title", title(&saved.scenario, lang)).text(lang);
-        (label, page.on(move |page, _: MouseEvent| navigation::restore(page, &saved)))
+        (label, page.on(move |page, _: MouseEvent| navigation::restore(page, &saved, "")))
     });
     let home = page.on(|page, ()| gallery::find(gallery::FIRST).into_iter().for_each(|entry| page.tell(entry)));
     let brand = html! { <>{ icon::logo() }<span>{ lang.say(Phrase::PageName) }</span></> };

@@ -20,7 +20,7 @@ use super::root::Root;
 use crate::page::app::Opening;
 use crate::page::browser::prefers_less_motion;
 use crate::page::dialogs::share;
-use crate::page::navigation::{SANDBOX_START, SavedRun, example_change};
+use crate::page::navigation::{EntryState, SANDBOX_START, SavedRun, example_change};
 use crate::page::stage::ring::Ring;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Notice, Parts, RunHandle, Ui, View};
@@ -75,10 +75,9 @@ impl Page {
         };
         let at;
         (at, ui.notice) = opened(&mut scenario, ui.lang);
-        if let Some(saved) = &saved {
+        if back {
             // It was said before.
             ui.notice = None;
-            saved.case_change().into_iter().for_each(|change| ui.case.apply(change));
         } else {
             let keeps_run = asked.wants_run();
             ui.case.apply(CaseChange::DocumentLoaded { keeps_run });
@@ -91,6 +90,10 @@ impl Page {
         }
         let at = if asked.is_empty_sandbox() { SANDBOX_START } else { at };
         let run = RunHandle::new(scenario);
+        saved.iter().flat_map(|saved| saved.case_changes(&run)).for_each(|change| ui.case.apply(change));
+        if asked.standalone {
+            run.resume_lesson(&EntryState::current().lesson);
+        }
         run.set_src(host.get_attribute("src").map(Into::into));
         if let Some(speed) = asked.options.speed_milli {
             run.set_clock(|clock| clock.set_speed_milli(speed));

@@ -11,13 +11,15 @@ use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::case::Symptom;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
+
 use wasm_bindgen::JsValue;
 use web_sys::{History, window};
 use yew::prelude::*;
 
+use super::entry_state::{EntryState, history};
 use super::saved::SavedRun;
 use super::url::{Params, location};
-use super::{Mode, is_top_level, restore, sandbox_scenario, shown_example, with_mode, with_step};
+use super::{Mode, restore, sandbox_scenario, shown_example, with_mode, with_step};
 use crate::page::state::{PageHandle, View};
 
 /// What the user would call another page. Each gets a history entry.
@@ -46,8 +48,10 @@ impl Place {
 }
 
 struct Entry {
-    /// The position in the tab's history, which is also the entry's `history.state`.
+    /// The position in the tab's history.
     index: u32,
+    /// What was last written to `history.state`.
+    state: EntryState,
     place: Place,
     /// The scenario that the URL opens, if it names one.
     original: Option<Scenario>,
@@ -67,11 +71,20 @@ impl Entry {
             position: PageOptions::default(),
             view: page.view,
             src: None,
+            simulation: None,
             scenario: Scenario::default(),
         };
         let step = page.run.step_time();
-        let mut entry =
-            Self { index, place: Place::of(page), original, run, revision: None, step, presents: page.presents };
+        let mut entry = Self {
+            index,
+            state: EntryState::default(),
+            place: Place::of(page),
+            original,
+            run,
+            revision: None,
+            step,
+            presents: page.presents,
+        };
         entry.update(page);
         entry.run.url = location().unwrap_or_default();
         if let Some(document) = window().and_then(|window| window.document()) {
@@ -90,6 +103,7 @@ impl Entry {
         let (at, events) = run.bound_for();
         let speed = run.clock().speed_milli();
         self.run.src = run.src().map(|src| src.to_string());
+        self.run.simulation = page.case.simulation_label(run.revision().loads).map(str::to_owned);
         self.run.position = PageOptions {
             at: Some(at),
             events,
@@ -104,7 +118,8 @@ impl Entry {
     fn track_step(&mut self, page: &PageHandle, history: &History) {
         let step = page.run.step_time();
         let is_waiting = !page.run.playing() || page.run.lesson(|lesson, _| lesson.is_looping());
-        if page.view != View::Run || !page.run.tells_story() || !is_waiting || self.run.changed || step == self.step {
+        let is_at_step = page.run.tells_story() && is_waiting || page.run.task_open();
+        if page.view != View::Run || !is_at_step || self.run.changed || step == self.step {
             return;
         }
         let mut params = Params::current();
@@ -127,9 +142,16 @@ impl Entry {
         }
     }
 
+    fn track_state(&mut self, page: &PageHandle, history: &History) {
+        let state = EntryState::new(Some(self.index), &page.run);
+        if self.state != state && history.replace_state(&state.to_js(), "").is_ok() {
+            self.state = state;
+        }
+    }
+
     fn replace_url(&mut self, params: &Params, history: &History) {
         // Browsers refuse very frequent updates. The next step tries again.
-        let _ = history.replace_state_with_url(&self.index.into(), "", Some(&params.url()));
+        let _ = history.replace_state_with_url(&self.state.to_js(), "", Some(&params.url()));
         self.run.url = location().unwrap_or_default();
     }
 
@@ -178,14 +200,6 @@ fn page_title(page: &PageHandle) -> String {
     format!("{topic} · {}", lang.say(Phrase::PageName))
 }
 
-fn history() -> Option<History> {
-    window()?.history().ok().filter(|_| is_top_level())
-}
-
-fn index_of(state: &JsValue) -> Option<u32> {
-    state.as_f64().map(|index| index as u32)
-}
-
 /// `restored`: the run comes from storage rather than from the URL.
 #[hook]
 pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
@@ -214,8 +228,7 @@ pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
 fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, restored: bool) {
     match current {
         None => {
-            let index = history.state().ok().as_ref().and_then(index_of).unwrap_or(history.length().unwrap_or(0));
-            let _ = history.replace_state(&index.into(), "");
+            let index = EntryState::current().index.unwrap_or(history.length().unwrap_or(0));
             *current = Some(Entry::new(page, index, (!restored).then(|| page.run.look(Player::as_made))));
         }
         Some(entry) if entry.place == Place::of(page) => {
@@ -230,10 +243,11 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
         Some(entry) => {
             entry.leave();
             let ((params, original), index) = (describe(page), entry.index + 1);
-            let _ = history.push_state_with_url(&index.into(), "", Some(&params.url()));
+            let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&params.url()));
             *entry = Entry::new(page, index, original);
         }
     }
+    current.iter_mut().for_each(|entry| entry.track_state(page, history));
 }
 
 /// Whether the file of `monscope FILE` has turned out to be a scenario.
@@ -252,8 +266,8 @@ fn unload(page: &PageHandle, current: &RefCell<Option<Entry>>) {
 
 /// Back or Forward; or the user has edited the fragment, and the entry is new.
 fn traverse(page: &PageHandle, current: &RefCell<Option<Entry>>) {
-    let index = history().and_then(|history| index_of(&history.state().ok()?));
-    let Some((index, saved)) = index.and_then(|index| Some((index, SavedRun::of_entry(index)?))) else {
+    let state = EntryState::current();
+    let Some((index, saved)) = state.index.and_then(|index| Some((index, SavedRun::of_entry(index)?))) else {
         let _ = window().map(|window| window.location().reload());
         return;
     };
@@ -261,7 +275,7 @@ fn traverse(page: &PageHandle, current: &RefCell<Option<Entry>>) {
         entry.update(page);
         entry.leave();
     }
-    restore(page, &saved);
+    restore(page, &saved, &state.lesson);
     let original = (!saved.changed).then(|| page.run.look(Player::as_made));
-    current.replace(Some(Entry::new(page, index, original)));
+    current.replace(Some(Entry { state, ..Entry::new(page, index, original) }));
 }

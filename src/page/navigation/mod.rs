@@ -1,22 +1,25 @@
 //! The four modes of the page, how to reach them, and their URLs.
 
+mod entry_state;
 mod history;
 mod saved;
 mod url;
 
+use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::case::Symptom;
 use monscope_core::view::wording::{Lang, Phrase};
-use wasm_bindgen::JsValue;
+
 use web_sys::window;
 
 use super::browser::prefers_less_motion;
 use super::state::case::{CaseChange, CaseState, Cause, Submission};
 use super::state::{Change, PageHandle, View};
 use super::{story, troubleshoot};
+pub use entry_state::EntryState;
 pub use history::use_history;
 pub use saved::SavedRun;
 pub use url::Params;
@@ -138,24 +141,25 @@ fn open_sandbox(page: &PageHandle) {
     }
 }
 
-/// Shows a saved run as it was.
-pub fn restore(page: &PageHandle, saved: &SavedRun) {
+/// Shows a saved run as it was. `lesson` is the bookmark of its lesson, or empty.
+pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
     let run = &page.run;
     let PageOptions { at, events, autoplay, waits_at_notes, .. } = saved.position;
-    saved.case_change().into_iter().for_each(|change| page.dispatch(Change::Case(change)));
+
     if saved.view == View::Troubleshoot {
         example_change(&page.case).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
     } else {
         run.show_recording(None);
     }
-    // Reloading the same scenario would forget the answers given in a lesson.
-    let is_loaded = run.look(Player::as_made) == saved.scenario;
+    let is_loaded = run.look(Player::as_made) == saved.scenario && run.lesson(Lesson::bookmark) == lesson;
     if !is_loaded {
         run.set_waits_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
         run.load(saved.scenario.clone());
+        run.resume_lesson(lesson);
         run.set_src(saved.src.as_deref().map(Into::into));
         page.dispatch(Change::Loaded);
     }
+    saved.case_changes(run).into_iter().for_each(|change| page.dispatch(Change::Case(change)));
     page.dispatch(Change::View(saved.view));
     if saved.view != View::Troubleshoot {
         let at = at.unwrap_or_default();
@@ -187,7 +191,8 @@ pub async fn switch_language(page: PageHandle, tag: &str, link: String) {
     };
     let Some(window) = window() else { return };
     let url = params.with("lang", tag).url();
-    if window.history().and_then(|it| it.replace_state_with_url(&JsValue::NULL, "", Some(&url))).is_ok() {
+    let state = EntryState::new(EntryState::current().index, &page.run).to_js();
+    if window.history().and_then(|it| it.replace_state_with_url(&state, "", Some(&url))).is_ok() {
         let _ = window.location().reload();
     }
 }

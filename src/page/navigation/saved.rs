@@ -30,6 +30,8 @@ pub struct SavedRun {
     pub(super) position: PageOptions,
     pub(super) view: View,
     pub(super) src: Option<String>,
+    /// The label of the fix that it simulates.
+    pub(super) simulation: Option<String>,
     pub scenario: Scenario,
 }
 
@@ -46,13 +48,15 @@ impl SavedRun {
             position: read_url("", position).0,
             view: super::view_of(&params),
             src: params.get("src"),
+            simulation: params.get("simulation"),
             scenario: read(document).ok()?,
         })
     }
 
     fn text(&self) -> String {
         let mut params = Params::parse(&format!("#{}", self.position.to_fragment(None)));
-        for (name, value) in [("mode", super::mode_of(self.view)), ("src", self.src.as_deref())] {
+        let (src, simulation) = (self.src.as_deref(), self.simulation.as_deref());
+        for (name, value) in [("mode", super::mode_of(self.view)), ("src", src), ("simulation", simulation)] {
             params = value.into_iter().fold(params, |params, value| params.with(name, value));
         }
         let flag = if self.changed { "+" } else { "-" };
@@ -82,11 +86,13 @@ impl SavedRun {
         }
     }
 
-    /// What the case must know before this run is shown: that it was made from the user's evidence.
-    pub fn case_change(&self) -> Option<CaseChange> {
-        let is_simulation =
-            self.view == View::Run && Mode::named(&Params::parse(&self.url)) == Some(Mode::Troubleshoot);
-        is_simulation.then(|| CaseChange::MarkDerived(cluster_key(&self.scenario)))
+    /// What the case must know once `run` has this scenario: that it was made from the user's evidence, and for what.
+    pub fn case_changes(&self, run: &RunHandle) -> Vec<CaseChange> {
+        if self.view != View::Run || Mode::named(&Params::parse(&self.url)) != Some(Mode::Troubleshoot) {
+            return Vec::new();
+        }
+        let label = self.simulation.clone().map(|label| CaseChange::Simulate(label, run.revision().loads));
+        [CaseChange::MarkDerived(cluster_key(&self.scenario))].into_iter().chain(label).collect()
     }
 
     pub const fn view(&self) -> View {

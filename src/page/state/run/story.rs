@@ -50,11 +50,11 @@ impl RunHandle {
         self.0.tells_story()
     }
 
-    /// The instant of the current step of a story or lesson.
+    /// The instant of the current step of a story or lesson, or the start of its task.
     pub fn step_time(&self) -> Option<Time> {
         let step = |lesson: &Lesson, player: &Player| match lesson.phase(player) {
             Phase::Left => None,
-            Phase::Task(..) => lesson.steps().last().map(|step| step.at),
+            Phase::Task(ask, _) => Some(player.scenario().asks[ask].at),
             _ => lesson.step_index(player).map(|index| lesson.steps()[index].at),
         };
         self.lesson(step).filter(|_| self.0.has_story())
@@ -73,6 +73,11 @@ impl RunHandle {
     pub fn ask_from(&self, from: Time) {
         drop(self.hands_on());
         self.0.change_lesson(|lesson, player| lesson.skip_to(player, from));
+    }
+
+    /// Restores the answers and the task of a [`Lesson::bookmark`]. Call this right after loading the scenario.
+    pub fn resume_lesson(&self, bookmark: &str) {
+        self.0.change_lesson(|lesson, player| lesson.resume(bookmark, player));
     }
 
     /// Pauses at a step, or at the first open question before it.

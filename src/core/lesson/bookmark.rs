@@ -1,0 +1,43 @@
+//! The learner's answers and task as text, so that they survive a reload or a change of language.
+
+use super::Lesson;
+use super::task::Attempt;
+use crate::player::Player;
+
+const SEPARATOR: &str = ",";
+const OPEN_TASK: &str = "task";
+const SOLVED_TASK: &str = "solved";
+
+impl Lesson {
+    /// One field for each question and task: the index of the chosen answer, the state of the attempt, or nothing.
+    pub fn bookmark(&self, player: &Player) -> String {
+        let field = |ask| match self.attempt.as_ref().filter(|attempt| attempt.ask == ask) {
+            Some(attempt) => if attempt.solved { SOLVED_TASK } else { OPEN_TASK }.to_owned(),
+            None => self.chosen(ask).map(|answer| answer.to_string()).unwrap_or_default(),
+        };
+        let fields: Vec<String> = (0..player.scenario().asks.len()).map(field).collect();
+        fields.join(SEPARATOR).trim_end_matches(SEPARATOR).to_owned()
+    }
+
+    /// Applies a [`Self::bookmark`] to a new lesson, before its player moves: an answer can change the run. Fields that
+    /// do not fit the scenario are ignored, because its author may have edited it.
+    pub fn resume(&mut self, bookmark: &str, player: &mut Player) {
+        let scenario = player.scenario();
+        for (ask, field) in (0..scenario.asks.len()).zip(bookmark.split(SEPARATOR)) {
+            if !scenario.is_task(ask) {
+                let answer = field.parse().ok().filter(|answer| *answer < scenario.asks[ask].answers.len());
+                self.answers.extend(answer.map(|answer| (ask, Some(answer))));
+            } else if field == OPEN_TASK || field == SOLVED_TASK {
+                let mut attempt = Attempt::new(ask);
+                // A change of language drops the learner's actions, so the task starts again.
+                attempt.solved = field == SOLVED_TASK && player.by_hand() > 0;
+                self.attempt = Some(attempt);
+            }
+        }
+        // A task starts only after the last question.
+        for ask in self.steps.iter().filter_map(|step| step.question).filter(|_| self.attempt.is_some()) {
+            self.answers.entry(ask).or_insert(None);
+        }
+        self.attach(player);
+    }
+}
