@@ -130,3 +130,33 @@ test("an embed without autoplay offers Start on the cluster, and raises no alarm
     await page.button("Start").waitFor({ state: "detached" });
     page.assertNoComplaints();
   }));
+
+test("the settings scroll by themselves, and leave the cluster and the timeline in place", () =>
+  withPage({ viewport: LAPTOP }, async (page) => {
+    await page.open("?autoplay=0#mode=sandbox");
+    const before = await discs(page);
+    await page.button(/^Settings of this run/).click();
+    await assertInView(page, page.button(/^Restart with/));
+    await assertInView(page, page.button("Play"));
+    assert.deepEqual(await discs(page), before);
+  }));
+
+test("no time control leaves its column or is covered, beside an expanded panel", () =>
+  withPage({ viewport: LAPTOP }, async (page) => {
+    await page.open(STORY);
+    await page.monitor("e").press("k");
+    await page.page.keyboard.press("z");
+    await page.panel("Log");
+    await page.button("Time controls").click();
+    await page.button(/^Stop when/).click();
+    await page.button("from here").click();
+    const covered = await page.region.locator("[part=time]").evaluate((time) =>
+      [...time.querySelectorAll("button")].flatMap((button) => {
+        const { left, right, top, bottom } = button.getBoundingClientRect();
+        const isHit = (y) => button.contains(time.getRootNode().elementFromPoint((left + right) / 2, y));
+        const isFree = right <= time.getBoundingClientRect().right && isHit(top + 3) && isHit(bottom - 3);
+        return isFree ? [] : [button.ariaLabel ?? button.textContent];
+      }),
+    );
+    assert.deepEqual(covered, []);
+  }));

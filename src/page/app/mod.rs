@@ -20,7 +20,7 @@ use super::controls::gallery::Gallery;
 use super::controls::presenter::PresenterHelp;
 use super::controls::toolbar::Toolbar;
 use super::controls::transport::{Transport, clock_state, use_clock};
-use super::controls::{breakpoints, context_menu, keyboard};
+use super::controls::{breakpoints, context_menu, keyboard, timeline_options};
 use super::dialogs::export::Sheet;
 use super::dialogs::share::{EmbedView, ShareView};
 use super::dialogs::{help, notifications, share};
@@ -209,6 +209,9 @@ pub fn App(props: &AppProps) -> Html {
                     }
                     if page.stops && is_run {
                         { breakpoints::view(&page) }
+                    }
+                    if parts.has(Panel::Transport) && !is_folded && !asks {
+                        { timeline_options::overlay(&page) }
                     }
                     <Timeline {tick} verdict={headline} cover={html! { <TimelineCover {shown} /> }} />
                 </div>

@@ -6,6 +6,6 @@ pub mod context_menu;
 pub mod gallery;
 pub mod keyboard;
 pub mod presenter;
-mod timeline_options;
+pub mod timeline_options;
 pub mod toolbar;
 pub mod transport;

@@ -5,13 +5,30 @@ use yew::prelude::*;
 
 use super::breakpoints;
 use crate::page::browser::icon;
-
 use crate::page::state::{Change, PageHandle};
 
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let recording = page.run.recording();
-    // A press ends the loop.
+    let scale = |real_time: bool, phrase: Phrase| {
+        let on = page.real_time == real_time;
+        html! {
+            <button type="button" class={on.then_some("on")} aria-pressed={on.to_string()}
+                onclick={page.press(Change::RealTime(real_time))}>{ lang.say(phrase) }</button>
+        }
+    };
+    html! {
+        <>
+            if !page.run.is_recorded() { { breakpoints::button(page) } }
+            <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
+                { scale(false, Phrase::StripSqueezed) }{ scale(true, Phrase::StripReal) }
+            </span>
+        </>
+    }
+}
+
+/// The buttons over the timeline's corner. They end the loop, and return to the run that the user left.
+pub fn overlay(page: &PageHandle) -> Html {
+    let (lang, recording) = (page.lang, page.run.recording());
     let section = page.run.section().map(|(from, to)| {
         let text = match &recording {
             Some(it) => Phrase::RecordedSection.with("from", it.clock(from)).with("to", it.clock(to)),
@@ -25,27 +42,13 @@ pub fn view(page: &PageHandle) -> Html {
             </button>
         }
     });
-    let scale = |real_time: bool, phrase: Phrase| {
-        let on = page.real_time == real_time;
-        html! {
-            <button type="button" class={on.then_some("on")} aria-pressed={on.to_string()}
-                onclick={page.press(Change::RealTime(real_time))}>{ lang.say(phrase) }</button>
-        }
-    };
     html! {
-        <>
-            if recording.is_none() { { breakpoints::button(page) } }
-            <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
-                { scale(false, Phrase::StripSqueezed) }{ scale(true, Phrase::StripReal) }
-            </span>
-            <div class="asides">
-                { for section }
-
-                if recording.is_none() && page.run.look(|player| player.has_left()) {
-                    <button type="button" class="chip" onclick={page.on(|page, _| page.run.back_to_left())}>
-                        { lang.say(Phrase::TimeLeft) }</button>
-                }
-            </div>
-        </>
+        <div class="asides">
+            { for section }
+            if recording.is_none() && page.run.look(|player| player.has_left()) {
+                <button type="button" class="chip" onclick={page.on(|page, _| page.run.back_to_left())}>
+                    { lang.say(Phrase::TimeLeft) }</button>
+            }
+        </div>
     }
 }
