@@ -167,3 +167,54 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
     await hear(" from b, ");
     page.assertNoComplaints();
   }));
+
+const STORY = "?scenario=leader-dies&notes=wait&t=12000";
+const expectFocus = (page, name) =>
+  page.until(async () => name.test((await page.page.evaluate(focused))?.name ?? ""), `${name} has the focus`);
+
+test("a control that disappears passes the focus to one nearby", () =>
+  withPage({}, async (page) => {
+    await page.open(STORY);
+    await page.button("What led to this").press("Enter");
+    await expectFocus(page, /^Why$/);
+    await (await page.tool("Partition")).press("Enter");
+    await page.monitor("e").press("Enter");
+    await page.button("Cut off").press("Enter");
+    await expectFocus(page, /^Kill/);
+    await page.mode("Stories").press("Enter");
+    await page.region.getByRole("link", { name: "A peon dies" }).press("Enter");
+    await expectFocus(page, /^Continue$/);
+    page.assertNoComplaints();
+  }));
+
+test("Escape closes the break points, then the time controls", () =>
+  withPage({}, async (page) => {
+    await page.open(STORY);
+    await page.button("Time controls").press("Enter");
+    await page.button(/^Stop when/).press("Enter");
+    await page.button("from here").press("Escape");
+    await expectFocus(page, /^Stop when/);
+    await page.page.keyboard.press("Escape");
+    await expectFocus(page, /^Time controls$/);
+    assert.equal(await page.button("Time controls").getAttribute("aria-expanded"), "false");
+  }));
+
+test("Escape in the preview closes the Embed dialog", () =>
+  withPage({}, async (page) => {
+    await page.open(STORY);
+    await page.share("Embed");
+    const dialog = page.page.getByRole("dialog");
+    await dialog.getByRole("button", { name: /^Step 1 of/ }).press("Escape");
+    await dialog.waitFor({ state: "detached" });
+  }));
+
+test("a definition that closes leaves its sentence in view", () =>
+  withPage({ viewport: { width: 1366, height: 768 } }, async (page) => {
+    await page.open(STORY);
+    const why = page.region.getByRole("tabpanel", { name: "Why" });
+    const isScrolled = () => why.evaluate((panel) => panel.firstElementChild.scrollTop > 0);
+    await why.getByRole("button", { name: /^lease:/ }).focus();
+    await page.until(isScrolled, "the panel scrolls to the definition");
+    await page.button("Play").focus();
+    await page.until(async () => !(await isScrolled()), "the panel is back at its top");
+  }));

@@ -4,21 +4,48 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, ShadowRoot, window};
 use yew::prelude::*;
 
-/// Moves the focus to `root` when the focused control is removed, disabled or hidden. Returns the handlers for
-/// `focusin` and `focusout`. `layout` must change whenever a style sheet may hide a control.
+use crate::page::widgets::focus;
+
+/// Where a keyboard user goes on when a control in one of these parts disappears.
+const SUCCESSORS: [(&str, &str); 5] = [
+    (".hint", ".tools .row [tabindex='0']"),
+    (".summary, .fold", "[role=tab].on"),
+    (".stops", ".more > .chip"),
+    (".transport", ".transport .unfold"),
+    (".gallery", ".story .primary.solid"),
+];
+
+#[derive(Clone)]
+struct Focused {
+    element: Element,
+    /// Looked up in advance, because a removed element has no ancestors.
+    successor: Option<&'static str>,
+}
+
+impl Focused {
+    fn new(element: Element) -> Self {
+        // After a click, the space bar should play or pause rather than press the successor.
+        let is_by_keyboard = element.matches(":focus-visible").unwrap_or_default();
+        let part = SUCCESSORS.iter().find(|(part, _)| is_by_keyboard && matches!(element.closest(part), Ok(Some(_))));
+        Self { successor: part.map(|(_, successor)| *successor), element }
+    }
+}
+
+/// Moves the focus to a successor, or else to `root`, when the focused control is removed, disabled or hidden. Returns
+/// the handlers for `focusin` and `focusout`. `layout` must change whenever a style sheet may hide a control.
 #[hook]
 pub fn use_kept_focus<T: PartialEq + 'static>(
     root: &NodeRef,
     layout: T,
 ) -> (Callback<FocusEvent>, Callback<FocusEvent>) {
     // Firefox and Safari fire no `focusout` for an element that is removed, so this is set on `focusin`.
-    let focused = use_mut_ref(|| None::<Element>);
+    let focused = use_mut_ref(|| None::<Focused>);
     {
         let (root, focused) = (root.clone(), focused.clone());
         use_effect(move || {
-            let element = focused.borrow().clone();
-            if element.as_ref().is_some_and(is_gone) {
-                reclaim(&root);
+            let last = focused.borrow().clone();
+            if let Some(last) = last.filter(|last| is_gone(&last.element)) {
+                reclaim(&root, last.successor);
             }
         });
     }
@@ -26,7 +53,7 @@ pub fn use_kept_focus<T: PartialEq + 'static>(
         // Asking for visibility forces a layout, which is too slow for every render.
         let (root, focused) = (root.clone(), focused.clone());
         use_effect_with(layout, move |_| {
-            let element = focused.borrow().clone();
+            let element = focused.borrow().clone().map(|last| last.element);
             if element.as_ref().is_some_and(is_hidden) {
                 root.cast::<HtmlElement>().map(|root| root.focus());
             }
@@ -34,7 +61,7 @@ pub fn use_kept_focus<T: PartialEq + 'static>(
     }
     let onfocusin = {
         let focused = focused.clone();
-        Callback::from(move |event: FocusEvent| *focused.borrow_mut() = event.target_dyn_into())
+        Callback::from(move |event: FocusEvent| *focused.borrow_mut() = event.target_dyn_into().map(Focused::new))
     };
     let root = root.clone();
     let onfocusout = Callback::from(move |event: FocusEvent| {
@@ -42,10 +69,10 @@ pub fn use_kept_focus<T: PartialEq + 'static>(
         let (root, focused, is_dropped) = (root.clone(), focused.clone(), event.related_target().is_none());
         // Chromium fires this just before it removes the element.
         wasm_bindgen_futures::spawn_local(async move {
+            let last = focused.borrow_mut().take_if(|last| last.element == element);
             if is_dropped && (is_gone(&element) || is_hidden(&element)) {
-                reclaim(&root);
+                reclaim(&root, last.and_then(|last| last.successor));
             }
-            focused.borrow_mut().take_if(|last| *last == element);
         });
     });
     (onfocusin, onfocusout)
@@ -62,11 +89,12 @@ fn is_hidden(element: &Element) -> bool {
         || style.is_some_and(|style| style.get_property_value("visibility").as_deref() == Ok("hidden"))
 }
 
-/// Focuses the root, unless a component has already passed the focus on.
-fn reclaim(root: &NodeRef) {
+/// Focuses the successor or the root, unless a component has already passed the focus on.
+fn reclaim(root: &NodeRef, successor: Option<&str>) {
     let Some(root) = root.cast::<HtmlElement>() else { return };
     let active = root.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|shadow| shadow.active_element());
     if active.as_ref().is_none_or(is_gone) {
-        let _ = root.focus();
+        let successor = successor.and_then(|selector| root.query_selector(selector).ok()?);
+        focus(successor.filter(|it| !is_gone(it) && !is_hidden(it)).or(Some(root.into())));
     }
 }

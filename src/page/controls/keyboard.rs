@@ -67,6 +67,8 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         "b" | "B" if page.presents => page.dispatch(Change::Blank(!page.blank)),
         "[" => page.run.bound_section(true),
         "]" => page.run.bound_section(false),
+        // With nothing to close, the key is left to a dialog around the element.
+        "Escape" if !page.handles_escape() => return,
         "Escape" => page.dispatch(Change::Escape),
         "?" => page.dispatch(Change::Dialog(Dialog::Help)),
         "+" | "=" => change_speed(page, SPEEDS.iter().find(|one| **one > page.run.clock().speed_milli())),

@@ -72,6 +72,16 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
         let (asked_for, term) = (asked_for.setter(), *term);
         Callback::from(move |()| asked_for.set(Some(term)))
     };
+    // A hidden definition would still keep its panel scrolled.
+    let on_hidden = {
+        let asked_for = asked_for.setter();
+        Callback::from(move |event: TransitionEvent| {
+            let term = event.target_dyn_into::<Element>().and_then(|tooltip| tooltip.closest(".term").ok()?);
+            if term.is_some_and(|term| term.matches(":hover, :focus-within") == Ok(false)) {
+                asked_for.set(None);
+            }
+        })
+    };
     let tooltip = use_node_ref();
     // It may be at the end of a panel.
     use_element(&tooltip, *asked_for, |tooltip: Element| into_sight(&tooltip));
@@ -88,7 +98,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
             // No `button`: a comma after that may begin a line.
             <span role="button" tabindex="0" aria-label={format!("{word}: {meaning}")}>{ word.clone() }</span>
             if *asked_for == Some(*term) {
-                <span class="meaning" role="tooltip" ref={tooltip}>
+                <span class="meaning" role="tooltip" ref={tooltip} ontransitionend={on_hidden}>
                     <b>{ term.title(page.lang) }</b>{ " " }{ meaning }{ " " }{ show }
                 </span>
             }

@@ -313,6 +313,13 @@ impl Ui {
         closed.is_some()
     }
 
+    /// Whether [`Change::Escape`] would change anything.
+    pub fn handles_escape(&self) -> bool {
+        let mut after = self.clone();
+        after.escape();
+        after != *self
+    }
+
     fn escape(&mut self) {
         if self.close_menu() || self.dialog.take().is_some() {
             return;
@@ -324,7 +331,13 @@ impl Ui {
             self.settings = false;
         } else if matches!(self.view, View::Lessons | View::Stories) || self.view != View::Run && !self.parts.bar() {
             self.view = View::Run;
-        } else if self.notice.take().is_none() && self.event.take().is_none() && self.selected.take().is_none() {
+        } else if self.notice.is_some() {
+            self.notice = None;
+        } else if self.stops && !self.presents {
+            self.stops = false;
+        } else if self.time_controls && !self.presents {
+            self.time_controls = false;
+        } else if self.event.take().is_none() && self.selected.take().is_none() {
             // First the panel goes, then all of it.
             self.presents = std::mem::take(&mut self.presents_panel);
         }
