@@ -132,6 +132,14 @@ fn a_recording_survives_serialization() {
 }
 
 #[test]
+fn a_rank_is_drawn_only_if_the_output_gives_it() {
+    let has_numeral = |source: &Replay| image(source).contains(">1<");
+    assert!(has_numeral(&status("quorum_status.leader_down.json")));
+    let unranked = pasted(load("diagnosis/faults/wrong-key/ceph-s.txt.gz"));
+    assert!(unranked.scene().leader.is_some() && !has_numeral(&unranked));
+}
+
+#[test]
 fn status_output_shows_only_what_it_proves() {
     let dump =
         pasted(b"epoch 1\n0: 10.0.0.1:6789/0 mon.a\n1: 10.0.0.2:6789/0 mon.b\n2: 10.0.0.3:6789/0 mon.c\n".into());

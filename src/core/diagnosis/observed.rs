@@ -9,6 +9,8 @@ pub(crate) struct ObservedMonitor {
     pub name: String,
     /// False only if a monmap is known and does not list it.
     pub is_member: bool,
+    /// Whether its position in the list is its rank. Some outputs list the members in another order.
+    pub is_ranked: bool,
     /// `None` if the input does not say.
     pub state: Option<State>,
     /// Whether the state follows from other output, rather than being reported.
@@ -47,6 +49,7 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> ObservedMonitor {
     ObservedMonitor {
         name: monitor.name.to_owned(),
         is_member: cluster.is_member(monitor.name) != Some(false),
+        is_ranked: cluster.monmap.is_some_and(|monmap| monmap.is_ranked && monmap.member(monitor.name).is_some()),
         state,
         is_inferred,
         in_quorum: monitor.in_quorum,

@@ -26,6 +26,7 @@ phrases! {
     PageMonitor = "mon.{mon}, rank {rank}, {state}, epoch {epoch}",
     PageMonitorDown = "mon.{mon}, rank {rank}, {state}",
     PageMonitorOutside = "mon.{mon}, outside the map, {state}, epoch {epoch}",
+    PageMonitorRank = ", rank {rank}",
     PageMonitorPaused = ", paused",
     PageMonitorQuorum = ", quorum {quorum}",
     PageMonitorAcked = ", acked mon.{peer}",
@@ -57,7 +58,7 @@ phrases! {
     ShareLinkItem = "Link",
     ShareCluster = "This link contains your monitors' names, addresses and quorum, but not the evidence, so its report \
         may be less specific. To pass on the whole report, use Copy as Markdown.",
-    ShareNoLink = "Logs do not fit in a link. Use Copy as Markdown.",
+    ShareNoLink = "Links cannot contain logs. Use Copy as Markdown.",
     NavExample = "Example: {symptom}",
 
     StoryTitle = "Story",

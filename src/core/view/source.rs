@@ -39,6 +39,7 @@ pub struct Provenance {
     pub known: Known,
     /// It is known to be out of quorum, but not in which state.
     pub is_only_out: bool,
+    pub is_rank_known: bool,
 }
 
 /// A row of the log.

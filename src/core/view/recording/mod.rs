@@ -63,6 +63,8 @@ enum Quorum {
 struct Monitor {
     /// `None` outside the monmap.
     rank: Option<u8>,
+    /// If not, `rank` is only its place in the ring, and must not be shown.
+    is_rank_known: bool,
     /// From its own status output.
     epoch: Option<u32>,
     /// Each lasts until the next.

@@ -32,6 +32,7 @@ impl Recording {
         let time = |at: Instant| u64::try_from(at.since(start)).unwrap_or_default();
         let monitor = |(id, mon): (u8, &usize)| Monitor {
             rank: run.monitors[*mon].rank.or(Some(id)),
+            is_rank_known: run.monitors[*mon].rank.is_some(),
             periods: run.states.get(*mon).into_iter().flatten().map(|it| period(time(it.from), it)).collect(),
             ..Monitor::default()
         };

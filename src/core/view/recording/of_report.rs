@@ -62,6 +62,7 @@ fn monitor(id: u8, observed: &ObservedMonitor, has_answered_probe: bool) -> Moni
     };
     Monitor {
         rank: observed.is_member.then_some(id),
+        is_rank_known: observed.is_ranked,
         epoch: observed.epoch.and_then(|epoch| epoch.try_into().ok()),
         periods: vec![Period(0, status, known)],
         ..Monitor::default()

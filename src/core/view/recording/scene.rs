@@ -53,9 +53,12 @@ impl Recording {
     }
 
     pub fn provenance(&self, now: Time) -> Vec<Provenance> {
-        let of =
-            |(status, known)| Provenance { known, is_only_out: matches!(status, Status::Outside | Status::Missing) };
-        self.monitors.iter().map(|monitor| of(monitor.status(now))).collect()
+        let of = |monitor: &Monitor| {
+            let (status, known) = monitor.status(now);
+            let is_only_out = matches!(status, Status::Outside | Status::Missing);
+            Provenance { known, is_only_out, is_rank_known: monitor.is_rank_known }
+        };
+        self.monitors.iter().map(of).collect()
     }
 
     fn last_victory(&self, now: Time) -> Option<&Election> {

@@ -5,7 +5,7 @@ use super::label::{Detail, Label, state_word};
 use super::layout::Layout;
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
-use crate::view::draw::{Pen, Shape};
+use crate::view::draw::{Form, Pen, Shape};
 use crate::view::wording::{Lang, Line, Phrase, Role};
 use crate::view::{Known, Provenance};
 
@@ -44,6 +44,11 @@ fn is_seen_working(scene: &Scene, a: MonId, b: MonId) -> bool {
 }
 
 fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
+    if let Some(rank) = mon.rank.filter(|_| !provenance.is_rank_known) {
+        let numeral = rank.0.to_string();
+        disc.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == numeral));
+        disc.name = disc.name.replacen(&Phrase::PageMonitorRank.with("rank", numeral).text(lang), "", 1);
+    }
     if provenance.known == Known::Concluded {
         let rim = hatching(disc.look.hues()[0], if layout.small() { 5.0 } else { 7.0 });
         disc.shapes[0].pen.stroke = "";
