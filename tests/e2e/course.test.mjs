@@ -125,9 +125,9 @@ test("guesses are kept across languages, and can be forgotten", () =>
     await page.open(LESSON);
     await button("All lessons").click();
     const list = page.region.getByRole("region", { name: "Lessons" });
-    await list.getByText("1 of 1 right at the first guess").waitFor();
+    await list.getByText("1 of 1 correct on the first try").waitFor();
     await page.button("Forget my progress").click();
-    await list.getByText("right at the first guess").waitFor({ state: "detached" });
+    await list.getByText("correct on the first try").waitFor({ state: "detached" });
     const first = list.getByRole("link", { name: "Who leads?" });
     assert.match(await first.getAttribute("href"), /#src=course\/01-who-leads\/lesson\.en\.txt&lang=en$/);
     await first.click();
@@ -171,9 +171,9 @@ test("an element without the bar has room for all answers, and a way back from t
       const { story, button } = lessonOf(page);
       await button("All lessons").click();
       await page.button("Back to the lesson").click();
-      await button("nobody").waitFor();
+      await button("none of them").waitFor();
       await page.settle();
-      const [last, skip] = [await button("nobody").boundingBox(), await button("Just show me").boundingBox()];
+      const [last, skip] = [await button("none of them").boundingBox(), await button("Just show me").boundingBox()];
       const box = await story.boundingBox();
       assert.ok(last.y + last.height <= skip.y && skip.y + skip.height <= box.y + box.height, `at ${width} px`);
     });
@@ -236,9 +236,9 @@ for (const [lang, lessons] of Object.entries(RELEASED)) {
       const saved = Object.fromEntries(lessons.flat().map((question) => [question, !wrong.includes(question)]));
       await page.page.evaluate((json) => localStorage.setItem("monscope-guesses", json), JSON.stringify(saved));
       await lessonOf(page).button("All lessons").click();
-      const scores = page.page.getByText("right at the first guess");
+      const scores = page.page.getByText("correct on the first try");
       await scores.nth(lessons.length - 1).waitFor();
-      const score = (all) => `${all.filter((one) => saved[one]).length} of ${all.length} right at the first guess`;
+      const score = (all) => `${all.filter((one) => saved[one]).length} of ${all.length} correct on the first try`;
       assert.deepEqual(await scores.allTextContents(), lessons.map(score));
     }));
 }

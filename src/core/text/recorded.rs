@@ -56,7 +56,7 @@ phrases! {
 
     // Why somebody called an election.
     ReasonRestart = "a monitor had started",
-    ReasonLease = "the lease timeout had fired, because the leader was down or unreachable",
+    ReasonLease = "the lease timeout had fired, because the leader was down, hung or unreachable",
     ReasonPeonLost = "a peon hadn't answered for 10 s",
     ReasonSlowStore = "the lease timeout had fired on all peons during a slow write",
     ReasonAccept = "a peon hadn't accepted a write in time",

@@ -12,7 +12,7 @@ phrases! {
     SymptomHangsHow = "There may be no quorum. Run this on every monitor host. It needs no quorum, and errors are \
         evidence too.",
     SymptomOut = "One monitor is out of quorum",
-    SymptomOutHow = "Save the cluster's status, and the log on that monitor's host.",
+    SymptomOutHow = "Save the cluster status. On that monitor's host, save its log.",
     SymptomElections = "Repeated elections",
     SymptomElectionsHow = "Save the log on every monitor host. Whole log files show more, and can be of any size.",
     CaseShowExample = "Show an example",
@@ -50,9 +50,9 @@ phrases! {
     CaseStarted = "This is a new case.",
     CaseMerge = "Add the previous case's evidence",
     CaseEvidence = "Evidence",
-    CaseEvidenceHint = "Anything you paste or drop is added to this case. For another cluster, start a new case.",
+    CaseEvidenceHint = "Output that you paste or drop joins this case. For another cluster, start a new case.",
     CaseOwnEvidence = "Diagnose your own cluster",
-    CaseOwnEvidenceHint = "Anything you paste or drop starts a new case.",
+    CaseOwnEvidenceHint = "Paste or drop status output or logs to start a new case.",
     CaseRemove = "Remove",
     CaseRemoveFile = "Remove {file}",
 
@@ -90,7 +90,7 @@ phrases! {
     CaseLikeLogsResult = "It follows the timing of your logs. Use it to test fixes.",
     CaseSimulation = "Simulation of your cluster",
     CaseSimulationOf = "Simulation: {label}",
-    CaseSimulationNote = "The stage, the timeline and the tabs show a model, which guesses what the input omits.",
+    CaseSimulationNote = "This is a model of your cluster. It assumes whatever the evidence does not show.",
     CaseObserved = "Observed:",
     CaseBack = "Back to the report",
 }
