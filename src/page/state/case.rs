@@ -45,6 +45,8 @@ pub enum Cause {
     /// So many of the files were already part of the case.
     Added(usize),
     Removed,
+    /// The user has asked for the [`PreviousCase`].
+    Reopened,
     Example(Symptom),
     /// A link or the element's own document has an imported cluster.
     Document,
@@ -54,20 +56,24 @@ pub enum Cause {
 pub struct Submission {
     pub cause: Cause,
     pub files: Vec<File>,
-    /// The evidence of the case that this one replaces.
-    pub previous: Vec<File>,
+
     /// Whether it was saved before a reload.
     pub is_restored: bool,
 }
 
 impl Submission {
     pub const fn new(cause: Cause, files: Vec<File>) -> Self {
-        Self { cause, files, previous: Vec::new(), is_restored: false }
+        Self { cause, files, is_restored: false }
     }
 
     /// Whether the page started reading by itself.
     pub const fn is_automatic(&self) -> bool {
         self.is_restored || matches!(self.cause, Cause::Document)
+    }
+
+    /// Whether it is about another cluster than the case before it.
+    pub const fn starts_case(&self) -> bool {
+        !self.is_restored && matches!(self.cause, Cause::NewCase | Cause::Example(_) | Cause::Document)
     }
 
     /// Whether the user brought the evidence, so that more can be added to it.
@@ -92,11 +98,18 @@ impl OpenCase {
     }
 }
 
+/// The user's case that was closed or replaced last. It can be reopened, or merged into the one that replaced it.
+#[derive(Clone, PartialEq)]
+pub struct PreviousCase {
+    pub files: Vec<File>,
+    chosen_method: Option<Method>,
+    is_anonymous: bool,
+}
+
 #[derive(Clone, Default, PartialEq)]
 pub struct CaseState {
     pub open: Option<Shared<OpenCase>>,
-    /// The user's evidence in the case that was closed last, so that it can be reopened.
-    pub closed_files: Vec<File>,
+    pub previous: Option<PreviousCase>,
     /// What the worker is reading. The open case stays until that succeeds.
     pub pending: Option<Shared<Submission>>,
     pub progress: Option<Progress>,
@@ -140,6 +153,7 @@ pub enum CaseChange {
     /// A restored scenario with this key was made from evidence.
     MarkDerived(String),
     Close,
+    Reopen,
 }
 
 impl CaseState {
@@ -150,6 +164,9 @@ impl CaseState {
             CaseChange::ScenarioLoaded => (self.scenario_loads, self.simulation) = (self.scenario_loads + 1, None),
             CaseChange::Downloading => self.is_downloading = true,
             CaseChange::Submit(submission) => {
+                if submission.starts_case() {
+                    self.set_aside(self.pending.clone());
+                }
                 self.finish(Vec::new());
                 self.pending = Some(submission);
             }
@@ -157,7 +174,8 @@ impl CaseState {
             CaseChange::Stop => self.is_stopping = true,
             CaseChange::Open(open) => {
                 self.finish(Vec::new());
-                if !open.evidence.is_restored && !matches!(open.evidence.cause, Cause::Added(_) | Cause::Removed) {
+                if open.evidence.starts_case() {
+                    self.set_aside(self.evidence());
                     self.is_anonymous = false;
                 }
                 self.derived_keys.extend(open.case.named.keys.iter().chain(&open.case.anonymous.keys).cloned());
@@ -172,10 +190,26 @@ impl CaseState {
             CaseChange::Simulate(label, loads) => self.simulation = Some((label, loads)),
             CaseChange::MarkDerived(key) => self.derived_keys.push(key),
             CaseChange::Close => {
-                let Self { open, closed_files, derived_keys, .. } = std::mem::take(self);
-                let files = open.filter(|open| open.evidence.is_users()).map(|open| open.evidence.files.clone());
-                *self = Self { closed_files: files.unwrap_or(closed_files), derived_keys, ..Self::default() }
+                self.set_aside(self.evidence());
+                let Self { previous, derived_keys, .. } = std::mem::take(self);
+                *self = Self { previous, derived_keys, ..Self::default() }
             }
+            CaseChange::Reopen => {
+                let Some(previous) = self.previous.clone() else { return };
+                (self.chosen_method, self.is_anonymous) = (previous.chosen_method, previous.is_anonymous);
+                self.apply(Submission::new(Cause::Reopened, previous.files).into());
+            }
+        }
+    }
+
+    fn evidence(&self) -> Option<Shared<Submission>> {
+        self.open.as_ref().map(|open| open.evidence.clone())
+    }
+
+    fn set_aside(&mut self, evidence: Option<Shared<Submission>>) {
+        if let Some(evidence) = evidence.filter(|evidence| evidence.is_users()) {
+            let Self { chosen_method, is_anonymous, .. } = *self;
+            self.previous = Some(PreviousCase { files: evidence.files.clone(), chosen_method, is_anonymous });
         }
     }
 

@@ -107,20 +107,22 @@ fn row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Html {
 /// Says whether the latest evidence joined the case or started a new one.
 pub(super) fn outcome(page: &PageHandle, open: &OpenCase) -> Html {
     let (evidence, lang) = (&open.evidence, page.lang);
+    let is_mergeable = evidence.starts_case() && page.case.example().is_none();
+    let previous = page.case.previous.as_ref().filter(|_| is_mergeable).map_or(&[][..], |previous| &previous.files);
     let phrase = match evidence.cause {
         Cause::Example(_) => Phrase::CaseIsExample,
         Cause::Added(_) => Phrase::CaseAdded,
-        _ if !evidence.previous.is_empty() => Phrase::CaseStarted,
+        _ if !previous.is_empty() => Phrase::CaseStarted,
         _ => return Html::default(),
     };
-    let files = [&evidence.previous[..], &evidence.files].concat();
+    let files = [previous, &evidence.files].concat();
     let merge = page.on(move |page, _: MouseEvent| {
         page.dispatch(Change::Case(Submission::new(Cause::Added(0), files.clone()).into()));
     });
     html! {
         <>
             <b>{ lang.say(phrase) }</b>{ " " }
-            if !evidence.previous.is_empty() {
+            if !previous.is_empty() {
                 <button type="button" class="link" onclick={merge}>{ lang.say(Phrase::CaseMerge) }</button>{ " " }
             }
         </>

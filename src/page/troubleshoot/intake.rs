@@ -73,7 +73,7 @@ pub(super) fn open_scenario(page: &PageHandle, mut scenario: Scenario, remarks: 
 }
 
 /// The user's evidence, including what is still being read.
-pub(super) fn users_files(page: &PageHandle) -> &[File] {
+fn users_files(page: &PageHandle) -> &[File] {
     let open = page.case.open.as_ref().map(|open| &open.evidence);
     let latest = page.case.pending.as_ref().or(open).filter(|evidence| evidence.is_users());
     latest.map_or(&[], |evidence| &evidence.files)
@@ -89,7 +89,7 @@ fn submit(page: &PageHandle, new: Vec<File>) {
         |a: &File, b: &File| (a.name(), a.size(), a.last_modified()) == (b.name(), b.size(), b.last_modified());
     let known = known_files(page);
     let submission = if known.is_empty() {
-        Submission { previous: users_files(page).to_vec(), ..Submission::new(Cause::NewCase, new) }
+        Submission::new(Cause::NewCase, new)
     } else {
         let mut files: Vec<File> =
             known.iter().filter(|file| !new.iter().any(|it| is_same(it, file))).cloned().collect();

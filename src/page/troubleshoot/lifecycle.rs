@@ -12,7 +12,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::AbortController;
 use yew::prelude::*;
 
-use super::intake::{open_scenario, opened, text_file, users_files};
+use super::intake::{open_scenario, opened, text_file};
 use super::{local_files, storage};
 use crate::page::browser::{now_ms, scripts};
 use crate::page::state::case::{CaseChange, Cause, OpenCase, Shared, Submission};
@@ -80,8 +80,7 @@ pub fn opens_report(scenario: &Scenario) -> bool {
 pub(super) fn diagnose_run(page: &PageHandle) {
     let text = page.run.look(|player| player.scenario().to_text());
     let files = text_file(page.lang.say(Phrase::CaseDocument), &text).into_iter().collect();
-    let submission = Submission { previous: users_files(page).to_vec(), ..Submission::new(Cause::Document, files) };
-    page.dispatch(Change::Case(submission.into()));
+    page.dispatch(Change::Case(Submission::new(Cause::Document, files).into()));
 }
 
 /// Runs one job at a time: a new submission cancels the one before it.

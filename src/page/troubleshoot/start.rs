@@ -6,20 +6,18 @@ use yew::prelude::*;
 
 use super::evidence::EvidenceForm;
 use super::parts::{commands, method_choice, prose};
-use crate::page::state::case::{Cause, Submission};
+use crate::page::state::case::{CaseChange, Cause, Submission};
 use crate::page::state::{Change, PageHandle, use_page};
 
 #[component]
 pub(super) fn Start() -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let reopen = page.on(|page, _: MouseEvent| {
-        page.dispatch(Change::Case(Submission::new(Cause::NewCase, page.case.closed_files.clone()).into()));
-    });
+    let reopen = page.press(Change::Case(CaseChange::Reopen));
     html! {
         <section class="case-start" aria-label={lang.say(Phrase::TroubleshootTitle)}>
             <h2 tabindex="-1">{ lang.say(Phrase::CaseStartTitle) }</h2>
-            if !page.case.closed_files.is_empty() {
+            if page.case.previous.is_some() {
                 <p><button type="button" class="link" onclick={reopen}>{ lang.say(Phrase::CaseReopen) }</button></p>
             }
             <div class="case-row">
