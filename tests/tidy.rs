@@ -21,6 +21,7 @@ const IN_CORE: Arrows = &[
     ("input", &["mon", "scenario", "shell", "text"]),
     ("diagnosis", &["input", "mon", "player", "scenario", "shell", "text"]),
     ("player", &["mon", "scenario", "sim", "text"]),
+    ("lesson", &["mon", "player", "scenario", "text"]),
 ];
 
 const IN_PAGE: Arrows = &[

@@ -99,6 +99,9 @@ test("a task is solved only by actions that it allows", () =>
     await page.expectMonitor("b", "leader");
     assert.equal(await story.getByText("Solved.", { exact: true }).count(), 0);
     await button("Try again").click();
+    await page.page.keyboard.press("z");
+    await story.getByText("Not solved: this task does not allow kill.").waitFor();
+    await button("Try again").click();
     await (await page.tool("Quorum exit")).click();
     await page.monitor("a").click();
     await story.getByText("Solved.", { exact: true }).waitFor();

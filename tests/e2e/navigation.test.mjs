@@ -229,6 +229,10 @@ test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
     await exit.waitFor();
     await keyboard.press("ArrowLeft");
     assert.equal(await page.now(), 0);
+    await keyboard.press("b");
+    await exit.waitFor({ state: "hidden" });
+    await keyboard.press("Escape");
+    await exit.waitFor();
     await keyboard.press("Escape");
     await page.mode("Learn").waitFor();
     page.assertNoComplaints();

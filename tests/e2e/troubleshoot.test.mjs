@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
+import { LESSON } from "./states/lesson.mjs";
 import { TROUBLESHOOT, diagnose, monStat, openLogs, recorded, reportOf, submit } from "./states/troubleshoot.mjs";
 
 const withPage = harness();
@@ -154,12 +155,27 @@ test("Anonymise applies to the screen, the copy and the print", () =>
     page.assertNoComplaints();
   }));
 
-test("a case that was closed can be reopened", () =>
+test("a case that was closed can be reopened, as anonymous as it was", () =>
   withPage({}, async (page) => {
     const report = await openLogs(page);
+    await page.button("Anonymise").click();
     await page.button("New case").click();
     await report.waitFor({ state: "detached" });
     await page.button("Reopen the previous case").click();
-    await report.getByRole("heading", { level: 2, name: /5 elections in 65 s/ }).waitFor();
+    await report.getByRole("heading", { name: "Findings" }).waitFor();
+    assert.equal(await page.button("Anonymise").getAttribute("aria-pressed"), "true");
+    page.assertNoComplaints();
+  }));
+
+test("a report without a scenario is independent of the run that stays loaded", () =>
+  withPage({}, async (page) => {
+    await page.open(`${LESSON}&t=12000`);
+    const statuses = [..."abcdefg"].map((mon) => [mon, { skew: mon === "g" ? 0.9 : 0, health: "HEALTH_OK" }]);
+    await diagnose(page, JSON.stringify({ time_skew_status: Object.fromEntries(statuses) }));
+    await page.region.locator("[part=stage]").getByRole("heading").waitFor();
+    // The lesson has only five monitors.
+    await page.monitor("g").click();
+    await page.pressInBar("中文");
+    await page.page.getByRole("button", { name: "新建案例" }).waitFor();
     page.assertNoComplaints();
   }));

@@ -290,6 +290,10 @@ impl Reducible for Ui {
                 }
             }
         }
+        // A recording and the simulated run number their monitors differently.
+        if (ui.view == View::Troubleshoot) != (self.view == View::Troubleshoot) {
+            ui.selected = None;
+        }
         if ui == *self { self } else { Rc::new(ui) }
     }
 }
@@ -321,7 +325,7 @@ impl Ui {
     }
 
     fn escape(&mut self) {
-        if self.close_menu() || self.dialog.take().is_some() {
+        if std::mem::take(&mut self.blank) || self.close_menu() || self.dialog.take().is_some() {
             return;
         }
         if self.tool != Tool::Select {

@@ -53,7 +53,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
     let revision = page.run.revision();
     let names = use_memo((revision.loads, revision.sources, page.selected), |_| names(&page));
-    let is_locked = is_locked(&page.run);
+    // While a question is open, moving in time could reveal its answer.
+    let is_locked = page.run.question_open();
     html! {
         <div class={classes!("strip", is_locked.then_some("locked"))} ref={strip}>
             <ul class="names" aria-hidden="true">{ (*names).clone() }</ul>
@@ -72,11 +73,6 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             <div class="tip" hidden=true></div>
         </div>
     }
-}
-
-/// While a question is open, moving in time could reveal its answer.
-fn is_locked(run: &super::state::RunHandle) -> bool {
-    !run.is_recorded() && run.question_open()
 }
 
 fn names(page: &PageHandle) -> Html {

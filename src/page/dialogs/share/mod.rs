@@ -122,7 +122,7 @@ fn wishes(page: &PageHandle) -> PageOptions {
             show: page.parts.named.clone(),
             // The first one opens by itself.
             panel: panels::in_address(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
-            mon: page.selected.map(mon),
+            mon: page.selected.filter(|_| page.view == View::Run).map(mon),
             event: page.event.map(EventId::get),
             theme: page.theme,
             ..PageOptions::default()

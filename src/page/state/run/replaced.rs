@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use monscope_core::lesson::Lesson;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -20,18 +21,21 @@ pub(super) struct Replaced {
     pub(super) playing: bool,
     pub(super) waits_at_notes: bool,
     pub(super) src: Option<Rc<str>>,
+    /// See [`Lesson::bookmark`].
+    pub(super) lesson: String,
 }
 
 impl RunHandle {
     /// Puts another scenario on the stage, at its beginning; the run that was there can be had back.
     pub fn replace(&self, scenario: Scenario) {
-        self.keep_current();
+        self.0.keep(self.as_replaced());
         self.load(scenario);
     }
 
     /// Another run can be had back, as if it had been on the stage before.
     pub fn offer(&self, scenario: Scenario, moment: (Time, Option<u32>), playing: bool) {
-        self.0.keep(Replaced { scenario, moment, section: None, playing, src: None, waits_at_notes: false });
+        let lesson = String::new();
+        self.0.keep(Replaced { scenario, moment, section: None, playing, src: None, waits_at_notes: false, lesson });
     }
 
     /// Looks at the scenario of the run that [`Self::bring_back`] would bring back; `None`: there is none.
@@ -50,20 +54,21 @@ impl RunHandle {
     pub fn bring_back_latest(&self, matches: impl Fn(&Scenario) -> bool) -> bool {
         let index = self.0.replaced.borrow().iter().rposition(|run| matches(&run.scenario));
         let Some(run) = index.map(|index| self.0.replaced.borrow_mut().remove(index)) else { return false };
-        self.keep_current();
+        self.0.keep(self.as_replaced());
         self.resume(run);
         true
     }
 
-    fn keep_current(&self) {
-        self.0.keep(Replaced {
+    pub(super) fn as_replaced(&self) -> Replaced {
+        Replaced {
             scenario: self.look(Player::as_made),
             moment: self.bound_for(),
             section: self.section(),
             playing: self.playing(),
             src: self.src(),
             waits_at_notes: self.waits_at_notes(),
-        });
+            lesson: self.lesson(Lesson::bookmark),
+        }
     }
 
     fn resume(&self, last: Replaced) {
@@ -71,6 +76,7 @@ impl RunHandle {
         self.show_recording(None);
         self.set_waits_at_notes(last.waits_at_notes.then_some(Time::ZERO));
         self.load(last.scenario);
+        self.resume_lesson(&last.lesson);
         self.set_src(last.src);
         self.0.section.set(last.section);
         self.ask_from(at);

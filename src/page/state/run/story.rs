@@ -27,7 +27,7 @@ impl RunHandle {
 
     /// Whether a question waits for its answer. The page then hides everything that could give it away.
     pub fn question_open(&self) -> bool {
-        self.0.question_open()
+        !self.is_recorded() && self.0.question_open()
     }
 
     /// Whether any question is still unanswered.
@@ -92,16 +92,14 @@ impl RunHandle {
 
     pub fn command(&self, command: Command) {
         let playing = self.playing();
+        // Only a run with the user's actions in it is worth an undo. The command may end its task.
+        let before = (self.look(Player::by_hand) > 0).then(|| self.as_replaced());
         let Some(plan) = self.0.change_lesson(|lesson, player| lesson.handle(command, player, playing)) else { return };
         if plan.restart {
             let (scenario, src) = (self.look(|player| player.begun_anew(false)), self.src());
             self.0.story.restarting.set(true);
-            // Only a run with the user's actions in it is worth an undo.
-            if self.look(Player::by_hand) > 0 {
-                self.replace(scenario)
-            } else {
-                self.load(scenario)
-            }
+            before.into_iter().for_each(|run| self.0.keep(run));
+            self.load(scenario);
             self.set_src(src);
         }
         if let Some(at) = plan.seek {

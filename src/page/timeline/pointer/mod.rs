@@ -19,7 +19,7 @@ use web_sys::{Element, Event, HtmlCanvasElement, HtmlElement, KeyboardEvent, Poi
 use yew::prelude::*;
 
 use super::canvas::{Board, Mode, Parts};
-use super::is_locked;
+
 use super::marker::Marker;
 use super::pinch::Fingers;
 use crate::page::browser::{SizeWatch, listen, put_at};
@@ -183,7 +183,7 @@ impl Hands {
         board.set_mode(Mode {
             presents: self.ui.borrow().presents,
             tells_story: !self.run.is_recorded() && self.run.tells_story(),
-            is_locked: is_locked(&self.run),
+            is_locked: self.run.question_open(),
             is_dragged: matches!(self.grip.get(), Some(Grip::Travels(_))),
         });
         let shown = self.hover.get().map(|found| found.event).or(self.ui.borrow().event);
@@ -202,7 +202,7 @@ impl Hands {
     }
 
     fn on_event(&self, event: &Event) {
-        if is_locked(&self.run) {
+        if self.run.question_open() {
             return self.let_go();
         }
         if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
