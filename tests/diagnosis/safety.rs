@@ -90,3 +90,11 @@ fn an_anonymized_report_has_the_same_causes_and_no_names() {
         PRIVATE.iter().for_each(|word| assert!(!text.contains(word), "{}: {word} in {text}", file.0));
     }
 }
+
+#[test]
+fn monitors_of_an_unrelated_cluster_are_left_out_rather_than_recreated() {
+    let files = ["02-mail-quoted-and-wrapped", "28-two-monitors-two-answers"];
+    let mixed = report(&files.map(|name| load(&format!("../pasted/around/{name}.txt"))).concat());
+    assert_eq!((faults_in(&mixed), mixed.monitors.len()), (Vec::new(), 3));
+    assert!(mixed.notes.iter().any(|note| note.starts_with("The output of mon.h and mon.k was left out")));
+}

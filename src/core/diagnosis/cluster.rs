@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::monitor::{Monitor, is_cleared, latest};
 use super::quorum::{self, Claim, Inputs, QuorumState, Verdict};
 use crate::input::logs::Instant;
-use crate::input::observation::{Fact, Message, Monmap, Observation, unnamed_rank};
+use crate::input::observation::{Fact, Member, Message, Monmap, Observation, unnamed_rank};
 
 /// Damaged input can name any number of monitors.
 const MAX_MONITORS: usize = 64;
@@ -15,6 +15,8 @@ pub(super) struct Cluster<'a> {
     pub monmap: Option<&'a Monmap>,
     /// The members of the monmap first.
     pub monitors: Vec<Monitor<'a>>,
+    /// Monitors that answered for an unrelated cluster. They are not in `monitors`.
+    pub unrelated: Vec<String>,
     pub verdict: Verdict<'a>,
     pub logs_end: Option<Instant>,
 }
@@ -24,7 +26,10 @@ impl<'a> Cluster<'a> {
         let monmap = choose_monmap(all);
         let mut names: Vec<&str> = Vec::new();
         let members = monmap.iter().flat_map(|monmap| &monmap.members).map(|member| &member.name);
-        let others: BTreeSet<&String> = all.iter().flat_map(|observation| &observation.monitors).collect();
+        let (foreign, own): (Vec<_>, Vec<_>) = all.iter().partition(|it| is_unrelated(it, monmap));
+        let others: BTreeSet<&String> = own.iter().flat_map(|observation| &observation.monitors).collect();
+        let foreign: BTreeSet<&String> = foreign.iter().flat_map(|observation| &observation.monitors).collect();
+        let unrelated = foreign.difference(&others).take(MAX_MONITORS).map(|name| (*name).clone()).collect();
         for name in members.chain(others) {
             if !names.contains(&name.as_str()) && names.len() < MAX_MONITORS {
                 names.push(name);
@@ -42,7 +47,7 @@ impl<'a> Cluster<'a> {
                 _ => own_membership(monitor, all),
             };
         }
-        Self { all, monmap, monitors, verdict, logs_end }
+        Self { all, monmap, monitors, unrelated, verdict, logs_end }
     }
 
     /// The quorum that says who is in and who is out.
@@ -84,6 +89,19 @@ impl<'a> Cluster<'a> {
     pub fn is_recent(&self, observation: &Observation, within_us: i64) -> bool {
         observation.at().zip(self.logs_end).is_none_or(|(at, end)| end.since(at) <= within_us)
     }
+}
+
+/// Whether this is the `mon_status` of a monitor in another cluster, rather than of one created with the wrong fsid.
+/// The latter has only itself in its monmap, or shares names or addresses with ours.
+fn is_unrelated(observation: &Observation, ours: Option<&Monmap>) -> bool {
+    let (Fact::Answer(answer), Some(ours)) = (&observation.fact, ours) else { return false };
+    let theirs = &answer.monmap;
+    let is_shared = |member: &Member| {
+        ours.members.iter().any(|it| it.name == member.name || it.address.is_some() && it.address == member.address)
+    };
+    theirs.fsid.as_ref().zip(ours.fsid.as_ref()).is_some_and(|(theirs, ours)| theirs != ours)
+        && theirs.members.len() > 1
+        && !theirs.members.iter().any(|member| is_shared(member) || member.name.starts_with("noname-"))
 }
 
 /// What a monitor's own evidence says, when no quorum lists its members.

@@ -30,6 +30,11 @@ pub(crate) fn monitors(evidence: &Evidence) -> Vec<ObservedMonitor> {
     named.map(|monitor| observe(monitor, &cluster)).collect()
 }
 
+/// Whether the input also has answers from another cluster.
+pub(crate) fn has_unrelated(evidence: &Evidence) -> bool {
+    !Cluster::new(&evidence.observations).unrelated.is_empty()
+}
+
 fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> ObservedMonitor {
     let quorum = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.contains(monitor.name));
     let answer = monitor.answer().map(|(_, answer)| answer);

@@ -199,6 +199,8 @@ fn notes(cluster: &Cluster<'_>, is_quiet_journal: bool, options: &Options) -> Ve
     };
     if let Some(other) = cluster.all.iter().find(is_foreign) {
         notes.push(Phrase::NoteOtherCluster.with("mons", names(&other.monitors)));
+    } else if !cluster.unrelated.is_empty() {
+        notes.push(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated)));
     }
     let has_status = cluster.all.iter().any(Observation::is_status);
     if let Some(end) = cluster.logs_end {

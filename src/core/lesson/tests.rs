@@ -330,7 +330,10 @@ fn verdicts_explain_the_choice_or_each_distinct_mistake() {
     assert_eq!(verdict(Some(1), Lang::En), ["Correct: mon.b."]);
     assert_eq!(verdict(Some(0), Lang::En), ["You chose: mon.a. Correct answer: mon.b.", "It is down."]);
     assert_eq!(verdict(Some(0), Lang::Zh)[1], "它宕机了。");
-    assert_eq!(verdict(None, Lang::En), ["Answer: mon.b.", "mon.a: It is down.", "mon.c, none of them: Its rank is higher."]);
+    assert_eq!(
+        verdict(None, Lang::En),
+        ["Answer: mon.b.", "mon.a: It is down.", "mon.c, none of them: Its rank is higher."]
+    );
 }
 
 #[test]

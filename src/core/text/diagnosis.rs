@@ -80,6 +80,8 @@ phrases! {
     NoteStatusIsNewer = "The logs end at {time}. Status output has no timestamp, and is taken to be current.",
     NoteJournal = "With packages, the journal has only errors. Elections are in /var/log/ceph/ceph-mon.NAME.log.",
     NoteOtherCluster = "The input also shows a quorum of {mons} with another fsid. Diagnose each cluster separately.",
+    NoteUnrelated = "The output of {mons} was left out: its monmap has another fsid and other members. Diagnose each \
+        cluster separately.",
     InputTruncated = "the compressed file ends early, so only its beginning was read",
     InputDamaged = "the compressed file is damaged, so what was read from it may be wrong",
     InputScenario = "this is a scenario, not output from a Ceph cluster",

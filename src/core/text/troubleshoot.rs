@@ -90,7 +90,7 @@ phrases! {
     CaseLikeLogsResult = "It follows the timing of your logs. Use it to test fixes.",
     CaseSimulation = "Simulation of your cluster",
     CaseSimulationOf = "Simulation: {label}",
-    CaseSimulationNote = "This is a model of your cluster. It assumes whatever the evidence does not show.",
+    CaseSimulationNote = "This model assumes whatever it could not import, so it may lack a fault in the report.",
     CaseObserved = "Observed:",
     CaseBack = "Back to the report",
 }

@@ -153,6 +153,8 @@ impl Parts {
     /// `complete` has the predictions and notes, which are the same for every method.
     fn into_variant(self, run: &Run, complete: Option<&Report>, lang: Lang) -> Variant {
         let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
+        // The import would mix the two clusters.
+        let imported = imported.filter(|_| !diagnosis::observed::has_unrelated(&evidence));
         let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status(), is_anonymous };
         let mut options = Options::new(&evidence, lang);
         let snapshot = Recording::of_report(&diagnosis::diagnose(&evidence, &options), &evidence);
