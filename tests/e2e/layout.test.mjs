@@ -160,3 +160,27 @@ test("no time control leaves its column or is covered, beside an expanded panel"
     );
     assert.deepEqual(covered, []);
   }));
+
+const PHONE = { width: 360, height: 740 };
+
+test("on a phone, controls come into view when they unfold, and the hint covers no text", () =>
+  withPage({ viewport: PHONE, hasTouch: true }, async (page) => {
+    await page.open(STORY);
+    await (await page.tool("Kill")).click();
+    const [cancel, story] = [page.button("Cancel"), page.region.getByRole("region", { name: "Story" })];
+    const { y, height } = await cancel.boundingBox();
+    assert.ok(y + height <= (await story.boundingBox()).y);
+    await cancel.click();
+    await page.button("Time controls").click();
+    await assertInView(page, page.button("Play"));
+    await page.button(/^Stop when/).click();
+    await assertInView(page, page.button("from here"));
+  }));
+
+test("presenter mode on a phone gives the note the whole width", () =>
+  withPage({ viewport: PHONE, hasTouch: true }, async (page) => {
+    await page.open(`${STORY}&present=1`);
+    assert.equal((await page.region.getByRole("region", { name: "Story" }).boundingBox()).width, PHONE.width);
+    await assertInView(page, page.button("Exit presenter mode"));
+    await assertInView(page, page.button("Continue"));
+  }));

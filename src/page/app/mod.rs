@@ -14,7 +14,7 @@ use monscope_core::view::wording::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::browser::{SightWatch, icon, prefers_less_motion};
+use super::browser::{SightWatch, icon, into_sight, prefers_less_motion, use_element};
 use super::controls::bar::Bar;
 use super::controls::gallery::Gallery;
 use super::controls::presenter::PresenterHelp;
@@ -139,6 +139,9 @@ pub fn App(props: &AppProps) -> Html {
     transfer::use_paste(&page, &root, standalone);
     let (onfocusin, onfocusout) =
         focus::use_kept_focus(&root, (column, asks, page.presents, page.settings, page.blank));
+    use_reveal(&root, ".tools", page.all_tools);
+    use_reveal(&root, ".transport", page.time_controls);
+    use_reveal(&root, ".stops", page.stops);
     let first_load = *use_memo((), |()| loads);
     let last_run = opening.last_run.clone().filter(|_| loads == first_load && quiet);
 
@@ -260,6 +263,14 @@ fn start_button(page: &PageHandle) -> Html {
             { icon::PLAY.node() }{ page.lang.say(Phrase::PageStart) }
         </button>
     }
+}
+
+/// Scrolls to controls when they unfold. On a small screen they would open below its edge.
+#[hook]
+fn use_reveal(root: &NodeRef, selector: &'static str, is_open: bool) {
+    use_element(root, is_open, move |root: Element| {
+        root.query_selector(selector).ok().flatten().iter().filter(|_| is_open).for_each(into_sight);
+    });
 }
 
 /// Counts pictures; begins to play, and stops while nobody can see it.

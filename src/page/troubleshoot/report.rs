@@ -205,7 +205,9 @@ fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
     let print = |_| window().iter().for_each(|window| _ = window.print());
     html! {
         <div class="case-actions">
-            <button type="button" class="line" onclick={add}>{ lang.say(Phrase::CaseAddEvidence) }</button>
+            if page.case.open.as_ref().is_some_and(|open| open.evidence.is_users()) {
+                <button type="button" class="line" onclick={add}>{ lang.say(Phrase::CaseAddEvidence) }</button>
+            }
             <CopyButton text={report.markdown.clone()} label={Phrase::CaseCopyMarkdown} class="line" />
             <button type="button" class={if is_anonymous { "solid" } else { "line" }}
                 aria-pressed={is_anonymous.to_string()} title={lang.say(Phrase::CaseAnonymizeTip)}
