@@ -74,3 +74,11 @@ fn useless_files_are_refused_and_scenarios_pass_through() {
     assert!(matches!(outcome(&known, &load("faults/frozen/mon_status.a.txt.gz")), Outcome::Case(_)));
     assert!(matches!(outcome(&[], &pasted("MONITORS 3")), Outcome::Scenario { .. }));
 }
+
+#[test]
+fn evidence_from_two_clusters_gets_a_warning_and_no_simulation() {
+    let files = ["02-mail-quoted-and-wrapped", "28-two-monitors-two-answers"];
+    let mixed = case(&files.map(|name| load(&format!("../pasted/around/{name}.txt"))).concat());
+    assert!(mixed.named.warnings.iter().any(|warning| warning.contains("from another cluster")));
+    assert!(mixed.named.simulations.is_empty() && !mixed.anonymous.warnings.is_empty());
+}

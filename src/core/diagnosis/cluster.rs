@@ -92,7 +92,7 @@ impl<'a> Cluster<'a> {
 }
 
 /// Whether this is the `mon_status` of a monitor in another cluster, rather than of one created with the wrong fsid.
-/// The latter has only itself in its monmap, or shares names or addresses with ours.
+/// The latter's monmap has only itself, or members of ours, or the `noname-` placeholders made from `mon_host`.
 fn is_unrelated(observation: &Observation, ours: Option<&Monmap>) -> bool {
     let (Fact::Answer(answer), Some(ours)) = (&observation.fact, ours) else { return false };
     let theirs = &answer.monmap;

@@ -74,6 +74,7 @@ phrases! {
     CaseAnonymize = "Anonymise",
     CaseAnonymizeTip = "Replace names, addresses and fsids on screen, in copies and in print",
     CasePrint = "Print",
+    CaseMixed = "Some of the evidence is from another cluster and was not diagnosed. Start a new case for it.",
     CaseNew = "New case",
     CaseReopen = "Reopen the previous case",
 
@@ -90,7 +91,7 @@ phrases! {
     CaseLikeLogsResult = "It follows the timing of your logs. Use it to test fixes.",
     CaseSimulation = "Simulation of your cluster",
     CaseSimulationOf = "Simulation: {label}",
-    CaseSimulationNote = "This model assumes whatever it could not import, so it may lack a fault in the report.",
+    CaseSimulationNote = "This model is partly assumed, and may not include the reported fault.",
     CaseObserved = "Observed:",
     CaseBack = "Back to the report",
 }

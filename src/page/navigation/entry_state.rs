@@ -1,12 +1,10 @@
 //! What the page keeps in `history.state`. It survives a reload, but unlike the URL it is never shared.
 
 use monscope_core::lesson::Lesson;
-
 use wasm_bindgen::JsValue;
 use web_sys::{History, window};
 
 use super::is_top_level;
-
 use crate::page::state::RunHandle;
 
 #[derive(Clone, Default, PartialEq)]

@@ -11,7 +11,6 @@ use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::case::Symptom;
 use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
-
 use wasm_bindgen::JsValue;
 use web_sys::{History, window};
 use yew::prelude::*;

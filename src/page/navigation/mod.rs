@@ -12,7 +12,6 @@ use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::case::Symptom;
 use monscope_core::view::wording::{Lang, Phrase};
-
 use web_sys::window;
 
 use super::browser::prefers_less_motion;

@@ -56,7 +56,6 @@ pub enum Cause {
 pub struct Submission {
     pub cause: Cause,
     pub files: Vec<File>,
-
     /// Whether it was saved before a reload.
     pub is_restored: bool,
 }

@@ -94,7 +94,9 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
     let has_status = input.evidence.has_status();
     // A few log lines beside status output would show less than the status does.
     let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
-    let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario);
+    // An import would mix the two clusters.
+    let is_mixed = diagnosis::observed::has_unrelated(&input.evidence);
+    let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !is_mixed);
     let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
     let parts = Parts {
         evidence: input.evidence.clone(),
@@ -112,6 +114,7 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
         remark.value("file").is_some_and(|file| input.problems.iter().all(|(known, _)| *file != known.into()))
     };
     named.warnings.extend(run.remarks.iter().filter(is_new).map(|remark| remark.text(lang)));
+    named.warnings.extend(is_mixed.then(|| lang.owned(Phrase::CaseMixed)));
     anonymous.warnings.extend((!named.warnings.is_empty()).then(|| lang.owned(Phrase::CaseIncomplete)));
     let guides = guides(&report).map(|title| Guide { title: lang.owned(title), blocks: guide(title) });
     Case { method: report.install, named, anonymous, guides: guides.into() }
@@ -153,8 +156,6 @@ impl Parts {
     /// `complete` has the predictions and notes, which are the same for every method.
     fn into_variant(self, run: &Run, complete: Option<&Report>, lang: Lang) -> Variant {
         let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
-        // The import would mix the two clusters.
-        let imported = imported.filter(|_| !diagnosis::observed::has_unrelated(&evidence));
         let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status(), is_anonymous };
         let mut options = Options::new(&evidence, lang);
         let snapshot = Recording::of_report(&diagnosis::diagnose(&evidence, &options), &evidence);

@@ -6,7 +6,6 @@ use crate::diagnosis::{QuorumState, Report};
 use crate::input::Evidence;
 use crate::mon::State;
 use crate::mon::rank::MONITORS_MAX;
-
 use crate::view::Known;
 
 impl Recording {
