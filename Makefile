@@ -21,54 +21,54 @@ quick_page := $(patsubst %,./%.test.mjs,address cluster keyboard layout lesson n
 long_page = $(filter-out $(quick_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
 page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=spec
 
-help: ## print this
+help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1	\2/p' Makefile | expand -t 18
 
-run: ## install what is missing, build the page and open it in the browser
+run: ## install missing tools, build the page and open it in the browser
 	@.ci/setup run
 	$(env) cargo run --locked
 
-serve: ## install what is missing, then serve the page with live reload at http://127.0.0.1:8080/
+serve: ## install missing tools, then serve the page with live reload at http://127.0.0.1:8080/
 	@.ci/setup serve
 	@echo 'The page will be at http://127.0.0.1:8080/ once it is built; Ctrl-C ends it.'
 	@$(env) trunk serve
 
-test: setup lint doc test-core test-wasm build test-page ## install what is missing, then run the tests
+test: setup lint doc test-core test-wasm build test-page ## install missing tools, then run the linters and the fast tests
 	@echo 'All tests passed.'
 
 test-long: setup examples release try test-sphinx test-released test-page-long test-browsers bench-smoke
-test-long: ## what takes minutes: older documents, other browsers, all states of small clusters
+test-long: ## run the slow tests: released versions, other browsers, exhaustive checks
 	$(env) cargo test --locked --lib -- --ignored
 	$(env) cargo test --locked $(optimised_tests) --test core -- --ignored --skip find_a_branch
 
-setup: ## install what is missing for the tests
+setup: ## install the tools that the tests need
 	@.ci/setup test
 
 build: ## build the page into dist/
 	$(env) trunk build --release --locked
 
-dist: build tests/e2e/node_modules/.complete ## what other people's pages take
+dist: build tests/e2e/node_modules/.complete ## build the files for embedding monscope in other sites
 	.ci/dist
 
-release: dist ## all that is published, in one folder, with checksums
+release: dist ## build all release files into one folder, with checksums
 	.ci/release
 
-try: ## install the packages of `make release` in an empty folder, as their users would
+try: ## install and test the packages from `make release` in an empty folder
 	.ci/try
 
-test-sphinx: ## tests of the extension for Sphinx that `make examples` installed
+test-sphinx: ## test the Sphinx extension; needs `make examples`
 	$(env) PYTHONPATH=target/embed/python "$$SPHINX_PYTHON" -m unittest discover -s tests/sphinx
 
-examples: dist ## build the pages of examples/embed with the tools of their authors
+examples: dist ## build the example sites in examples/embed
 	.ci/examples
 
-examples-all: dist ## the same, also with Jupyter, Docusaurus, Starlight and Hugo, which take minutes
+examples-all: dist ## also build the slow examples: Jupyter, Docusaurus, Starlight and Hugo
 	.ci/examples all
 
 fmt: ## format the Rust code
 	$(env) cargo fmt --all
 
-lint: tests/e2e/node_modules/.complete ## formatting, lints and types, of Rust, JavaScript and Python
+lint: tests/e2e/node_modules/.complete ## check formatting, lints and types in Rust, JavaScript and Python
 	$(env) cargo fmt --all --check
 	$(env) cargo clippy --locked --all-targets -- -D warnings
 	$(env) cargo clippy --locked --all-targets --no-default-features -- -D warnings
@@ -80,41 +80,41 @@ lint: tests/e2e/node_modules/.complete ## formatting, lints and types, of Rust, 
 		--select E,F,W,I,N,B,C4,PTH,RET,RUF,SIM,UP $(python)
 	$(env) MYPYPATH=www/sphinx "$$SPHINX_PYTHON" -m mypy --strict --no-error-summary --cache-dir target/mypy $(python)
 
-doc: ## the documentation, without a warning
+doc: ## build the Rust API documentation; warnings are errors
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --package monscope-core --no-deps --lib $(wasm)
 
-test-core: ## native tests: the core, conformance, the repository's own order
+test-core: ## run the native tests: core, conformance and repository checks
 	$(env) cargo test --locked
 
-test-wasm: ## tests of the page's code in headless Chromium
+test-wasm: ## run the wasm tests in headless Chromium
 	$(env) cargo test --locked $(wasm) --test web
 
-test-released: tests/e2e/node_modules/.complete ## what was written against released versions; uses `make examples`
+test-released: tests/e2e/node_modules/.complete ## test compatibility with released versions; needs `make examples`
 	$(env) node tests/released/run/main.mjs tests/released/data/*
 	$(env) node tests/released/rust/run.mjs
 
-test-page: tests/e2e/node_modules/.complete ## whole-page tests in Chromium; needs `make build`
+test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in Chromium; needs `make build`
 	$(env) $(page_tests) $(quick_page)
 
-test-page-long: tests/e2e/node_modules/.complete ## its other tests; they use what `make examples` made
+test-page-long: tests/e2e/node_modules/.complete ## run the remaining end-to-end tests; needs `make examples`
 	$(env) $(page_tests) $(long_page)
 
-test-browsers: tests/e2e/node_modules/.complete ## the page in Chromium, Firefox and WebKit; needs `make build`
+test-browsers: tests/e2e/node_modules/.complete ## test the page in Chromium, Firefox and WebKit; needs `make build`
 	$(env) cd tests/e2e && node --test --test-reporter=spec browsers/*.test.mjs
 
-test-ceph: ## the diagnosis and the troubleshooting guides against real Ceph monitors; needs root or sudo
+test-ceph: ## test the diagnosis and the troubleshooting guides on real Ceph monitors; needs root or sudo
 	@.ci/setup ceph
 	$(env) cargo build --locked -p monscope --no-default-features
 	tests/ceph/run
 
-branches: ## every branch of the specification, and which tests take it
+branches: ## list each branch of the specification and the tests that cover it
 	$(env) cargo run --locked --quiet --example branches
 
-bench: setup ## how fast the core is, natively and in headless Chromium
+bench: setup ## benchmark the core, natively and in headless Chromium
 	$(env) cargo bench --locked $(native_benches)
 	$(env) WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile release $(wasm) --bench web
 
-bench-page: tests/e2e/node_modules/.complete ## what the built page costs: until it moves, and a frame
+bench-page: tests/e2e/node_modules/.complete ## measure the built page's download size, startup time and frame time
 	$(env) node benches/page.mjs $(if $(PEER),--peer "$(PEER)")
 
 bench-smoke: tests/e2e/node_modules/.complete ## run each benchmark once at a tiny size; needs `make dist`
@@ -122,7 +122,7 @@ bench-smoke: tests/e2e/node_modules/.complete ## run each benchmark once at a ti
 	$(env) BENCH_SMOKE=1 WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile dev $(wasm) --bench web
 	$(env) node benches/page.mjs --smoke
 
-shots: tests/e2e/node_modules/.complete ## screenshots of the built page into target/shots
+shots: tests/e2e/node_modules/.complete ## save screenshots of the built page to target/shots
 	$(env) node tests/e2e/shots.mjs target/shots
 
 # The stamp is written last: what an interrupted `npm ci` left is installed anew.
@@ -130,5 +130,5 @@ tests/e2e/node_modules/.complete: tests/e2e/package-lock.json
 	$(env) cd tests/e2e && npm ci --no-audit --no-fund
 	@touch $@
 
-clean: ## remove what was built here (tools stay in the cache)
+clean: ## remove build output (installed tools stay in the cache)
 	rm -rf target dist tests/e2e/node_modules www/sphinx/sphinx_monscope/dist
