@@ -33,7 +33,7 @@ serve: ## install missing tools, then serve the page with live reload at http://
 	@echo 'The page will be at http://127.0.0.1:8080/ once it is built; Ctrl-C ends it.'
 	@$(env) trunk serve
 
-test: setup lint doc test-core test-wasm build test-page ## install missing tools, then run the linters and the fast tests
+test: setup lint doc test-core test-wasm build test-page ## install missing tools, run linters and fast tests
 	@echo 'All tests passed.'
 
 test-long: setup examples release try test-sphinx test-released test-page-long test-browsers bench-smoke
