@@ -1,11 +1,13 @@
-//! The troubleshooting guides, which are the sections of `docs/clinic.md`.
+//! The troubleshooting guides, which are the sections of `docs/troubleshooting.md`.
 
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::case::Block;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-const GUIDES: &[(Lang, &str)] =
-    &[(Lang::En, include_str!("../../docs/clinic.md")), (Lang::Zh, include_str!("../../docs/clinic.zh.md"))];
+const GUIDES: &[(Lang, &str)] = &[
+    (Lang::En, include_str!("../../docs/troubleshooting.md")),
+    (Lang::Zh, include_str!("../../docs/troubleshooting.zh.md")),
+];
 
 /// The guide with this title, in English if it has no translation.
 pub fn text(title: Phrase, lang: Lang) -> Vec<Block> {

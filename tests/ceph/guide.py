@@ -1,10 +1,10 @@
-"""Extracts commands from the troubleshooting guides in docs/clinic.md."""
+"""Extracts commands from the troubleshooting guides in docs/troubleshooting.md."""
 
 import re
 import shutil
 from pathlib import Path
 
-GUIDES = Path(__file__).resolve().parents[2] / "docs" / "clinic.md"
+GUIDES = Path(__file__).resolve().parents[2] / "docs" / "troubleshooting.md"
 
 BLOCK_START = re.compile(r"\n\n+|\n(?=\d+\. |- )")
 MONITOR_NAME = re.compile(r"(mon\.|mon@|mon/ceph-|ok-to-stop |ok-to-rm |-i |--rm |remove |set-addrs )([a-d])\b")

@@ -1,4 +1,4 @@
-"""Follows the procedures of docs/clinic.md against real monitors, with the commands as printed."""
+"""Follows the procedures of docs/troubleshooting.md against real monitors, with the commands as printed."""
 
 from __future__ import annotations
 

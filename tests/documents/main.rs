@@ -3,7 +3,6 @@
 
 mod advice;
 mod claims;
-mod clinic;
 mod damaged;
 mod glossary;
 mod lessons;
@@ -16,3 +15,4 @@ mod printed;
 mod remarks;
 mod text;
 mod translations;
+mod troubleshooting;

@@ -15,8 +15,8 @@ pub const TARGET: &str = "wasm32-unknown-unknown";
 pub const INPUTS: [&str; 9] = [
     "Cargo.lock",
     "Cargo.toml",
-    "docs/clinic.md",
-    "docs/clinic.zh.md",
+    "docs/troubleshooting.md",
+    "docs/troubleshooting.zh.md",
     "index.html",
     "src/worker",
     "src/lib.rs",

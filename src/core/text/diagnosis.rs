@@ -98,7 +98,7 @@ phrases! {
     DiagnosisOneSite = "{mons} share the site {place}. If it fails, the quorum is lost.",
     DiagnosisOrder = "To restart all monitors, take one at a time, in this order: {mons}.",
 
-    // The titles of the guides in docs/clinic.md.
+    // The titles of the guides in docs/troubleshooting.md.
     ClinicTooFew = "Too few monitors are left",
     ClinicOutside = "One monitor stays outside",
     ClinicAgain = "Elections again and again",

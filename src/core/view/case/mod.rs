@@ -66,7 +66,7 @@ impl Variant {
     }
 }
 
-/// A section of `docs/clinic.md`.
+/// A section of `docs/troubleshooting.md`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Guide {
     pub title: String,

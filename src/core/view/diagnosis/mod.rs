@@ -36,7 +36,7 @@ pub struct Diagnosis {
     pub losses: Vec<Loss>,
     pub notes: Vec<String>,
     pub checks: Vec<Check>,
-    /// The titles of the guides in docs/clinic.md that apply.
+    /// The titles of the guides in docs/troubleshooting.md that apply.
     pub clinic: Vec<&'static str>,
     /// The findings as `monscope why` reports them, with confidence and evidence.
     pub findings: Vec<Finding>,

@@ -1,4 +1,4 @@
-//! The pages for the night, which the diagnosis opens by their titles.
+//! The troubleshooting guides, which the diagnosis opens by their titles.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -6,8 +6,8 @@ use std::fs;
 use monscope_core::text::{Lang, Phrase};
 
 #[test]
-fn the_diagnosis_finds_its_page_of_the_clinic() {
-    let path = [env!("CARGO_MANIFEST_DIR"), "/docs/clinic.md"].concat();
+fn guide_headings_match_their_phrases() {
+    let path = [env!("CARGO_MANIFEST_DIR"), "/docs/troubleshooting.md"].concat();
     let text = fs::read_to_string(path).expect("the manual has it");
     let titles: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("## ")).collect();
     let named = [
@@ -24,5 +24,8 @@ fn the_diagnosis_finds_its_page_of_the_clinic() {
 #[test]
 fn both_languages_give_the_same_code() {
     let code = |text: &'static str| text.split('`').skip(1).step_by(2).collect::<BTreeSet<_>>();
-    assert_eq!(code(include_str!("../../docs/clinic.md")), code(include_str!("../../docs/clinic.zh.md")));
+    assert_eq!(
+        code(include_str!("../../docs/troubleshooting.md")),
+        code(include_str!("../../docs/troubleshooting.zh.md"))
+    );
 }
