@@ -1,13 +1,13 @@
-//! The words that one has to know to follow an election. `docs/glossary.md` is printed from this table.
+//! The terms needed to follow an election. `docs/glossary.md` is generated from this table.
 
 use super::Lang;
 
-/// A word, and what it means.
+/// A term and its definition.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Term {
     id: &'static str,
     pub name: &'static str,
-    /// The forms in which it stands in sentences, in lower case.
+    /// Its spellings and inflections, in lower case.
     forms: &'static [&'static str],
     pub meaning: &'static str,
     /// The gallery scenario that shows it.
@@ -34,7 +34,7 @@ impl Term {
         format!("term.{}.meaning", self.id)
     }
 
-    /// The term that a word of a sentence stands for.
+    /// Looks up a term by any of its forms.
     #[must_use]
     pub fn of(word: &str) -> Option<&'static Self> {
         TERMS.iter().find(|term| term.forms.iter().any(|form| form.eq_ignore_ascii_case(word)))
@@ -55,50 +55,106 @@ macro_rules! terms {
 
 terms! {
     ack "Ack" ["ack", "acks", "acked", "vote", "votes", "voted"] "cold-start":
-        "A vote: one monitor supports another one's proposal. A candidate with the votes of a majority can win.",
+        "A vote. A monitor sends an ack to the candidate that it defers to. A candidate needs acks from a majority, \
+         including its own, to win.",
+    bootstrap "Bootstrap" ["bootstrap", "bootstraps", "bootstrapping"] "cold-start":
+        "The procedure with which a monitor starts over: it leaves the quorum and probes the other monitors. A \
+         monitor bootstraps when it starts, when the monmap changes, and after a timeout such as the lease timeout.",
     candidate "Candidate" ["candidate", "candidates"] "cold-start":
-        "A monitor that has proposed itself as leader and collects votes. It gives up when it hears from a monitor \
-         with a stronger claim.",
+        "A monitor that has proposed itself as leader and is collecting votes. It withdraws if a better candidate \
+         proposes, which by default means one with a lower rank.",
+    monitor "Ceph Monitor" ["ceph monitor"] "cold-start":
+        "A daemon (ceph-mon) that keeps the master copy of the cluster maps and authenticates clients. A cluster \
+         usually has three or five monitors so that it can tolerate failures.",
     clients "Clients" ["client", "clients", "blocked"] "no-majority":
         "Clients read and write data directly on the OSDs, so connected clients keep working while map updates are \
-         blocked. Without a quorum, new clients cannot connect and most ceph commands hang. Client I/O stalls once it \
-         needs a new map, as after an OSD failure, or a new cephx ticket.",
+         blocked. Without a quorum, new clients cannot connect and most ceph commands hang. A client's I/O stalls \
+         once it needs a new map (for example, after an OSD failure) or a new cephx ticket.",
+    skew "Clock skew" ["clock skew", "skew", "skewed"] "leader-dies":
+        "The difference between the clocks of two monitors. By default, Ceph raises MON_CLOCK_SKEW when it exceeds 50 \
+         ms. Steady skew does not cause elections, but a peon whose clock is far ahead of the leader's receives \
+         leases that have already expired and cannot serve reads.",
+    map "Cluster map" ["cluster map"] "no-majority":
+        "The state that the monitors maintain, including the monmap and the OSD map. Clients use it to locate their \
+         data. Updating any of these maps requires a quorum.",
+    commit "Commit" ["commit", "commits", "committed"] "commit-lost-leader":
+        "The step that makes a change final. The leader commits a change after every member of the quorum has \
+         accepted it. A committed change survives any later election.",
+    score "Connection score" ["connection score", "score", "scores"] "broken-link-connectivity":
+        "A number from 0 to 1 that shows how reliably one monitor has been able to reach another, measured with \
+         pings. The connectivity strategy prefers the candidate with the highest total score.",
+    defer "Defer" ["defer", "defers", "deferred"] "cold-start":
+        "To support another monitor in an election. A monitor that defers stops being a candidate, sends an ack to \
+         the other monitor, and waits for its victory message.",
+    election "Election" ["election", "elections"] "cold-start":
+        "The process by which the monitors choose a leader and form a quorum. Map updates are blocked until it \
+         finishes.",
+    storm "Election storm" ["election storm", "storm"] "broken-link":
+        "A series of elections in which each new quorum is soon disrupted. A typical cause is a monitor that can \
+         reach only some of the others.",
+    strategy "Election strategy" ["election strategy", "strategy", "strategies"] "disallowed-leader":
+        "The rule that decides which candidate is preferred. The default, classic, prefers the lowest rank, and \
+         disallow does the same but excludes the monitors that you list. The connectivity strategy prefers the best \
+         connection score.",
+    election_timeout "Election timeout" ["election timeout"] "leader-dies":
+        "How long a candidate waits for votes: 5 s by default. A candidate wins immediately if every monitor in the \
+         monmap acks it. Otherwise it waits for the timeout and wins if it has a majority.",
     epoch "Epoch" ["epoch", "epochs"] "cold-start":
-        "The number of an election round: an odd one while the monitors vote, an even one when they have a leader. It \
-         only grows, often by more than one, and messages from older epochs no longer count.",
+        "A counter that numbers the elections. It is odd while an election is in progress and even once a leader has \
+         been elected. It never decreases but can skip values, and votes from older epochs do not count.",
     leader "Leader" ["leader", "leaders"] "leader-dies":
-        "The monitor that the others in the quorum follow. Every change to the cluster's state goes through it.",
+        "The monitor that won the election and coordinates the quorum. Every map update goes through the leader.",
     lease "Lease" ["lease", "leases"] "leader-dies":
-        "The leader's permission for a peon to answer reads. It lasts 5 s and is renewed every 3 s. After 10 s without \
-         a new lease, the lease timeout fires and triggers an election.",
+        "Permission from the leader for a peon to serve reads. A lease lasts 5 s and is renewed every 3 s. After 10 s \
+         without a renewal, the lease timeout fires and triggers an election.",
+    lease_timeout "Lease timeout" ["lease timeout"] "leader-dies":
+        "The timer with which a peon detects that its leader is gone. It fires 10 s after the last lease arrived, \
+         about 5 s after that lease expired. The peon then bootstraps, which leads to an election if a majority is \
+         reachable.",
     majority "Majority" ["majority", "majorities"] "joining":
-        "More than half of all monitors that belong to the cluster, running or not: 3 of 5, but also 3 of 4.",
+        "More than half of the monitors in the monmap, whether or not they are running. For example, a majority is 2 \
+         of 3, 3 of 4, or 3 of 5.",
     monmap "Monmap" ["monmap", "monmaps"] "joining":
-        "The list of all monitors with their names and addresses. Each monitor has a copy, and only the quorum can \
-         change it.",
+        "The monitor map: the list of all monitors in the cluster, with their names, addresses and ranks. Each \
+         monitor has a copy. Changing it while the cluster is running requires a quorum.",
     nak "Nak" ["nak", "naks"] "too-old":
-        "A refusal: the sender of a proposal lacks a feature that the others require. It shuts down.",
+        "The message that rejects a candidate because it lacks a feature that the other monitors require. A monitor \
+         that receives a nak shuts down.",
+    partition "Network partition" ["network partition", "partition", "partitioned"] "minority-cut-off":
+        "A network failure that splits the monitors into groups that cannot reach each other. Only a group that \
+         contains a majority can form a quorum.",
+    osd "OSD" ["osd", "osds"] "no-majority":
+        "Object Storage Daemon: a daemon that stores the cluster's data, usually on one disk. Clients exchange data \
+         with the OSDs directly, not through the monitors.",
     paxos "Paxos" ["paxos"] "commit-lost-leader":
-        "How the quorum agrees on changes, one after the other. A change is committed once every monitor of the \
-         quorum has stored it.",
+        "The consensus algorithm that the monitors use to agree on changes, one at a time. The leader proposes a \
+         change and commits it once every member of the quorum has accepted and stored it.",
     peon "Peon" ["peon", "peons"] "peon-dies":
-        "A monitor in the quorum that follows the leader. It answers requests for the cluster maps, and forwards \
-         changes to the leader.",
+        "Any monitor in the quorum other than the leader. A peon serves reads of the cluster maps and forwards \
+         updates to the leader.",
     probe "Probe" ["probe", "probes", "probing"] "cold-start":
-        "A question to all other monitors: are you there, and is there a quorum? A monitor asks it when it starts, and \
-         whenever it has lost touch with its leader.",
+        "A message that asks the other monitors whether they are running and whether a quorum exists. A monitor sends \
+         probes when it starts and whenever it loses contact with its leader.",
+    propose "Propose" ["propose", "proposes"] "cold-start":
+        "In an election, the message with which a monitor asks the others to vote for it. In Paxos, the leader \
+         proposes a change by asking the peons to accept it.",
     quorum "Quorum" ["quorum", "quorums"] "no-majority":
-        "The monitors that work together under one leader. They must be more than half of the monmap. Without a \
-         quorum, map updates are blocked and new clients cannot connect.",
+        "The leader and its peons, which together must be a majority of the monitors in the monmap. Without a quorum, \
+         map updates are blocked and new clients cannot connect.",
     rank "Rank" ["rank", "ranks"] "leader-dies":
-        "A monitor's position in the monmap, counted from 0. With the classic strategy, the lowest rank that takes \
-         part wins the election. The other strategies can exclude a monitor or prefer a better connected one.",
+        "A monitor's position in the monmap, starting from 0. With the classic strategy, the participating monitor \
+         with the lowest rank wins the election. The other strategies can exclude a monitor or prefer one that is \
+         better connected.",
+    stretch "Stretch mode" ["stretch mode", "tiebreaker"] "two-sites":
+        "A mode for clusters that span two data centers. A tiebreaker monitor at a third site votes but never becomes \
+         the leader, so either data center can form a quorum if the other fails.",
     sync "Sync" ["sync", "synchronizing"] "sync":
-        "A monitor that is more than 10 versions behind (paxos_max_join_drift) catches up from another one before it \
-         joins an election. If the versions that it missed are no longer kept, it copies the whole store.",
+        "A monitor that is more than 10 versions behind (paxos_max_join_drift) must synchronize from another monitor \
+         before it can join an election. If the versions that it missed have been trimmed, it copies the entire \
+         store.",
     victory "Victory" ["victory", "victories"] "two-victories":
-        "The message with which a candidate tells the others that it has won. Those who receive it follow the new \
-         leader.",
+        "The message that a candidate sends to announce that it has won the election. The monitors that receive it \
+         become its peons.",
 }
 
 #[cfg(test)]
