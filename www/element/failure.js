@@ -5,7 +5,7 @@ import { tell, textOf, titleOf } from "./telling.js";
 const WORDS = {
   // `needs.js` says the same where this file can't be read.
   old: "This browser is too old: monscope needs Chrome 105, Firefox 110 or Safari 16.4.",
-  wasm: "monscope needs WebAssembly, which this browser doesn't have or has switched off.",
+  wasm: "monscope needs WebAssembly, which is unavailable or disabled in this browser.",
   start: "monscope could not start:",
 };
 

@@ -167,7 +167,7 @@ class MonScope extends Base {
     const root = this.shadowRoot;
     try {
       // All would be there, and lie one over the other.
-      if (!CSS.supports("container-type", "size")) throw new Error("no container queries");
+      if (!CSS.supports("container-type", "size")) throw new Error("container queries are not supported");
       const address = this.getAttribute("src");
       const poster = new Poster(this);
       const spares = !this.hasAttribute("from-address") && isSpared(this);

@@ -36,7 +36,7 @@ export default function init() {
   return ready;
 }
 
-const notYet = () => new MonscopeError("monscope isn't here yet: `await init()` first");
+const notYet = () => new MonscopeError("monscope is not initialized: call `await init()` first");
 
 /** Calls the wasm, which throws a plain object that says what was wrong. */
 export function attempt(call) {
@@ -75,7 +75,7 @@ export class Cluster {
   }
 
   #ask(call, argument = {}) {
-    if (!this.#run) throw new MonscopeError("this cluster is gone: it was freed, or its element was removed");
+    if (!this.#run) throw new MonscopeError("this cluster no longer exists: it was freed, or its element was removed");
     return attempt(() => this.#run.ask(call, argument));
   }
 

@@ -3,8 +3,8 @@
 // 2009.
 (function () {
   var OLD = "This browser is too old: monscope needs Chrome 105, Firefox 110 or Safari 16.4.";
-  var MISSING = "monscope could not start: its scripts could not be read.";
-  var FILE = "monscope could not start: its page has to come from a web server, not from a file.";
+  var MISSING = "monscope could not start: its scripts failed to load.";
+  var FILE = "monscope could not start: the page must be loaded from a web server, not from a file.";
   var SANDBOX = "monscope could not start: the sandbox of this frame lacks allow-same-origin.";
 
   /** @returns {string} */

@@ -14,9 +14,9 @@ phrases! {
     StoryRestart = "Back to the first step",
     // Questions.
     QuestionPickMonitor = "Click a monitor, here or in the cluster.",
-    QuestionNoPenalty = "A wrong guess costs nothing.",
+    QuestionNoPenalty = "There is no penalty for a wrong guess.",
     QuestionSkip = "Just show me",
-    QuestionHands = "Hands up for each answer!",
+    QuestionHands = "Ask for a show of hands on each answer.",
     QuestionReveal = "Reveal",
     QuestionHidden = "Hidden until you answer",
     QuestionAnswered = "You answered: {answer}. Now watch the run.",
@@ -48,7 +48,7 @@ phrases! {
     CourseFailed = "Could not load {error}",
     CourseScore = "{right} of {all} correct on the first try",
     CourseStored = "Your progress is stored only in this browser.",
-    CourseForget = "Forget my progress",
+    CourseForget = "Reset my progress",
     CourseTitle = "Lessons",
     // Errors in documents.
     DocLanguage = "a language, such as `zh`",
@@ -60,8 +60,8 @@ phrases! {
     DocDuplicateId = "another question already has the id `{id}`",
     DocQuestionKind = "a kind of question",
     DocActionLimit = "a number of actions",
-    DocRuleOfChoice = "`{name}` applies only to tasks, and this question is a choice",
-    DocTaskAnswers = "a task needs exactly one answer: its goal, marked as right",
+    DocRuleOfChoice = "`{name}` applies only to tasks, but this is a multiple-choice question",
+    DocTaskAnswers = "a task needs exactly one answer: its goal, marked as correct",
     DocTaskScript = "the goal of a task cannot have actions",
-    DocAnswerTooEarly = "the actions of an answer must be later than its question",
+    DocAnswerTooEarly = "the actions of an answer must be scheduled after its question",
 }

@@ -1,4 +1,4 @@
-//! What stands around a run that real monitors logged.
+//! Text for a run reconstructed from real monitor logs.
 
 use super::Phrase;
 
@@ -7,13 +7,13 @@ phrases! {
     RecordedRead = "Read: {files}. {lines} lines, {from} to {to} UTC. Nothing has left this browser.",
     RecordedReading = "Reading {name}: {done} of {all} MB",
     RecordedStop = "Stop",
-    RecordedOmitted = "{count} more findings are not shown. `monscope run --log` prints all of them.",
-    RecordedStopped = "Reading was stopped: what comes later is missing.",
-    RecordedNothing = "This log has no lines about monitors. With a package install, use \
-        /var/log/ceph/ceph-mon.NAME.log from the monitor's host.",
+    RecordedOmitted = "Findings not shown: {count}. Run `monscope run --log` to see all of them.",
+    RecordedStopped = "Reading was stopped, so later events are missing.",
+    RecordedNothing = "This log contains no monitor messages. If Ceph was installed from packages, use \
+        /var/log/ceph/ceph-mon.NAME.log on the monitor's host.",
     RecordedAdd = "Add logs",
     RecordedSimulate = "Simulate a run like this",
-    RecordedSimulated = "This run is simulated. It has the rhythm of your logs: try cures on it.",
+    RecordedSimulated = "This simulated run follows the timing of your logs. Use it to test fixes.",
     RecordedFindings = "Findings",
     RecordedCheck = "Check next",
     RecordedLine = "1 line",
@@ -21,7 +21,7 @@ phrases! {
     RecordedAll = "All monitors",
     RecordedFit = "Show all",
     RecordedTime = "Time in the logs",
-    RecordedMarks = "How it is known",
+    RecordedMarks = "Source of information",
     RecordedInLog = "observed",
     RecordedConcluded = "inferred",
     RecordedUnknown = "unknown",
@@ -34,14 +34,14 @@ phrases! {
     RecordedOut = "out of quorum",
     RecordedOutShort = "out",
     RecordedInState = "{state}: {mons}",
-    RecordedReach = "Outlined: {mons} can reach each other.",
+    RecordedReach = "The outlined monitors ({mons}) can reach each other.",
     RecordedKnownAs = "{what} ({known})",
     RecordedDate = "recorded on {date}, UTC",
     RecordedChip = "recorded",
     RecordedPosition = "{clock}. {verdict}",
     RecordedEvents = "Events in the logs",
     RecordedNoEvents = "The logs show no elections or faults here.",
-    RecordedOnly = "Only events of mon.{mon}",
+    RecordedOnly = "Show only events of mon.{mon}",
     RecordedCause = "Cause: {what}",
     RecordedSection = "looping {from} to {to}",
     RecordedControls = "Time controls",
@@ -50,20 +50,20 @@ phrases! {
     // What happened, in the order of time.
     RecordedNobody = "no other monitor",
     RecordedCalled = "{mons} called an election: {reason}.",
-    RecordedWon = "{mons} won with {quorum}.",
-    RecordedWonIn = "{mons} won epoch {epoch} with {quorum}.",
+    RecordedWon = "{mons} won and formed a quorum with {quorum}.",
+    RecordedWonIn = "{mons} won epoch {epoch} and formed a quorum with {quorum}.",
     RecordedNotWon = "This election had no winner.",
 
-    // Why somebody called an election.
-    ReasonRestart = "a monitor had started",
-    ReasonLease = "the lease timeout had fired, because the leader was down, hung or unreachable",
-    ReasonPeonLost = "a peon hadn't answered for 10 s",
-    ReasonSlowStore = "the lease timeout had fired on all peons during a slow write",
-    ReasonAccept = "a peon hadn't accepted a write in time",
-    ReasonCollect = "the new leader hadn't got the state of all peons in time",
-    ReasonOutsider = "a monitor outside the quorum wanted to join it",
-    ReasonExit = "a monitor had received `quorum exit`",
-    ReasonEnter = "a monitor had received `quorum enter`",
-    ReasonMonmap = "the monmap had changed",
-    ReasonUnknown = "the log doesn't say why",
+    // Why a monitor called an election.
+    ReasonRestart = "a monitor had just started",
+    ReasonLease = "the lease timeout fired (the leader was down, hung or unreachable)",
+    ReasonPeonLost = "a peon had not replied for 10 s",
+    ReasonSlowStore = "the lease timeout fired on all peons during a slow write",
+    ReasonAccept = "a peon did not accept a Paxos proposal in time",
+    ReasonCollect = "the new leader did not receive every peon's state in time",
+    ReasonOutsider = "a monitor that was out of quorum tried to join",
+    ReasonExit = "a monitor received `quorum exit`",
+    ReasonEnter = "a monitor received `quorum enter`",
+    ReasonMonmap = "the monmap changed",
+    ReasonUnknown = "the log does not show why",
 }
