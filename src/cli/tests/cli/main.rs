@@ -1,6 +1,7 @@
 //! Runs the CLI as a process, with a tiny site in place of the page.
 
 mod commands;
+mod election;
 mod embed;
 mod page;
 mod picture;

@@ -1,0 +1,82 @@
+//! The scenarios and figures of `docs/election.md`. `make figures` redraws the figures.
+
+use std::path::Path;
+use std::{env, fs, io};
+
+use crate::{capture, monscope};
+
+const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
+const SIZE: &str = "600x400";
+/// Each language, with the suffix of its files.
+const LANGUAGES: [(&str, &str); 2] = [("en", ""), ("zh", ".zh")];
+
+fn read(path: &str) -> String {
+    fs::read_to_string(Path::new(DOCS).join(path)).unwrap_or_else(|error| panic!("docs/{path}: {error}"))
+}
+
+/// The output of a command that must succeed without a warning.
+fn run_in_docs(args: &str) -> String {
+    let output = capture(monscope(args).current_dir(DOCS));
+    assert_eq!((output.status, output.stderr.as_str()), (0, ""), "{args}");
+    output.stdout
+}
+
+/// The text of each section of a page, and the path of its figure's scenario without the extension.
+fn sections(suffix: &str) -> Vec<(String, String)> {
+    let page = read(&format!("election{suffix}.md"));
+    let section = |text: &str| {
+        let (_, link) = text.split_once(".svg)](").expect("each section has a figure");
+        let name = link.trim_end().strip_suffix(".txt)").expect("the figure ends the section");
+        assert!(text.contains(&format!("]({name}{suffix}.svg)")), "{name}: the image is of another scenario");
+        (text.to_owned(), name.to_owned())
+    };
+    page.split("\n## ").skip(1).map(section).collect()
+}
+
+/// The time of a scenario's only note, and the branch that the note names before its colon.
+fn note(scenario: &str) -> (&str, &str) {
+    let notes: Vec<_> = scenario.lines().filter_map(|line| line.strip_prefix("note ")).collect();
+    assert_eq!(notes.len(), 1, "{scenario}");
+    let (time, text) = notes[0].split_once(" \"").expect("a time and a text");
+    (time, text.split_once(':').expect("the note begins with a branch").0)
+}
+
+#[test]
+fn both_languages_show_every_scenario_in_the_same_order() -> io::Result<()> {
+    let [english, chinese] =
+        LANGUAGES.map(|(_, suffix)| sections(suffix).into_iter().map(|(_, name)| name).collect::<Vec<_>>());
+    assert_eq!(english, chinese);
+    // A scenario and one image for each language.
+    assert_eq!(fs::read_dir(Path::new(DOCS).join("election"))?.count(), english.len() * (1 + LANGUAGES.len()));
+    Ok(())
+}
+
+#[test]
+fn each_scenario_stops_just_after_a_branch_of_its_section() {
+    for (text, name) in LANGUAGES.into_iter().flat_map(|(_, suffix)| sections(suffix)) {
+        let scenario = read(&format!("{name}.txt"));
+        let (time, branch) = note(&scenario);
+        assert!(text.contains(&format!("`{branch}`")), "{name}: the section does not mention {branch}");
+        for expectation in [format!("expect by {time} branch {branch} "), format!(" never branch {branch} ")] {
+            assert!(scenario.contains(&expectation), "{name}: missing `{expectation}`");
+        }
+        run_in_docs(&format!("run {name}.txt --format text"));
+    }
+}
+
+#[test]
+fn the_figures_are_up_to_date() -> io::Result<()> {
+    for (lang, suffix) in LANGUAGES {
+        for (_, name) in sections(suffix) {
+            let scenario = read(&format!("{name}.txt"));
+            let (time, _) = note(&scenario);
+            let svg = run_in_docs(&format!("picture {name}.txt --at {time} --size {SIZE} --notes --lang {lang}"));
+            let image = format!("{name}{suffix}.svg");
+            if env::var_os("UPDATE").is_some() {
+                fs::write(Path::new(DOCS).join(&image), &svg)?;
+            }
+            assert!(read(&image) == svg, "docs/{image} is out of date: run `make figures`");
+        }
+    }
+    Ok(())
+}
