@@ -17,7 +17,7 @@ const STYLES: Styles = Styles::styled().header(output::GOOD).usage(output::GOOD)
 const ABOUT: &str = "\
 See how a cluster of Ceph monitors elects its leader.
 
-Without a command, monscope opens the page in your browser. To diagnose a cluster, run this on the host of mon.X:
+Without a command, monscope opens its web UI in your browser. To diagnose a cluster, run this on the host of mon.X:
 
   timeout 10 ceph daemon mon.X mon_status | monscope why";
 
@@ -26,7 +26,7 @@ Examples:
   monscope leader-dies                       Open a built-in scenario
   monscope mon.a.log mon.b.log.gz            Open monitor logs
   monscope run leader-dies --format text     Simulate a scenario in the terminal
-  monscope picture leader-dies -o out.svg    Draw it
+  monscope picture leader-dies -o out.svg    Save a scenario as an SVG image
 
 See `monscope help COMMAND` for the options of a command.";
 
@@ -46,7 +46,7 @@ pub(crate) struct Cli {
 
 #[derive(clap::Args)]
 pub(crate) struct Global {
-    /// Language of results, pictures and the page: en or zh
+    /// Language of the output, images and web UI: en or zh
     #[arg(long, global = true, value_parser = values::parse_lang, display_order = 100)]
     pub lang: Option<Lang>,
 }
@@ -67,7 +67,7 @@ pub(crate) enum Command {
   monscope embed docs/static
   monscope embed --sphinx docs/_ext")]
     Embed {
-        /// Where to create the folder monscope-VERSION, which is also an npm package
+        /// The folder in which to create monscope-VERSION/, which is also an npm package
         #[arg(value_hint = ValueHint::DirPath)]
         folder: PathBuf,
         /// Create the Sphinx extension sphinx_monscope instead
@@ -153,7 +153,7 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
     // `why` has an `--until` too, but takes no scenario.
     let owners = command.get_subcommands().filter(|it| it.get_arguments().any(is_option));
     match owners.min_by_key(|it| it.get_name() == "why") {
-        Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the page"))
+        Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the web UI"))
             .help(format!("it is an option of `monscope {}`", owner.get_name()))),
         None => Ok(()),
     }
@@ -168,5 +168,5 @@ pub(crate) fn require_known(name: &Path) -> Result<()> {
     let commands = command.get_subcommands().filter(|it| !it.is_hide_set()).map(clap::Command::get_name);
     Err(Error::new(format!("no command, file or built-in scenario named `{}`", name.display()))
         .suggest(name, commands.chain(["help"]).chain(input::built_in_names()))
-        .help("`monscope --help` lists the commands, and `monscope list` the scenarios"))
+        .help("`monscope --help` lists the commands, and `monscope list` lists the scenarios"))
 }

@@ -134,7 +134,7 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
         if entry.is_file() {
             files.push(entry);
         } else if has_several_clusters && is_cluster_folder(&entry) {
-            output::warn(format!("skipping `{}`: name the folder of one cluster", entry.display()));
+            output::warn(format!("skipping `{}`: specify the folder of a single cluster", entry.display()));
         } else if entry.is_dir() && !entry.is_symlink() {
             collect_files(&entry, files)?;
         } else {

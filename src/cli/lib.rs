@@ -50,7 +50,7 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
         return site::open::execute(&cli.open, site, cli.global.lang);
     };
     if cli.open != site::open::Args::default() {
-        return Err(Error::new("`--port`, `--no-browser` and inputs for the page cannot be combined with a command"));
+        return Err(Error::new("`--port`, `--no-browser` and web UI inputs cannot be combined with a command"));
     }
     let is_translated = matches!(subcommand, Command::Why(_) | Command::Run(_) | Command::Picture(_) | Command::List);
     if cli.global.lang.is_some() && !is_translated {

@@ -27,13 +27,13 @@ pub(crate) struct Args {
     /// Size in pixels; --whole adds to the height [default: 864x564 for an image]
     #[arg(long, value_name = "WxH", value_parser = parse_size)]
     pub(super) size: Option<(u16, u16)>,
-    /// Width in pixels, with a height to match [default: 680 for an animation]
+    /// Width in pixels; the height is scaled to match [default: 680 for an animation]
     #[arg(long, value_name = "N", value_parser = value_parser!(u16).range(160..=4096))]
     pub(super) width: Option<u16>,
-    /// Colours [default: auto for an animation, otherwise light]
+    /// Color theme [default: auto for an animation, otherwise light]
     #[arg(long, value_enum, overrides_with = "dark")]
     pub(super) theme: Option<Theme>,
-    /// The same as --theme dark
+    /// Same as --theme dark
     #[arg(long)]
     pub(super) dark: bool,
     /// Show the scenario's notes below the cluster
@@ -115,7 +115,7 @@ impl Args {
             Sample => "on a layout sample",
             Whole => "with `--whole`",
             Timeline => "with `--strip`",
-            Cluster => "on a still image",
+            Cluster => "on a static image",
         };
         // Each option, whether it was given, and whether it applies.
         let options = [

@@ -128,7 +128,7 @@ impl<'a> Renderer<'a> {
             if keyframes > MAX_KEYFRAMES {
                 let (limit, last) = (MAX_KEYFRAMES / 1_000_000, next.0.saturating_sub(1) / 1_000);
                 return Err(Error::new(format!("the animation exceeds the limit of {limit} million keyframes"))
-                    .help(format!("end it by `--to {}s`, or start it later with `--from`", last as f64 / 1e3)));
+                    .help(format!("use `--to {}s` or earlier, or a later `--from`", last as f64 / 1e3)));
             }
         }
         self.warnings.extend(limit_warning(&player, self.lang));

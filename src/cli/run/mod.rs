@@ -25,7 +25,7 @@ Examples:
   monscope run scenario.txt --until 2m | grep victory
   monscope run --log mon.a.log mon.b.log.gz --zone +02:00
 
-Exit status: 0 on success, 1 if an expectation that was due was not met, 2 on an error.";
+Exit status: 0 on success, 1 if an expectation failed, 2 on an error.";
 
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP)]
@@ -33,10 +33,10 @@ pub(crate) struct Args {
     /// A built-in scenario, a file, or - for standard input; with --log, any number of files and folders
     #[arg(value_name = "INPUT", required = true)]
     inputs: Vec<PathBuf>,
-    /// Stop at this simulated time, such as 45s or 2m [default: 30s after the last scripted time]
+    /// Stop at this simulated time, such as 45s or 2m [default: 30s after the last time in the scenario]
     #[arg(long, value_name = "TIME", value_parser = values::parse_time, overrides_with = "until_ms")]
     until: Option<Time>,
-    /// The same as --until, in milliseconds
+    /// Same as --until, in milliseconds
     #[arg(long, value_name = "N", value_parser = values::parse_millis)]
     until_ms: Option<Time>,
     /// Print JSON lines or a readable summary
@@ -45,7 +45,7 @@ pub(crate) struct Args {
     /// Read monitor logs, plain or gzipped, instead of a scenario
     #[arg(long, conflicts_with_all = ["until", "until_ms"])]
     log: bool,
-    /// Time zone of log timestamps that have none, such as +02:00 [default: UTC]
+    /// Time zone to assume for log timestamps without one, such as +02:00 [default: UTC]
     #[arg(long, value_parser = values::parse_zone, allow_hyphen_values = true)]
     zone: Option<i64>,
 }

@@ -36,14 +36,14 @@ pub(super) fn write_site(folder: &Path, site: Site) -> Result<()> {
     if !site.optimized
         && let Err(error) = optimize(folder, files)
     {
-        output::warn(format!("the page works, but is larger than necessary: cannot run `wasm-opt`: {error}"));
+        output::warn(format!("cannot run `wasm-opt`, so the files work but are larger than necessary: {error}"));
         output::help("install it with `npm install --global binaryen`, then run this command again");
     }
     Ok(())
 }
 
 pub(super) fn note_web_server() {
-    output::note("your pages need a web server: opened from disk, they show only a picture of the cluster");
+    output::note("your pages need a web server; if opened from disk, they show only an image of the cluster");
     output::help("to preview them, run `python3 -m http.server --bind 127.0.0.1` in their folder");
 }
 

@@ -54,11 +54,11 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     let listener = listen(args.port)?;
     let failed = |error| Error::new(format!("cannot start the server: {error}"));
     let url = format!("http://{}/{query}{fragment}", listener.local_addr().map_err(failed)?);
-    output::print_line(format!("monscope is at {url} until you press Ctrl-C."))?;
+    output::print_line(format!("Serving monscope at {url} (press Ctrl-C to stop)"))?;
     if !args.no_browser
         && let Err(error) = open::that_detached(&url)
     {
-        output::warn(format!("cannot start a browser: {error}"));
+        output::warn(format!("cannot open a browser: {error}"));
         output::help("open the URL above in your browser");
     }
     let Err(error) = server::serve(listener, Routes { site, token, files });
@@ -91,7 +91,7 @@ fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
         let label = input::label(&first.path);
         input::parse(&contents(first)?, &label, lang)?;
         if files.len() > 1 {
-            output::warn(format!("opening only `{label}`: the page combines only status output and logs"));
+            output::warn(format!("opening only `{label}`: multiple inputs must be status output or logs"));
         }
     }
     Ok(files)

@@ -51,10 +51,10 @@ class Monscope(SphinxDirective):
 
     def cluster(self) -> monscope:
         if bool(self.arguments) == bool(self.content):
-            raise ValueError("expected the name of a built-in scenario, or a scenario as the directive's text")
+            raise ValueError("expected either the name of a built-in scenario or a scenario as the directive's content")
         attributes = {}
         for name, value in self.options.items():
-            one_of("an option of monscope", name, (*ATTRIBUTES, *COMMON))
+            one_of("an option of this directive", name, (*ATTRIBUTES, *COMMON))
             if name in ATTRIBUTES:
                 try:
                     attributes[name] = ATTRIBUTES[name](value)
@@ -121,5 +121,5 @@ def instead(text: str, picture: str | None, link: str) -> list[nodes.Node]:
     if text:
         made.append(nodes.literal_block(text, text, language="text"))
     if link:
-        made.append(nodes.paragraph("", "", nodes.reference("", f"Watch it run: {title}", refuri=link)))
+        made.append(nodes.paragraph("", "", nodes.reference("", f"Open the simulation: {title}", refuri=link)))
     return made

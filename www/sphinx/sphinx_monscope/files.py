@@ -26,7 +26,7 @@ BUNDLED = Path(__file__).parent / "dist"
 SETTING = "monscope_located_folder"
 
 MISSING = (
-    "sphinx_monscope needs the `monscope` program, which is not on PATH. Install it with "
+    "sphinx_monscope needs the `monscope` CLI, which is not on PATH. Install it with "
     "`cargo install --git <URL of monscope's repository> monscope`, or set monscope_url in conf.py to the URL of a "
     "published monscope folder."
 )
@@ -66,7 +66,7 @@ def locate(app: Sphinx, config: Config) -> None:
     except ConfigError as error:
         if not config.monscope_url:
             raise
-        logger.info("monscope: built-in scenarios will have no pictures: %s", error)
+        logger.info("monscope: built-in scenarios will have no preview images: %s", error)
         return
     config[SETTING] = str(found)
     # By default the doctrees are inside the output folder, all of which goes into an EPUB.
@@ -84,7 +84,7 @@ def extract(cache: Path) -> Path:
     target = cache / sha256(Path(program).read_bytes()).hexdigest()[:16]
     if target.exists():
         return target
-    logger.info("monscope: writing the page's files with %s", program)
+    logger.info("monscope: writing the web assets with %s", program)
     shutil.rmtree(cache, ignore_errors=True)
     try:
         subprocess.run([program, "embed", str(cache)], stdin=subprocess.DEVNULL, capture_output=True, check=True)
@@ -94,7 +94,7 @@ def extract(cache: Path) -> Path:
         raise ConfigError(f"cannot run `{program}`: {error}") from error
     manifest = next(cache.glob("monscope-*/package.json"), None)
     if not manifest:
-        raise ConfigError(f"`{program} embed` did not write the page's files; install monscope again")
+        raise ConfigError(f"`{program} embed` did not write the web assets; reinstall monscope")
     # Renamed last, so that an interrupted run is not mistaken for a complete one.
     return manifest.parent.rename(target)
 

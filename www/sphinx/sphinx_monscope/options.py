@@ -8,6 +8,7 @@ from difflib import get_close_matches
 
 PARTS = ("stage", "transport", "timeline", "why", "inspect", "log")
 THEMES = ("auto", "light", "dark")
+SPEED_RANGE = "a number from 0.01 to 100, with at most three decimal places"
 TEN_DAYS_MS = 10 * 24 * 3600 * 1000
 
 
@@ -16,7 +17,7 @@ def one_of(kind: str, value: str, known: tuple[str, ...]) -> str:
     if value in known:
         return value
     near = get_close_matches(value, known, 1)
-    hint = f"did you mean `{near[0]}`?" if near else f"here may stand: {', '.join(known)}"
+    hint = f"did you mean `{near[0]}`?" if near else f"expected one of: {', '.join(known)}"
     raise ValueError(f"`{value}` is not {kind}; {hint}")
 
 
@@ -39,7 +40,7 @@ def _seed(value: str) -> str:
 def _flag(value: str) -> str:
     if value in ("", "1", "true", "0", "false"):
         return value
-    raise ValueError(f"expected nothing, `true` or `false`, found `{value}`")
+    raise ValueError(f"expected no value, `true` or `false`, found `{value}`")
 
 
 def _parts(value: str) -> str:
@@ -48,13 +49,13 @@ def _parts(value: str) -> str:
 
 ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "seed": _seed,
-    "t": lambda value: _number(value, "0", str(TEN_DAYS_MS), "milliseconds, up to 10 days"),
+    "t": lambda value: _number(value, "0", str(TEN_DAYS_MS), "a time in milliseconds, up to 10 days"),
     "autoplay": _flag,
-    "speed": lambda value: _number(value, "0.01", "100", "a number from 0.01 to 100, with at most three decimals"),
+    "speed": lambda value: _number(value, "0.01", "100", SPEED_RANGE),
     "show": _parts,
     "theme": lambda value: one_of("a theme", value, THEMES),
     "lang": lambda value: one_of("a language", value, ("en", "zh")),
     "embed": _flag,
-    "notes": lambda value: one_of("a way to show notes", value, ("wait", "run")),
+    "notes": lambda value: one_of("a display mode for notes", value, ("wait", "run")),
     "present": _flag,
 }

@@ -30,7 +30,7 @@ def fail(_app: Sphinx, env: BuildEnvironment) -> None:
     """Before anything is written or kept, so that the next build reads these documents again."""
     bad = len(env.__dict__.pop("monscope_problems", ()))
     if bad:
-        raise DirectiveError(f"{bad} {'directive' if bad == 1 else 'directives'} can't be used: see the errors above")
+        raise DirectiveError(f"{bad} invalid {'directive' if bad == 1 else 'directives'}: see the errors above")
 
 
 def setup(app: Sphinx) -> None:
