@@ -10,12 +10,13 @@ from shell import Shell, run
 TIMED_OUT = 124
 NO_SOCKET = 22  # `ceph daemon` exits with EINVAL when it cannot connect.
 
-TOO_FEW = Guide("Too few monitors are left")
-OUTSIDE = Guide("One monitor stays outside")
-ELECTIONS = Guide("Elections again and again")
-FLAPPING = Guide("In and out every few seconds")
-LOST = Guide("Most monitors are lost for good")
-MAINTENANCE = Guide("Restart, upgrade or remove a monitor")
+TOO_FEW = Guide("No quorum")
+OUTSIDE = Guide("A monitor is out of quorum")
+ELECTIONS = Guide("Repeated elections")
+FLAPPING = Guide("A monitor is flapping")
+CLOCK_SKEW = Guide("Clock skew")
+LOST = Guide("Most monitors are permanently lost")
+MAINTENANCE = Guide("Restart, upgrade, add or remove a monitor")
 RESTART, ADD, REMOVE = 1, 2, 3
 
 
@@ -137,7 +138,7 @@ class UnstableQuorum(GuideTest):
         for step in (2, 3, 4, 5):
             self.follow(FLAPPING.step(step))
         self.assert_quorum("abc")
-        self.assertIn("time_skew_status", self.follow(FLAPPING.block("steady clock skew")))
+        self.assertIn("time_skew_status", self.follow(CLOCK_SKEW.block("time-sync-status")))
 
 
 class MostMonitorsLost(GuideTest):

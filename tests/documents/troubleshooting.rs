@@ -15,6 +15,7 @@ fn guide_headings_match_their_phrases() {
         Phrase::ClinicOutside,
         Phrase::ClinicAgain,
         Phrase::ClinicComesAndGoes,
+        Phrase::ClinicClockSkew,
         Phrase::ClinicLost,
         Phrase::ClinicRestart,
     ];

@@ -1,56 +1,58 @@
-//! What is said of Ceph's own output: of what it printed, when that is read, and of what it would print.
+//! Messages about imported Ceph output, and labels for simulated Ceph output.
 
 use super::Phrase;
 
 phrases! {
-    // What Ceph printed.
+    // Import errors.
     PrintedInstead = "paste the output of `ceph daemon mon.X mon_status` or `ceph quorum_status -f json` instead",
-    PrintedNoMons = "{what} doesn't list the monitors; {instead}",
-    PrintedMonStat = "`ceph mon stat -f json` lists neither addresses nor the monitors outside the quorum; {instead}",
-    PrintedNeither = "this is neither a scenario (an object with \"monscope\": 1) nor Ceph's output about monitors; \
+    PrintedNoMons = "{what} does not list the monitors; {instead}",
+    PrintedMonStat = "`ceph mon stat -f json` does not list addresses or the monitors that are out of quorum; \
         {instead}",
-    PrintedStatusJson = "`ceph status -f json` of this release",
-    PrintedStatus = "`ceph status` of this release",
-    PrintedOsds = "Ceph's output about OSDs",
-    PrintedCount = "this map has {count} monitors; from 1 to {most} can run here",
-    PrintedEpoch = "epoch {epoch} is higher than any that can run here",
+    PrintedNeither = "the input is not a scenario (an object with \"monscope\": 1), and not Ceph output that describes \
+        monitors; {instead}",
+    PrintedStatusJson = "in this release, `ceph status -f json`",
+    PrintedStatus = "in this release, `ceph status`",
+    PrintedOsds = "Ceph output about OSDs",
+    PrintedCount = "this monmap has {count} monitors, but the simulator supports 1 to {most}",
+    PrintedEpoch = "epoch {epoch} is too large for the simulator",
     PrintedStrategy = "an election strategy",
-    PrintedNoStrategy = "there is no election strategy with the number {number}",
+    PrintedNoStrategy = "unknown election strategy {number}",
     PrintedMons = "a list of monitors",
-    PrintedRankOrder = "expected rank {expected} here, found rank {found}",
-    PrintedTornOut = "the text around this is missing or damaged: paste the whole output",
-    PrintedBetween = "this is Ceph's output about monitors, but with other characters in between, such as `> ` before \
-        each line: paste it unchanged",
-    PrintedMember = "a name and its address",
-    PrintedNoAddress = "mon.{name} has no readable address: `{addr}`",
-    PrintedNotClassic = "this cluster doesn't use the strategy `classic` (the lowest rank of its quorum doesn't lead, \
-        or some monitors may not lead), and this output doesn't name its strategy; {instead}",
+    PrintedRankOrder = "expected rank {expected}, found rank {found}",
+    PrintedTornOut = "the surrounding text is missing or malformed; paste the complete output",
+    PrintedBetween = "this Ceph output contains extra characters, such as `> ` at the start of each line; paste the \
+        original output",
+    PrintedMember = "a monitor name and address",
+    PrintedNoAddress = "cannot parse the address of mon.{name}: `{addr}`",
+    PrintedNotClassic = "this output does not show the election strategy, and it cannot be `classic` because the \
+        leader is not the lowest-ranked quorum member or some monitors are disallowed as leaders; {instead}",
 
-    // What was not understood of it, or guessed; and what runs here, but not in Ceph. Whole sentences.
-    PrintedUnread = "`{name}` has an unknown format, and was left out.",
-    PrintedNoSite = "The `crush_location` of mon.{name} has an unknown format: its site was left out.",
-    PrintedStranger = "`{name}` is not in this map: it was left out wherever it is named.",
-    PrintedNewer = "Release {number} is newer than this page: its monitors run like those of {known}.",
-    PrintedNoRelease = "`min_mon_release` was left out: no known release has the number {number}.",
-    PrintedGuessed = "`{command}` doesn't name the election strategy: `classic` was assumed.",
-    PrintedNoAddresses = "`{command}` doesn't print addresses: these were made up.",
-    PrintedRanksGuessed = "The simulation assumes that ranks follow addresses and that all monitors are running.",
-    PrintedNewest = "Of {count} maps, only the newest counts: epoch {epoch}.",
-    PrintedAnswers = "Of {count} answers, only one counts: that of {name}.",
-    PrintedCutOff = "parts of this output are missing, so the input does not show the quorum: paste the whole output \
-        of `ceph daemon mon.X mon_status`, or of `ceph quorum_status -f json`",
-    PrintedNoTiebreaker = "Stretch mode without a tiebreaker is not simulated: the cluster runs without stretch mode.",
-    CephRefusesOption = "Ceph refuses {value} for {name}: it accepts {range}. Here it runs all the same.",
-    CephRefusesStretch = "Ceph refuses stretch mode with the strategy `{strategy}`: it needs `connectivity`. Here it \
-        runs all the same.",
-    CephAtLeast = "{lowest} or more",
-    CephBetween = "{lowest} to {highest}",
+    // What was ignored or assumed, and settings that Ceph would reject. These are complete sentences.
+    PrintedUnread = "`{name}` has an unknown format and was ignored.",
+    PrintedNoSite = "The `crush_location` of mon.{name} has an unknown format and was ignored.",
+    PrintedStranger = "`{name}` is not in the monmap, so all references to it were ignored.",
+    PrintedNewer = "Release {number} is newer than any that monscope knows, so the monitors are simulated as {known}.",
+    PrintedNoRelease = "`min_mon_release` was ignored, because {number} is not a known release number.",
+    PrintedGuessed = "`{command}` does not show the election strategy, so `classic` is assumed.",
+    PrintedNoAddresses = "`{command}` does not show addresses, so the simulation uses placeholders.",
+    PrintedRanksGuessed = "The simulation assumes that ranks are in address order and that all monitors are running.",
+    PrintedNewest = "The input contains {count} monmaps; only the latest (epoch {epoch}) is used.",
+    PrintedAnswers = "The input contains {count} responses; only the one from {name} is used.",
+    PrintedCutOff = "this output is incomplete, so the input does not show the quorum; paste the complete output of \
+        `ceph daemon mon.X mon_status` or `ceph quorum_status -f json`",
+    PrintedNoTiebreaker = "Stretch mode cannot be simulated without a tiebreaker, so it is turned off in the \
+        simulation.",
+    CephRefusesOption = "Ceph would reject {value} for {name}, which must be {range}. The simulation uses it anyway.",
+    CephRefusesStretch = "Ceph would reject stretch mode with the `{strategy}` strategy, because it requires \
+        `connectivity`. The simulation allows it anyway.",
+    CephAtLeast = "at least {lowest}",
+    CephBetween = "between {lowest} and {highest}",
     CephBelow = "less than {highest}",
 
-    // What a monitor of the run would print.
+    // The output of a simulated monitor.
     CephCopy = "Copy",
     CephCopied = "Copied",
-    CephNobody = "{mon} is not running: there is no answer.",
-    CephNote = "Left out, because not modelled here: dates, and the feature bits of real releases.",
+    CephNobody = "{mon} is not running, so it cannot respond.",
+    CephNote = "Dates and release feature bits are not simulated, so they are omitted.",
     CephCommand = "Command",
 }

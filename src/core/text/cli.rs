@@ -7,13 +7,14 @@ phrases! {
     CliEventLimit = "the simulation stopped at {at} s: it reached the limit of {limit} events",
     CliExpectFailed = "expectation failed: `{expect}`",
     CliExpectSkipped = "skipped `{expect}`: the run ended at {at} s",
-    CliExpectVoid = "skipped `{expect}`: a user action changed the run before it was due",
+    CliExpectVoid = "skipped `{expect}`: a user action changed the run before this expectation was due",
     CliOmitted = "({n} more; `--format json` prints every event)",
     CliSimulated = "This run is simulated. To diagnose the real cluster, use `monscope why`.",
-    CliCollect = "To diagnose a cluster, collect as many of these as you can. Replace NAME with each monitor's name.",
-    CliCollectThen = "Append `> mon_status.NAME.txt 2>&1` to the first command, and likewise for the others: errors \
-        and empty files are evidence too. Then run `monscope why FOLDER`. For commands that fit cephadm, Rook, \
-        MicroCeph or Proxmox, add `--install`. To paste, run `monscope why -`.",
+    CliCollect = "To diagnose a cluster, collect the output of as many of these commands as you can. Replace NAME with \
+        each monitor's name.",
+    CliCollectThen = "Save each command's output to a file, for example by appending `> mon_status.NAME.txt 2>&1`. \
+        Keep errors and empty files: they are evidence too. Then run `monscope why FOLDER`, or `monscope why -` to \
+        paste the output. To get the commands for cephadm, Rook, MicroCeph or Proxmox, add `--install`.",
     CliState = "{headline}. {detail}",
     CliEnd = "At {at} s: {state}",
     CliTotals = "Elections won: {n}. Map updates were blocked for {span} in total, including startup.",

@@ -4,36 +4,38 @@ use super::Phrase;
 
 phrases! {
     // Health checks.
-    DiskCritical = "the disk of {mons} is almost full",
-    DiskCriticalPlural = "the disks of {mons} are almost full",
+    DiskCritical = "{mons} is almost out of disk space",
+    DiskCriticalPlural = "{mons} are almost out of disk space",
     DiskCriticalLikely = "The file system that holds the monitor's store has 5% or less free space. Do not restart \
         the monitor: it would refuse to start.",
     DiskLow = "{mons} is low on disk space",
     DiskLowPlural = "{mons} are low on disk space",
-    DiskLowLikely = "The file system that holds the monitor's store is filling up, not the OSDs. At 5% free space or \
-        less, a monitor refuses to start.",
-    DiskLowThreshold = "More than the default threshold of 30% is free, so check the option `mon_data_avail_warn`.",
+    DiskLowLikely = "The file system that holds the monitor's store is filling up; this warning is not about the OSDs. \
+        A monitor refuses to start with 5% or less free space.",
+    DiskLowThreshold = "Free space is above the default threshold of 30%, so check the `mon_data_avail_warn` option.",
     StoreLarge = "the store of {mons} is using a lot of disk space",
     StoreLargePlural = "the stores of {mons} are using a lot of disk space",
-    StoreLargeLikely = "Monitors keep old maps while placement groups are not clean, or the store needs compaction.",
+    StoreLargeLikely = "Either the monitors are keeping old maps because some placement groups are not clean, or the \
+        store needs compaction.",
     Netsplit = "the network link between {mons} is broken",
     OtherCheck = "the health check {code} is failing",
 
     // Clocks.
-    Skew = "the clock of {mons} is {offset}, compared with the leader's",
+    Skew = "the clock on {mons} is {offset} relative to the leader",
     SkewLikely = "Time synchronization (NTP) has failed on its host, or on the leader's.",
     SkewUnknown = "skewed",
     SkewBy = "off by {span}",
     SkewAhead = "{span} ahead",
     SkewBehind = "{span} behind",
-    SkewBetween = "the clock of {mons} is {span} ahead of that of {peer}",
+    SkewBetween = "the clock on {mons} is {span} ahead of {peer}",
     SkewBetweenLikely = "Time synchronization (NTP) has failed on one of the two hosts.",
-    LeaderSkew = "the clock of the leader, {mons}, is probably {offset}",
-    LeaderSkewUnnamed = "the clock of the leader is probably {offset}",
+    LeaderSkew = "the clock on the leader, {mons}, is probably {offset}",
+    LeaderSkewUnnamed = "the leader's clock is probably {offset}",
     LeaderSkewLikely = "Ceph measures skew against the leader. Several peons differ from it, so suspect NTP on \
         the leader's host.",
-    ExpiredLeases = "leases from {peer} have expired when they reach {mons}: clock skew, or a slow leader",
-    ExpiredLeasesLikely = "Commands sent to that peon can hang, although it is in the quorum.",
+    ExpiredLeases = "leases from {peer} have already expired when they reach {mons}, because of clock skew or a slow \
+        leader",
+    ExpiredLeasesLikely = "Commands sent to that peon can hang, even though it is in the quorum.",
 
     // Failures at startup.
     Removed = "{mons} was removed from the monmap, and has exited",
@@ -50,10 +52,11 @@ phrases! {
         SELinux denies access.",
     StoreCorrupt = "{mons} cannot run because its store is corrupt",
     StoreCorruptLikely = "A power failure, a full disk or a failing disk has damaged the database.",
-    StoreMissing = "{mons} cannot open its store, which is missing",
+    StoreMissing = "{mons} cannot open its store because it is missing",
     StoreMissingLikely = "The store was deleted or never created, or its volume is not mounted.",
     StoreUnreadable = "{mons} cannot open its store",
-    StoreUnreadableLikely = "The store is missing, corrupt or inaccessible. The preceding log line usually says which.",
+    StoreUnreadableLikely = "The store is missing, corrupt or inaccessible. The preceding log line usually gives the \
+        reason.",
     AddressMissing = "{mons} cannot bind to {address}: its host does not have that address",
     AddressMissingLikely = "The host's address has changed, or its network interface was down when the monitor \
         started.",
@@ -65,114 +68,124 @@ phrases! {
     UpgradeTooFar = "{mons} cannot start because its store is from a release that is too old",
     UpgradeTooFarLikely = "An upgrade can skip at most one major release. Upgrade to an intermediate release first.",
     TooOld = "{mons} is running a release that is too old for the cluster",
-    TooOldLikely = "It was left out of an upgrade, or was installed from an older repository. Upgrade it.",
+    TooOldLikely = "It was skipped during an upgrade, or was installed from an older repository. Upgrade it.",
 
     // The process.
     OutOfMemory = "{mons} was killed because it ran out of memory",
     CrashLoop = "{mons} is in a crash loop: it keeps failing after it starts",
     CrashLoopPlural = "{mons} are in a crash loop: they keep failing after they start",
     Crashed = "{mons} crashed",
-    RestartedRepeatedly = "{mons} restarted repeatedly without an orderly stop",
+    RestartedRepeatedly = "{mons} restarted repeatedly without a clean shutdown",
     Stopped = "{mons} is not running",
     StoppedPlural = "{mons} are not running",
-    StoppedOrderly = "The monitor was told to stop. That is normal during maintenance.",
-    StoppedAbruptly = "The process was killed or crashed: an orderly stop removes the admin socket.",
+    StoppedOrderly = "The monitor was stopped cleanly, which is normal during maintenance.",
+    StoppedAbruptly = "The process was killed or crashed. A clean shutdown would have removed the admin socket.",
     NoSocket = "{mons} has no admin socket, so it is probably not running",
-    NoSocketNoMember = "{mons} is not in the monmap and has no admin socket: it was possibly removed",
+    NoSocketNoMember = "{mons} is not in the monmap and has no admin socket, so it may have been removed",
     NoSocketLikely = "The monitor has exited, or the command was run on another host or with the wrong name.",
-    NoSocketAfterStart = "It exited while starting, with no error in its log. The service's journal may have the \
-        error.",
-    Hung = "{mons} did not answer, and is possibly hung",
-    HungPlural = "{mons} did not answer, and are possibly hung",
-    HungLikely = "The process is paused, or is blocked on its disk. A stopped monitor would give an error instead.",
+    NoSocketAfterStart = "It exited during startup without logging an error. Look for the error in the service's \
+        journal.",
+    Hung = "{mons} did not respond, and may be hung",
+    HungPlural = "{mons} did not respond, and may be hung",
+    HungLikely = "The process is paused, or is blocked on disk I/O. If it had stopped, the command would have returned \
+        an error.",
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
     Absent = "{mons} is out of quorum: it may be down, hung or unreachable",
     AbsentPlural = "{mons} are out of quorum: they may be down, hung or unreachable",
     AbsentLastSeen = "It was still {state} at {time}.",
-    Unresponsive = "{mons} does not answer the pings of {peer}: it may be down, hung or unreachable",
-    AbsentUnnamed = "the quorum is missing {count} of the monitors, which the input does not name",
+    Unresponsive = "{mons} is not responding to pings from {peer}: it may be down, hung or unreachable",
+    AbsentUnnamed = "the quorum is missing {count} of the monitors, but the input does not say which",
     Isolated = "{mons} could not reach {peers}, which may be down, hung or cut off by the network",
     IsolatedElecting = "{mons} could not finish an election with {peers}, which may be down, hung or cut off by the \
         network",
-    IsolatedLikely = "In its own status, a monitor behind a firewall appears to be the only one running. The others \
-        may have a quorum without it.",
-    ClientTimeout = "a client such as `ceph` got no answer from the monitors",
+    IsolatedLikely = "A monitor behind a firewall reports the same status as one whose peers are all down. The other \
+        monitors may have a quorum without it.",
+    ClientTimeout = "a client such as `ceph` got no response from the monitors",
     ClientTimeoutLikely = "There is no quorum, or this client cannot reach it.",
     ClientDenied = "the monitors rejected the key of a client such as `ceph`",
-    ClientDeniedLikely = "The client's keyring is wrong. This does not show a fault of the monitors.",
+    ClientDeniedLikely = "The client's keyring is wrong. This does not indicate a problem with the monitors.",
 
     // Monitors that are not accepted.
-    WrongFsid = "{mons} has a different fsid from the monitors that it reaches",
-    WrongFsidSuspected = "{mons} is out of quorum, and possibly has a different fsid",
-    WrongFsidLikely = "A store was created for another cluster, or with a wrong `ceph.conf`. A restart does not help.",
-    OwnCluster = "{mons} is running, but leads its own one-member cluster",
-    OwnClusterSuspected = "{mons} is out of quorum, and leads its own one-member cluster unless that output is older",
+    WrongFsid = "{mons} has a different fsid from the monitors that it contacts",
+    WrongFsidSuspected = "{mons} is out of quorum, and may have a different fsid",
+    WrongFsidLikely = "A monitor store was created for another cluster, or with the wrong `ceph.conf`. Restarting the \
+        monitor will not help.",
+    OwnCluster = "{mons} is running, but as the leader of a separate one-monitor cluster",
+    OwnClusterSuspected = "{mons} is out of quorum and, unless its output is outdated, is the leader of a separate \
+        one-monitor cluster",
     OwnClusterLikely = "Its store was created without the cluster's monmap. Clients that reach it see a separate, \
         usually empty, cluster.",
     WrongKey = "{mons} is running but cannot authenticate with the other monitors",
-    WrongKeySuspected = "{mons} is out of quorum, and possibly cannot authenticate with the other monitors",
-    WrongKeyLikely = "Its `mon.` key differs from the others'. Less often, their releases are incompatible.",
+    WrongKeySuspected = "{mons} is out of quorum, and may be unable to authenticate with the other monitors",
+    WrongKeyLikely = "Its `mon.` key differs from that of the other monitors. A less common cause is incompatible \
+        releases.",
     Loopback = "{mons} is listening on a loopback address such as 127.0.0.1, which other hosts cannot reach",
     AddressChanged = "{mons} is listening on {own}, but the other monitors expect it at {expected}",
     AddressMismatch = "the address of {mons} in `ceph.conf` differs from its address in the monmap",
     NotInMonmap = "{mons} is running, but is no longer in the monmap",
     Joining = "{mons} has not joined the monmap yet",
-    JoiningLikely = "A new monitor joins by itself once it reaches a quorum. If it does not within a minute, check its \
-        network, fsid and `mon.` key.",
+    JoiningLikely = "A new monitor joins automatically once it can reach the quorum. If it has not joined within a \
+        minute, check its network, fsid and `mon.` key.",
     Synchronizing = "{mons} is synchronizing its store from another monitor",
-    SynchronizingLikely = "It joins the quorum when the copy is complete. A large store takes minutes.",
+    SynchronizingLikely = "It will join the quorum when the copy is complete. For a large store, this takes several \
+        minutes.",
     EndlessSync = "{mons} has been synchronizing its store for {span} without finishing",
-    EndlessSyncLikely = "The store is very large, a disk is slow, or the network drops large packets.",
+    EndlessSyncLikely = "The store is very large, a disk is slow, or the network is dropping large packets.",
     QuorumExit = "{mons} is running, but was taken out of the quorum with `quorum exit`",
 
     // The network.
     BrokenLink = "{mons} are running but cannot reach each other: the link between them is broken",
-    BrokenLinkSuspected = "the link between {mons} is possibly broken",
-    BrokenLinkLikely = "A firewall, route or MTU affects only this pair. The other monitors reach both, which causes \
-        repeated elections.",
+    BrokenLinkSuspected = "the link between {mons} may be broken",
+    BrokenLinkLikely = "A firewall, routing or MTU problem affects only this pair. The other monitors can reach both \
+        of them, which causes repeated elections.",
     EarlierBrokenLink = "the link between {mons} was broken earlier",
     Mtu = "{mons} reached the other monitors but cannot finish an election: possibly an MTU mismatch",
-    MtuLikely = "Small packets pass and large ones do not, or the network failed just after the monitor started.",
-    LeftElection = "{mons} is running but takes no part in elections, possibly after `quorum exit`",
-    LeftElectionLikely = "Its election epoch is below the quorum's. If it was not told to leave, it is cut off.",
+    MtuLikely = "Small packets are getting through but large ones are not, or the network failed just after the \
+        monitor started.",
+    LeftElection = "{mons} is running but is not participating in elections, possibly because of `quorum exit`",
+    LeftElectionLikely = "Its election epoch is lower than the quorum's. If it was not told to leave the quorum, it is \
+        cut off from the other monitors.",
     StaleMonmap = "{mons} is out of quorum and has an outdated monmap: epoch {own} instead of {newest}",
-    StaleMonmapLikely = "It has not reached the other monitors since the monmap changed. It may not know their \
-        addresses.",
-    Partition = "{mons} is running but probably cannot reach the quorum: a network partition or an MTU mismatch",
-    PartitionPlural = "{mons} are running but probably cannot reach the quorum: a network partition or an MTU mismatch",
+    StaleMonmapLikely = "It has not reached the other monitors since the monmap changed, and may not know their \
+        current addresses.",
+    Partition = "{mons} is running but probably cannot reach the quorum because of a network partition or an MTU \
+        mismatch",
+    PartitionPlural = "{mons} are running but probably cannot reach the quorum because of a network partition or an \
+        MTU mismatch",
     PartitionLikely = "Election messages are not getting through.",
-    Unreachable = "{mons} is running but probably cannot reach the quorum: {causes}",
-    UnreachablePlural = "{mons} are running but probably cannot reach the quorum: {causes}",
+    Unreachable = "{mons} is running but probably cannot reach the quorum because of {causes}",
+    UnreachablePlural = "{mons} are running but probably cannot reach the quorum because of {causes}",
     UnreachableCauses = "a blocked port or a network fault",
     UnreachableOrKeyCauses = "a blocked port, a network fault or a wrong key",
     UnreachableLikely = "A firewall is blocking port 3300 or 6789, or the network is down.",
-    UnreachableOrKey = "A firewall is blocking port 3300 or 6789, or the network is down. A wrong `mon.` key looks the \
-        same, and shows in the log.",
+    UnreachableOrKey = "A firewall is blocking port 3300 or 6789, or the network is down. A wrong `mon.` key has the \
+        same symptoms, but causes errors in the log.",
     NoLeader = "{mons} are running but have not elected a leader",
-    NoLeaderLikely = "An election takes a few seconds. If it lasts longer, a link is broken, the network drops large \
-        packets (MTU), or a monitor is slow.",
+    NoLeaderLikely = "An election normally takes a few seconds. If it takes longer, a link is broken, the network is \
+        dropping large packets (MTU), or a monitor is slow.",
     NoLeaderProbing = "{mons} are running but probably cannot reach each other",
     RepeatedElections = "the monitors are holding repeated elections: {count} in a row",
-    RepeatedElectionsLikely = "A link is broken, the network drops large packets (MTU), or a monitor is slow.",
+    RepeatedElectionsLikely = "A link is broken, the network is dropping large packets (MTU), or a monitor is slow.",
 
     // Delays, and faults that are over.
     Slow = "{mons} has slow operations",
     SlowPlural = "{mons} have slow operations",
     Stalled = "{mons} stalled for {span}",
     StalledAndSlow = "{mons} stalled for {span}, and has slow operations",
-    SlowCommit = "{mons} was too slow to commit a write, and its peons timed out",
+    SlowCommit = "{mons} took too long to commit a write, and its peons timed out",
     SlowLikely = "Its disk is slow, its host is overloaded, or it was waiting for an election.",
     Flapping = "{mons} is flapping: it left the quorum {count} times",
-    FlappingRejoined = "{mons} is flapping: it left the quorum {count} times, and came back each time",
-    FlappingLikely = "The monitor restarted, stalled or lost its network. Its own log shows which.",
+    FlappingRejoined = "{mons} is flapping: it left and rejoined the quorum {count} times",
+    FlappingLikely = "The monitor restarted, stalled or lost its network connection. Check its own log to find out \
+        which.",
     Interruption = "{mons} dropped out of the quorum, and has rejoined",
-    InterruptionKilled = "Its process ended with no log message, as after a kill or a power failure.",
+    InterruptionKilled = "Its process ended with no log message, as happens when it is killed or the host loses power.",
     InterruptionHung = "Its process hung, and resumed without a restart.",
-    InterruptionCutOff = "It was running, but could not reach the majority.",
-    OtherErrors = "{mons} logged errors that have ended, or that concern another daemon",
+    InterruptionCutOff = "It was running, but could not reach a majority of the monitors.",
+    OtherErrors = "{mons} logged errors that have since stopped or that concern another daemon",
     OtherFsid = "{mons} ignored a monitor that has a different fsid",
     OtherKey = "authentication failed between {mons} and another daemon or client",
     Unrecognized = "{mons} logged errors that monscope does not recognize",
-    Maintenance = "{mons} was stopped in an orderly way and has rejoined, which is not a fault",
-    MaintenancePlural = "{mons} were stopped in an orderly way and have rejoined, which is not a fault",
+    Maintenance = "{mons} was stopped cleanly and has rejoined, which is not a fault",
+    MaintenancePlural = "{mons} were stopped cleanly and have rejoined, which is not a fault",
 }

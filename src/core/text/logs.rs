@@ -1,30 +1,31 @@
-//! What is said of logs: what happened to a cluster, how that is known, and what to check next.
+//! The results of log analysis: the summary, the incidents, and notes about the input.
 
 use super::Phrase;
 
 phrases! {
     // The summary. The page shows the strong part as a heading.
-    LogsNone = "{=strong}No election in these logs.{/} This does not show whether there is a quorum. If this is the \
-        journal of a package install, use /var/log/ceph/ceph-mon.NAME.log instead.",
-    LogsNoElection = "No election in these logs.",
-    LogsNoneLost = "{=strong}No election in these logs.{/} {outage} A monitor that cannot reach a majority does not \
+    LogsNone = "{=strong}No elections in these logs.{/} This does not show whether there is a quorum. If Ceph was \
+        installed from packages and this is the systemd journal, use /var/log/ceph/ceph-mon.NAME.log instead.",
+    LogsNoElection = "No elections in these logs.",
+    LogsNoneLost = "{=strong}No elections in these logs.{/} {outage} A monitor that cannot reach a majority does not \
         call elections.",
     LogsElections = "{=strong}{count} in {span}.{/} {outage} {verdict}",
-    LogsRhythm = "{=strong}{count} in {span}, every {pause}.{/} {outage} {verdict}",
+    LogsRhythm = "{=strong}{count} in {span}, one every {pause}.{/} {outage} {verdict}",
     LogsOneElection = "1 election",
     LogsSomeElections = "{count} elections",
     LogsOutage = "Map updates were blocked for {span} in total.",
-    LogsOutageAndBefore = "Map updates were blocked for {span} of that time, and for about {before} before it.",
-    LogsNoOutage = "No outage is seen.",
-    LogsOutageUnknown = "The log does not show how long map updates were blocked.",
+    LogsOutageAndBefore = "Map updates were blocked for {span} during this period, and for about {before} before it.",
+    LogsNoOutage = "The logs show no outage.",
+    LogsOutageUnknown = "The logs do not show how long map updates were blocked.",
     LogsNoQuorumSince = "These logs show no quorum since {at}.",
-    LogsNormal = "That is normal: monitors elect when one of them starts or stops, or when their map changes.",
-    LogsNotNormal = "That is not normal: a healthy cluster elects only when somebody starts or stops a monitor, or \
-        changes the map.",
-    LogsMaybeNormal = "The log doesn't say why: that is normal only if somebody started or stopped a monitor, or \
-        changed the map.",
+    LogsNormal = "This is normal: an election is held whenever a monitor starts or stops, or the monmap changes.",
+    LogsNotNormal = "This is not normal: a healthy cluster holds an election only when an operator starts or stops a \
+        monitor, or changes the monmap.",
+    LogsMaybeNormal = "The logs do not show the cause. This is normal only if an operator started or stopped a \
+        monitor, or changed the monmap.",
     LogsFaults = "The logs also show a fault: see the findings.",
-    LogsStillOut = "The elections follow from starts, stops or commands, but the last quorum does not include {mons}.",
+    LogsStillOut = "The elections were caused by monitors starting or stopping, or by commands, but the last quorum \
+        does not include {mons}.",
     LogsTo = "{from} to {to}",
     LogsAnd = "{names} and {last}",
 
@@ -35,73 +36,76 @@ phrases! {
     LogsRepeatedEvery = "{latest} This is the latest of {count} occurrences since {first}, about {period} apart.",
 
     // What happened.
-    LogsNoMajority = "An election that {mons} called {when} has no winner in these logs after {count} rounds: too \
-        few monitors answered.",
-    LogsQuorumLost = "{mons} dropped out of quorum {when} and has not reached a majority of the monitors since.",
-    LogsCrashLoop = "{mons} started {count} times {when}. Each start may call an election.",
-    LogsBrokenLink = "{mons} ran, but didn't hear each other. Their connection broke {when}.",
-    LogsCutOff = "{mons} ran, but couldn't reach the majority any more. The connection broke {when}.",
+    LogsNoMajority = "{mons} called an election {when}, but the logs show no winner after {count} rounds: too few \
+        monitors responded.",
+    LogsQuorumLost = "{mons} dropped out of quorum {when}, and could not reach a majority of the monitors after that.",
+    LogsCrashLoop = "{mons} started {count} times {when}. Each start can trigger an election.",
+    LogsBrokenLink = "{mons} were running but could not reach each other. The link between them failed {when}.",
+    LogsCutOff = "{mons} kept running but could no longer reach a majority of the monitors. The connection was lost \
+        {when}.",
     LogsOtherCluster = "{mons} received probes with a different fsid {when}. Monitors with different fsids cannot \
         form a quorum together.",
-    LogsOutside = "{mons} ran {when}, but was in no quorum: it was still looking for the others.",
-    LogsOutOfMemory = "The kernel ended the process of {mons} {when}: its host had no memory left.",
-    LogsLateLease = "Leases from {mons} had expired on arrival {when}: it was slow, or its clock and that of a peon \
-        differ.",
-    LogsComesAndGoes = "{mons} left the quorum {count} times {when}, and came back. The log doesn't say why.",
-    LogsLeftOut = "{mons} called an election {when} and didn't get into its quorum: the votes came too late, or not at \
-        all.",
-    LogsLeftOutOften = "{mons} called {count} elections {when} and got into no quorum: the votes came too late, or not \
-        at all.",
-    LogsStop = "{mons} stopped without a word {when}. Why, the log doesn't say.",
+    LogsOutside = "{mons} was running {when}, but was out of quorum: it was still probing for the other monitors.",
+    LogsOutOfMemory = "The kernel killed {mons} {when} because its host ran out of memory.",
+    LogsLateLease = "Leases from {mons} had already expired when they arrived {when}. Either the leader was slow, or \
+        there is clock skew between it and a peon.",
+    LogsComesAndGoes = "{mons} left and rejoined the quorum {count} times {when}. The logs do not show why.",
+    LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum: the acks arrived too \
+        late or not at all.",
+    LogsLeftOutOften = "{mons} called {count} elections {when} but was left out of the quorum each time: the acks \
+        arrived too late or not at all.",
+    LogsStop = "{mons} stopped {when}. The logs contain no shutdown or crash message.",
     LogsCrash = "{mons} crashed {when}.",
-    LogsDiskFull = "{mons} shut down {when} because of a full disk.",
-    LogsShutdown = "{mons} got the order to stop {when}.",
-    LogsFreeze = "{mons} stood still, beginning {when}, and went on later without a restart.",
-    LogsLost = "{mons} went missing {when}. Whether the process, its host or the network failed, the log doesn't say.",
-    LogsSlowStore = "The lease timeout fired on all peons of {mons} {when}, in the middle of a write, although the \
-        leader was there. No peon is to blame: the leader's store was slow.",
+    LogsDiskFull = "{mons} shut down {when} because its disk was full.",
+    LogsShutdown = "{mons} was told to shut down {when}.",
+    LogsFreeze = "{mons} hung {when}, and later resumed without a restart.",
+    LogsLost = "{mons} stopped responding {when}. The logs do not show whether the process, its host or the network \
+        failed.",
+    LogsSlowStore = "The lease timeout fired on all peons of {mons} {when}, during a write, although the leader was \
+        still running. This points to a slow store on the leader, not to a fault in a peon.",
     LogsClockSkew = "Ceph reported clock skew on {mons} {when}.",
-    LogsClockAhead = "The clock of {mons} is {span} ahead of that of {other}.",
-    LogsClockBehind = "The clock of {mons} is {span} behind that of {other}.",
-    LogsClockDiffers = "The clock of {mons} differs by {span} from that of {other}.",
+    LogsClockAhead = "The clock on {mons} is {span} ahead of {other}.",
+    LogsClockBehind = "The clock on {mons} is {span} behind {other}.",
+    LogsClockDiffers = "The clock on {mons} is off by {span} relative to {other}.",
     LogsOtherMonitors = "the other monitors",
     LogsMeasured = "{skew} Ceph measured this {when}.",
     LogsRestart = "{mons} started {when}.",
-    LogsBack = "{mons} came back to the quorum, heard again or started {when}.",
-    LogsQuorumExit = "{mons} got the order to leave the quorum {when} (`quorum exit`).",
-    LogsQuorumEnter = "{mons} got the order to enter the quorum again {when} (`quorum enter`).",
-    LogsMonmap = "Somebody changed the monmap {when}: `{command}`.",
+    LogsBack = "{mons} rejoined the quorum or became reachable again {when}.",
+    LogsQuorumExit = "{mons} received `quorum exit` {when}.",
+    LogsQuorumEnter = "{mons} received `quorum enter` {when}.",
+    LogsMonmap = "The monmap was changed with `{command}` {when}.",
     LogsMonmapRequested = "The command `{command}` was received {when}. These logs do not show that the monmap \
         changed.",
     LogsJoined = "{mons} joined the monmap {when}.",
-    LogsRemoved = "Somebody removed {mons} from the monmap {when}.",
-    LogsNotInMap = "{mons} started {when}, but is in the monmap no more: somebody had removed it.",
-    LogsWrites = "{count} commands of one kind wrote to the monitors' store, beginning {when}.",
+    LogsRemoved = "{mons} was removed from the monmap {when}.",
+    LogsNotInMap = "{mons} started {when}, but had already been removed from the monmap.",
+    LogsWrites = "A burst of {count} commands of the same type started writing to the monitor store {when}.",
 
     // Files that cannot be decoded. These are clauses of a longer message.
-    DecodeArchive = "this file is in {format} format, which monscope does not read",
-    DecodeUnpack = "unpack it first with `{command}`",
+    DecodeArchive = "this file is in {format} format, which monscope cannot read",
+    DecodeUnpack = "extract it first with `{command}`",
     DecodeTruncated = "this compressed file or archive is truncated",
     DecodeDamaged = "this compressed file or archive is corrupt",
 
-    // What was assumed, or couldn't be read.
-    LogsNoLog = "{file} is not a log: no line starts with a known timestamp. Export a journal with `journalctl -o \
-        short-iso-precise`, and the cluster log with `ceph log last` in plain text.",
+    // What was assumed, or could not be read.
+    LogsNoLog = "{file} is not a log: none of its lines starts with a recognized timestamp. Export the journal with \
+        `journalctl -o short-iso-precise`, or the cluster log as plain text with `ceph log last`.",
     LogsEmpty = "{file} is empty.",
     LogsUnsupported = "{file}: {why}.",
     LogsCut = "{file} is truncated. Lines read: {lines}.",
-    LogsDamaged = "{file} is damaged: it is invalid or fails its checksum, so its content may be wrong. Lines read: \
-        {lines}.",
-    LogsNoZone = "Some times name no zone: {zone} was assumed.",
-    LogsNoYear = "Some times name no year: {year} was assumed.",
-    LogsSummerTime = "Local times go back one hour at {at}, when daylight saving time ended. Earlier times are shown \
-        one hour earlier than in the logs.",
-    LogsZoneAhead = "The local times of {mons} are {span} ahead of the other logs, which suggests another time zone. \
-        They were aligned.",
-    LogsZoneBehind = "The local times of {mons} are {span} behind the other logs, which suggests another time zone. \
-        They were aligned.",
-    LogsNoClock = "The logs don't tell how the clocks of {mons} differ from the others': events may be out of order.",
-    LogsLikeThis = "Like the logs of {mons} monitors",
-    LogsFull = "The logs have more events than fit into memory. Only the newest period was analyzed, from {from} to \
-        {to}. Select an earlier one with `--until`.",
+    LogsDamaged = "{file} is corrupt: its data is invalid or its checksum does not match, so the content may be wrong. \
+        Lines read: {lines}.",
+    LogsNoZone = "Some timestamps have no time zone, so {zone} is assumed.",
+    LogsNoYear = "Some timestamps have no year, so {year} is assumed.",
+    LogsSummerTime = "The timestamps go back one hour at {at}, when daylight saving time ended. Times before that are \
+        shown one hour earlier than in the logs.",
+    LogsZoneAhead = "The timestamps of {mons} are {span} ahead of the other logs, which suggests a different time \
+        zone. They were adjusted to match.",
+    LogsZoneBehind = "The timestamps of {mons} are {span} behind the other logs, which suggests a different time zone. \
+        They were adjusted to match.",
+    LogsNoClock = "The logs do not show the clock offset between {mons} and the other monitors, so events may be out \
+        of order.",
+    LogsLikeThis = "Simulation based on your logs ({mons} monitors)",
+    LogsFull = "The logs contain too many events to fit in memory, so only the most recent period was analyzed: {from} \
+        to {to}. Use `--until` to select an earlier period.",
 }

@@ -1,60 +1,64 @@
-//! What is said of what people bring along: what it is when it can't be read, what was guessed, what counts.
+//! Messages about pasted or opened input: why it cannot be read, and what was assumed or ignored.
 
 use super::Phrase;
 
 phrases! {
-    // What to do instead; it ends every refusal.
-    GivenInstead = "paste the output of `ceph daemon mon.X mon_status` from a monitor's host, or of `ceph \
-        quorum_status` if there is a quorum",
-    GivenEach = "run `ceph daemon mon.X mon_status` on each monitor's host, and paste all answers together",
+    // The advice that ends every error.
+    GivenInstead = "run `ceph daemon mon.X mon_status` on a monitor's host, or `ceph quorum_status` if there is a \
+        quorum, and paste the output",
+    GivenEach = "run `ceph daemon mon.X mon_status` on each monitor's host, and paste all the output together",
     GivenThen = "{what}; {instead}",
 
-    // Files that are no text.
-    GivenLong = "this file is larger than 64 MB",
-    GivenPicture = "this is a picture, not text",
-    GivenPacked = "this is a packed file: unpack it and open the text inside",
-    GivenDocument = "this is a file of an office program: copy the text out of it",
-    GivenPdf = "this is a PDF, not text: copy the text out of it",
-    GivenMonmap = "this is a monmap in Ceph's binary form: run `monmaptool --print` on it and paste what that prints",
+    // Files that are not text.
+    GivenLong = "this file exceeds the size limit of 64 MB",
+    GivenPicture = "this is an image, not text",
+    GivenPacked = "this is an archive or a compressed file, which must be extracted first",
+    GivenDocument = "this is an office document, so its contents must be copied out as plain text",
+    GivenPdf = "this is a PDF file, so its contents must be copied out as plain text",
+    GivenMonmap = "this is a binary monmap, which must be converted to text with `monmaptool --print`",
     GivenBinary = "this is a binary file, not text",
 
-    // Output of Ceph that doesn't say enough, or not any more.
-    GivenDamaged = "this output is damaged here ({what})",
-    GivenTornOut = "what stood around this output is missing or damaged",
-    GivenHealth = "this is `ceph health`, which names the monitors only while one of them is down",
-    GivenNoMons = "this output of `{command}` lists no monitors",
-    GivenCounted = "`ceph orch ls` counts the monitors, but doesn't name them",
+    // Ceph output that is incomplete or malformed.
+    GivenDamaged = "the output is malformed at this position ({what})",
+    GivenTornOut = "this is only a fragment of the output: the surrounding text is missing or malformed",
+    GivenHealth = "this is the output of `ceph health`, which lists the monitors only when one of them is down",
+    GivenNoMons = "this output of `{command}` does not list any monitors",
+    GivenCounted = "`ceph orch ls` shows the number of monitors, but not their names",
 
-    // Texts with nothing of the kind.
-    GivenEmpty = "there is no text here",
-    GivenNoAnswer = "`ceph` got no answer here, as happens without a quorum",
-    GivenNoSocket = "no monitor answered on this host: it isn't running, or has another name",
-    GivenOneMon = "this describes mon.{name} alone",
-    GivenEmptyMap = "mon.{name} has no monitors in its map, so it doesn't know the cluster",
-    GivenNotYet = "this says which monitors haven't joined, but not why",
-    GivenCorosync = "this is the quorum of Proxmox's own cluster, not that of Ceph's monitors",
-    GivenWritten = "`monmaptool` wrote a monmap here, but didn't show it, as `monmaptool --print` does",
-    GivenHosts = "this is about hosts and what is installed on them, not about the quorum",
-    GivenSummary = "this is a summary without the map of the monitors",
-    GivenProcess = "this is about one process, not about the cluster",
-    GivenConf = "this is a configuration: it doesn't say who is running",
-    GivenLog = "this is the log of a monitor, which names only some of the others",
-    GivenNothing = "this is neither a scenario nor Ceph's output about monitors",
+    // Text that does not describe a monitor cluster.
+    GivenEmpty = "the input is empty",
+    GivenNoAnswer = "the `ceph` command got no response, which can mean that there is no quorum",
+    GivenNoSocket = "no monitor responded on this host: either it is not running, or the name is wrong",
+    GivenOneMon = "this output describes only mon.{name}",
+    GivenEmptyMap = "the monmap of mon.{name} is empty, so this output does not describe the cluster",
+    GivenNotYet = "this output shows which monitors have not joined the quorum, but not why",
+    GivenCorosync = "this output shows the quorum of the Proxmox cluster (Corosync), not of the Ceph monitors",
+    GivenWritten = "this output shows only that `monmaptool` wrote a monmap, not its contents (see `monmaptool \
+        --print`)",
+    GivenHosts = "this output describes hosts and their services, not the quorum",
+    GivenSummary = "this is a summary that does not include the monmap",
+    GivenProcess = "this output describes a single process, not the cluster",
+    GivenConf = "this is a configuration file, which does not show which monitors are running",
+    GivenLog = "this is one monitor's log, which mentions only some of the other monitors",
+    GivenNothing = "the input is not a scenario, and not Ceph output that describes monitors",
 
-    // What was guessed, and what counts. Whole sentences.
-    GivenFrom = "From the output of {command}.",
-    GivenLed = "In your cluster {led} leads, by scores that Ceph didn't print; here {leads} leads.",
-    GivenUnplaced = "Monitors that never joined have no address yet: theirs were made up.",
-    GivenHidden = "Addresses that can't be read here were made up.",
-    GivenUnnamed = "Monitors whose names are not said here are called after their ranks.",
+    // What was assumed or ignored. These are complete sentences.
+    GivenFrom = "Imported from the output of {command}.",
+    GivenLed = "In your cluster, the leader is {led}, based on connection scores that are not in the output. In the \
+        simulation, it is {leads}.",
+    GivenUnplaced = "Monitors that have never joined have no address yet, so the simulation uses placeholder \
+        addresses.",
+    GivenHidden = "Addresses that could not be parsed were replaced with placeholders.",
+    GivenUnnamed = "Monitors whose names are not in the input are named after their ranks.",
     GivenQuorum = "Any quorum in the simulation is assumed, not observed.",
-    GivenPastQuorum = "A log shows only past quorums. To see its elections, use `monscope run --log`.",
-    GivenClusters = "This is about {count} clusters: only the first counts.",
-    GivenHalves = "{some} hear only each other, and so do {others}: test the network between them.",
-    GivenRanks = "Ranks are not said here: they go by address.",
-    GivenLeftOut = "More output begins near line {line}, but is damaged: it was left out.",
-    GivenAnswers = "{count} monitors answered: {states}.",
-    GivenOtherMap = "mon.{name} has another map (epoch {epoch}), and starts with it.",
-    GivenOtherCluster = "mon.{name} belongs to another cluster: its fsid differs.",
-    GivenNoSeat = "mon.{name} answered, but has no seat in the newest map.",
+    GivenPastQuorum = "A log shows only past quorums. To see the elections in it, use `monscope run --log`.",
+    GivenClusters = "The input describes {count} clusters; only the first is used.",
+    GivenHalves = "The monitors form two groups that report no contact with each other: ({some}) and ({others}). Test \
+        the network between them.",
+    GivenRanks = "The input does not show ranks, so they were assigned in address order.",
+    GivenLeftOut = "The output that starts near line {line} is malformed and was ignored.",
+    GivenAnswers = "{count} monitors responded: {states}.",
+    GivenOtherMap = "mon.{name} has a different monmap (epoch {epoch}), and starts with that monmap in the simulation.",
+    GivenOtherCluster = "mon.{name} has a different fsid, so it belongs to another cluster.",
+    GivenNoSeat = "mon.{name} responded, but is not in the latest monmap.",
 }

@@ -8,13 +8,15 @@ phrases! {
     StepReadLog = "On {host}, read the monitor's own log:",
     StepAsk = "On {host}, query the monitor's state:",
     StepAskAgain = "On {host}, check the service:",
-    StepAskEach = "On each monitor's host, query its state, and diagnose the outputs together. This needs no quorum:",
-    StepAskPeers = "Ask the other monitors too, each on its own host. An error means down, and no reply means hung:",
-    StepTriage = "Run this on {host}. An error means that the monitor is down, and no reply that it is hung. If it \
-        replies, its peers cannot reach it:",
+    StepAskEach = "Query each monitor on its own host, then diagnose all the output together. This works without a \
+        quorum:",
+    StepAskPeers = "Also query the other monitors, each on its own host. An error means that the monitor is down, and \
+        no response means that it is hung:",
+    StepTriage = "Run this on {host}. An error means that the monitor is down, and no response means that it is hung. \
+        If it responds, its peers cannot reach it:",
     StepWhoIsDown = "List the monitors that are out of quorum:",
-    StepHung = "On {host}, check the process state. `T` is paused, and `D` is blocked on I/O:",
-    StepHealth = "Read the details of the check:",
+    StepHung = "On {host}, check the process state. `T` means paused, and `D` means blocked on I/O:",
+    StepHealth = "Show the details of the health check:",
     StepDiskSpace = "On {host}, check disk usage, then free up space. Do not delete files in `store.db`:",
     StepLoad = "On {host}, check the disk latency and the load:",
     StepMemory = "On {host}, check free memory and the kernel log. In a container, check the memory limit too:",
@@ -25,39 +27,41 @@ phrases! {
     StepAddresses = "On {host}, list its addresses:",
     StepListener = "On {host}, find the process that is listening on port 3300 or 6789:",
     StepPublicAddress = "On {host}, list its addresses, and correct `public_addr` or `public_network` to match:",
-    StepCompareAddress = "On {host}, compare the host's addresses with the monmap, and give the host its monmap \
-        address again:",
-    StepMonHost = "On {host}, check `mon_host` in `ceph.conf`, and that each name in it resolves.",
-    StepMonmap = "Check which monitors the monmap has:",
+    StepCompareAddress = "On {host}, compare the host's addresses with the monmap, and restore the address that the \
+        monmap lists:",
+    StepMonHost = "On {host}, check that every name in the `mon_host` setting of `ceph.conf` resolves.",
+    StepMonmap = "List the monitors in the monmap:",
     StepFsid = "On {host}, compare the monitor's fsid with the cluster's. Make sure that no other cluster needs this \
         monitor, and correct `ceph.conf`:",
-    StepKeys = "On each monitor's host, compare the keyrings and the releases:",
+    StepKeys = "On each monitor's host, compare the keyrings and the Ceph versions:",
     StepKeyErrors = "If the ports are open, look for authentication errors in the log on {host}:",
-    StepVersions = "On {host}, compare the monitor's release with the cluster's:",
+    StepVersions = "On {host}, compare the monitor's Ceph version with the rest of the cluster:",
     StepPorts = "From another monitor's host, test the ports. Repeat in the other direction:",
     StepPeerPorts = "If they are running, test their ports from this monitor's host, and check the firewalls:",
     StepLink = "From the host of {first}, test the ports of {mon}. Repeat in the other direction:",
-    StepMtu = "From another monitor's host, test large packets. The second size is for an MTU of 9000:",
+    StepMtu = "From another monitor's host, test with large packets. The second packet size is for an MTU of 9000:",
     StepScores = "On {host}, look for pairs with `\"peer_alive\": false` (Pacific or later):",
     StepNotParticipating = "On {host}, look for `not participating` in the log, which confirms `quorum exit`:",
-    StepWait = "Wait, and on {host} check that the state changes:",
-    StepOkToStop = "Check that stopping is safe. Without a quorum this times out; if it refuses, stop nothing:",
+    StepWait = "Wait, then check on {host} that the state has changed:",
+    StepOkToStop = "Check that it is safe to stop the monitor. Without a quorum, this command times out. If it \
+        refuses, do not stop any monitor:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
-    StepKeepStore = "Check whether the other monitors have a quorum. If they do, diagnose again with this output \
-        added, to get the commands that recreate the monitor. If they do not, delete nothing:",
+    StepKeepStore = "Check whether the other monitors have a quorum. If they do, add this output and diagnose again to \
+        get the commands that recreate the monitor. If they do not, do not delete anything:",
 
     // These change the cluster.
     StepStart = "After fixing the cause, start the monitor on {host}. Rejoining takes 1 to 30 s:",
-    StepStartIfDown = "Only if a monitor is down, start it on its host. Rejoining takes 1 to 30 s:",
+    StepStartIfDown = "Start a monitor on its host only if you have confirmed that it is down. Rejoining takes 1 to 30 \
+        s:",
     StepRestartHung = "If it stays hung, restart the monitor on {host}. Stopping can take 90 s:",
-    StepRestoreAddress = "Restore the address, then start the monitor. To keep a new address, see the troubleshooting \
-        guide \"One monitor stays outside\":",
+    StepRestoreAddress = "Restore the address, then start the monitor. To keep the new address instead, see the \
+        troubleshooting guide \"A monitor is out of quorum\":",
     StepRestoreOwner = "Change the store's owner back to the daemon's user, and start the monitor:",
     StepRestoreKey = "If this is the only monitor whose key differs, replace its key on {host}. Do not continue after \
         an error:",
     StepRebuild = "On {host}, stop the monitor and recreate it from the quorum. Do not continue after an error:",
-    StepAddAgain = "Only if you want it back, recreate the monitor on {host}. Do not continue after an error:",
-    StepQuorumEnter = "On {host}, let the monitor rejoin:",
+    StepAddAgain = "If you still need this monitor, recreate it on {host}. Do not continue after an error:",
+    StepQuorumEnter = "On {host}, tell the monitor to rejoin the quorum:",
     StepStopOneEnd = "If you cannot fix the link now and the remaining monitors form a majority, stop {mon} until it \
         is fixed:",
     StepCompact = "When all placement groups are clean, compact one store at a time:",
@@ -68,11 +72,12 @@ phrases! {
     StepNoCommand = "There is no tested command for this installation; follow its documentation.",
 
     // The restart plan.
-    StepPlanCheck = "Before each restart, check for monitor warnings, and that stopping is safe:",
+    StepPlanCheck = "Before each restart, check that there are no monitor warnings and that it is safe to stop the \
+        monitor:",
     StepPlanRestart = "Restart the monitor on {host}, and wait until it has rejoined:",
 
     // Collecting input.
-    StepCollectStatus = "On {host}, save the monitor's state. This needs no quorum:",
+    StepCollectStatus = "On {host}, save the monitor's state. This works without a quorum:",
     StepCollectLog = "On {host}, save the end of the monitor's log:",
     StepCollectHealth = "On any host with an admin key, save the cluster's status. This times out without a quorum:",
 }
