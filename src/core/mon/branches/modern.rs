@@ -42,7 +42,7 @@ macro_rules! and_modern {
     }
     AEnd "A-END" "ElectionLogic::end_election_period" {
         AEnd1 "A-END-1" Choice (acked_me: Set, needed: Int) => "wins";
-        AEnd2a "A-END-2a" Choice Else (acked_me: Set, needed: Int) => "starts over";
+        AEnd2a "A-END-2a" Choice Else (acked_me: Set, needed: Int) => "starts a new round";
         AEnd2b "A-END-2b" Choice Else (acked_me: Set, needed: Int) => "probes";
     }
     AVic "A-VIC" "ElectionLogic::declare_victory" {
@@ -59,21 +59,23 @@ macro_rules! and_modern {
     }
     APrefix "A-PREFIX" "ElectionLogic::propose_classic_prefix" {
         APrefix1 "A-PREFIX-1" Choice (message_epoch: Int, epoch: Int);
-        APrefix2a "A-PREFIX-2a" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "lets it in";
-        APrefix2b "A-PREFIX-2b" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "ignored, old";
+        APrefix2a "A-PREFIX-2a" Choice Else (message_epoch: Int, epoch: Int, quorum: Set)
+            => "calls an election to let it join";
+        APrefix2b "A-PREFIX-2b" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "ignored, stale";
         APrefix3 "A-PREFIX-3" Step Else (epoch: Int);
     }
     AClassic "A-CLASSIC" "ElectionLogic::propose_classic_handler" {
-        AClassic1a "A-CLASSIC-1a" Choice (rank: Int, from: Int, leader_acked: Int) => "ignored, has acked a better one";
-        AClassic1b "A-CLASSIC-1b" Choice Else (rank: Int, from: Int) => "restarts";
+        AClassic1a "A-CLASSIC-1a" Choice (rank: Int, from: Int, leader_acked: Int)
+            => "ignored, has acked a better candidate";
+        AClassic1b "A-CLASSIC-1b" Choice Else (rank: Int, from: Int) => "calls an election";
         AClassic1c "A-CLASSIC-1c" Choice Else (rank: Int, from: Int) => "already a candidate";
         AClassic2a "A-CLASSIC-2a" Choice Else (rank: Int, from: Int, leader_acked: Int) => "acked";
         AClassic2b "A-CLASSIC-2b" Choice Else (rank: Int, from: Int, leader_acked: Int) => "keeps its vote";
     }
     ADisallow "A-DISALLOW" "ElectionLogic::propose_disallow_handler" {
         ADisallow1a "A-DISALLOW-1a" Choice (from: Int, leader_acked: Int, disallowed: Set)
-            => "ignored, has acked a better one";
-        ADisallow1b "A-DISALLOW-1b" Choice Else (rank: Int, from: Int, disallowed: Set) => "restarts";
+            => "ignored, has acked a better candidate";
+        ADisallow1b "A-DISALLOW-1b" Choice Else (rank: Int, from: Int, disallowed: Set) => "calls an election";
         ADisallow1c "A-DISALLOW-1c" Choice Else (rank: Int, from: Int, disallowed: Set) => "already a candidate";
         ADisallow2 "A-DISALLOW-2" Choice Else (from: Int, leader_acked: Int, disallowed: Set) => "acked";
         ADisallow3 "A-DISALLOW-3" Choice Else (from: Int, leader_acked: Int, disallowed: Set) => "ignored";
@@ -83,15 +85,17 @@ macro_rules! and_modern {
         AConn2 "A-CONN-2" Choice (best_scorer: Int, last_voted_for: Int, ahead: Score) => "ignored";
         AConn2On "A-CONN-2-ON" Step (best_scorer: Int, last_voted_for: Int, ahead: Score);
         AConn3 "A-CONN-3" Choice (message_epoch: Int, epoch: Int);
-        AConn4a "A-CONN-4a" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "lets it in";
-        AConn4b "A-CONN-4b" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "ignored, old";
+        AConn4a "A-CONN-4a" Choice Else (message_epoch: Int, epoch: Int, quorum: Set)
+            => "calls an election to let it join";
+        AConn4b "A-CONN-4b" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "ignored, stale";
         AConn5 "A-CONN-5" Step (mine: Score, theirs: Score, lead: Score);
-        AConn6a "A-CONN-6a" Choice (leader_acked: Int, lead: Score, theirs: Score) => "ignored, has acked a better one";
-        AConn6b "A-CONN-6b" Choice Else (from: Int, mine: Score, theirs: Score) => "restarts";
+        AConn6a "A-CONN-6a" Choice (leader_acked: Int, lead: Score, theirs: Score)
+            => "ignored, has acked a better candidate";
+        AConn6b "A-CONN-6b" Choice Else (from: Int, mine: Score, theirs: Score) => "calls an election";
         AConn6c "A-CONN-6c" Choice Else (from: Int, mine: Score, theirs: Score) => "already a candidate";
         AConn7a "A-CONN-7a" Choice Else (from: Int, leader_acked: Int, theirs: Score) => "acked";
         AConn7b1 "A-CONN-7b1" Choice Else (leader_acked: Int, theirs: Score, lead: Score) => "acked";
-        AConn7b2 "A-CONN-7b2" Choice Else (leader_acked: Int, theirs: Score, lead: Score) => "starts over";
+        AConn7b2 "A-CONN-7b2" Choice Else (leader_acked: Int, theirs: Score, lead: Score) => "starts a new round";
         AConn7b3 "A-CONN-7b3" Choice Else (leader_acked: Int, theirs: Score, lead: Score) => "keeps its vote";
         AConn8 "A-CONN-8" Choice Else (mine: Score, theirs: Score, lead: Score) => "ignored";
     }
@@ -103,28 +107,28 @@ macro_rules! and_modern {
     }
     AAck "A-ACK" "ElectionLogic::receive_ack" {
         AAck1 "A-ACK-1" Step Assert (message_epoch: Int);
-        AAck2 "A-ACK-2" Choice (message_epoch: Int, epoch: Int) => "a newer round: restarts";
+        AAck2 "A-ACK-2" Choice (message_epoch: Int, epoch: Int) => "newer epoch: starts a new election";
         AAck3 "A-ACK-3" Choice (acked_me: Set, monitors: Int) => VOTE;
         AAck4 "A-ACK-4" Choice Else (leader_acked: Int) => "ignored";
     }
     AClaim "A-CLAIM" "ElectionLogic::receive_victory_claim" {
         AClaim1 "A-CLAIM-1" Step (from: Int, makes_sense: Int);
         AClaim2 "A-CLAIM-2" Step (last_election_winner: Int, last_voted_for: Int);
-        AClaim3 "A-CLAIM-3" Choice (from: Int, message_epoch: Int, epoch: Int) => "starts over";
-        AClaim4 "A-CLAIM-4" Choice (message_epoch: Int, epoch: Int) => "unexpected epoch: restarts";
+        AClaim3 "A-CLAIM-3" Choice (from: Int, message_epoch: Int, epoch: Int) => "starts a new round";
+        AClaim4 "A-CLAIM-4" Choice (message_epoch: Int, epoch: Int) => "unexpected epoch: starts a new election";
         AClaim5 "A-CLAIM-5" Choice Else (message_epoch: Int, epoch: Int) => "now a peon";
     }
     Removed "C3" "ConnectionTracker::notify_rank_removed" { C3 "C3" Step (removed: Int, rank: Int); }
 
     // The modern edition: the half that acts.
     Gate4 "B2" "Elector::dispatch" {
-        B2Strategy "B2-4" Choice (theirs: Int, mine: Int) => "dropped, other strategy";
+        B2Strategy "B2-4" Choice (theirs: Int, mine: Int) => "dropped, different strategy";
         B2Merge "B2-5" Step (replaced: Set, created: Set);
     }
     B3 "B3" "Elector::handle_propose" {
         B3Epoch "B3-1" Step Assert (message_epoch: Int);
-        B3Con "B3-2" Choice (features: Int, required: Int) => "naks";
-        B3Mon "B3-4" Choice (features: Int, required: Int) => "naks";
+        B3Con "B3-2" Choice (features: Int, required: Int) => "sends a nak";
+        B3Mon "B3-4" Choice (features: Int, required: Int) => "sends a nak";
     }
     B4 "B4" "Elector::message_victory" {
         B4Features "B4-1" Step (quorum: Set, release: Int);
@@ -133,8 +137,8 @@ macro_rules! and_modern {
     }
     B5 "B5" "Elector::handle_ack" {
         B5Epoch "B5-1" Step Assert (message_epoch: Int, epoch: Int);
-        B5Con "B5-2" Choice (features: Int, required: Int) => "ignored, lacks a feature";
-        B5Mon "B5-3" Choice (features: Int, required: Int) => "ignored, lacks a feature";
+        B5Con "B5-2" Choice (features: Int, required: Int) => "ignored, missing feature";
+        B5Mon "B5-3" Choice (features: Int, required: Int) => "ignored, missing feature";
     }
     B6 "B6" "Elector::handle_victory" {
         B6Lose "B6-3" Step (leader: Int, quorum: Set);
@@ -147,12 +151,12 @@ macro_rules! and_modern {
     B9SendPing "B9-SEND" "Elector::send_peer_ping" { B9Gone "B9-SEND-1" Step (peer: Int); }
     B9PingCheck "B9-CHECK" "Elector::ping_check" {
         B9CheckStop "B9-CHECK-1" Step (peer: Int);
-        B9CheckDead "B9-CHECK-2" Choice (peer: Int, silence: Int) => "a silent peer's score falls";
+        B9CheckDead "B9-CHECK-2" Choice (peer: Int, silence: Int) => "no reply: lowers the peer's score";
         B9CheckAsk "B9-CHECK-3" Step (peer: Int);
     }
     B9DeadPing "B9-DEAD" "Elector::dead_ping" {
         B9DeadStop "B9-DEAD-1" Step (peer: Int);
-        B9Dead "B9-DEAD-2" Choice (peer: Int, silence: Int) => "a silent peer's score falls";
+        B9Dead "B9-DEAD-2" Choice (peer: Int, silence: Int) => "no reply: lowers the peer's score";
     }
     B9Ping "B9-PING" "Elector::handle_ping" {
         B9Unknown "B9-PING-1" Choice () => "dropped, unknown address";
@@ -162,8 +166,8 @@ macro_rules! and_modern {
         B9Again "B9-REPLY-4" Step (peer: Int);
     }
     RequestRules "REQUEST-RULES" "MonmapMonitor::prepare_command" {
-        RequestRules1 "REQUEST-RULES-1" Choice (strategy: Int) => "already in the map";
-        RequestRules2 "REQUEST-RULES-2" Choice Else (strategy: Int, disallowed: Set) => "proposes a new map";
+        RequestRules1 "REQUEST-RULES-1" Choice (strategy: Int) => "already in the monmap";
+        RequestRules2 "REQUEST-RULES-2" Choice Else (strategy: Int, disallowed: Set) => "proposes a new monmap";
     }
     Renumber "C2" "ConnectionTracker::notify_rank_changed" { C2 "C2" Step (rank: Int); }
 
@@ -220,7 +224,7 @@ macro_rules! and_modern {
     }
     TrackerClean "D5-CLEAN" "ConnectionTracker::is_clean" { D5Dirty "D5-DIRTY" Step (rank: Int, monitors: Int); }
     TrackerReset "D5-RESET" "ConnectionTracker::notify_reset" { D5Reset "D5-RESET" Step (); }
-    B3 { B3Release "B3-3" Choice (release: Int, required: Int) => "naks"; }
+    B3 { B3Release "B3-3" Choice (release: Int, required: Int) => "sends a nak"; }
     B7 "B7" "Elector::handle_nak" { B7Release "B7-1" Step (required: Int, release: Int); }
     B9 { B9Unable "B9-BEGIN-4" Step (peer: Int); }
     Allowed "C4" "Monitor::set_elector_disallowed_leaders" {
@@ -229,8 +233,8 @@ macro_rules! and_modern {
     }
     Stretch "C5" "Monitor::do_stretch_mode_election_work" {
         C5 "C5" Step (quorum: Set, dead: Set);
-        C5Degrade "C5-DEGRADE" Choice (marked_down: Set) => "proposes a new map";
-        C5Recover "C5-RECOVER" Choice (marked_down: Set) => "proposes a new map";
+        C5Degrade "C5-DEGRADE" Choice (marked_down: Set) => "proposes a new monmap";
+        C5Recover "C5-RECOVER" Choice (marked_down: Set) => "proposes a new monmap";
     }
     FinishElection { FinishElection5 "FINISH-ELECTION-5" Step (requests: Int); }
     HandleForward "HANDLE-FORWARD" "Monitor::handle_forward" { RequestStray "REQUEST-STRAY" Choice () => "ignored"; }
@@ -239,15 +243,15 @@ macro_rules! and_modern {
     InitState "MON-INIT" "Monitor::init" { MonInit "MON-INIT" Step (); }
     Bootstrap {
         Boot4 "BOOT-4" Choice (release: Int, required: Int) => "exits";
-        Boot5b "BOOT-5b" Choice (rank: Int) => "restarts";
+        Boot5b "BOOT-5b" Choice (rank: Int) => "restarts its process";
     }
     RequestRules {
-        RequestLast "REQUEST-RULES-LAST" Choice (name: Int) => "refuses";
-        RequestStretch "REQUEST-RULES-STRETCH" Choice (strategy: Int) => "refuses";
-        RequestNoStretch "REQUEST-RULES-NO-STRETCH" Choice () => "refuses";
-        RequestUnknown "REQUEST-RULES-UNKNOWN" Choice (name: Int) => "refuses";
-        RequestNowhere "REQUEST-RULES-NOWHERE" Choice (name: Int) => "refuses";
-        RequestDataSite "REQUEST-RULES-DATA-SITE" Choice (name: Int, others: Set) => "refuses";
+        RequestLast "REQUEST-RULES-LAST" Choice (name: Int) => "rejected";
+        RequestStretch "REQUEST-RULES-STRETCH" Choice (strategy: Int) => "rejected";
+        RequestNoStretch "REQUEST-RULES-NO-STRETCH" Choice () => "rejected";
+        RequestUnknown "REQUEST-RULES-UNKNOWN" Choice (name: Int) => "rejected";
+        RequestNowhere "REQUEST-RULES-NOWHERE" Choice (name: Int) => "rejected";
+        RequestDataSite "REQUEST-RULES-DATA-SITE" Choice (name: Int, others: Set) => "rejected";
     }
     } };
 }

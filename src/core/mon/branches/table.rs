@@ -50,43 +50,45 @@ and_modern! { branches {
     Expire "EXPIRE" "Elector::expire" {
         TimerFire "TIMER-FIRE" Step ();
         Expire1 "EXPIRE-1" Choice (acked_me: Set, needed: Int) => "wins";
-        Expire2a "EXPIRE-2a" Choice Else (acked_me: Set, needed: Int) => "starts over";
+        Expire2a "EXPIRE-2a" Choice Else (acked_me: Set, needed: Int) => "starts a new round";
         Expire2b "EXPIRE-2b" Choice Else (acked_me: Set, needed: Int) => "probes";
     }
     Gate "GATE" "Monitor::_ms_dispatch" {
-        Gate2 "GATE-2" Choice () => "dropped, may not elect";
+        Gate2 "GATE-2" Choice () => "dropped, missing capability";
         Gate3 "GATE-3" Choice () => "dropped, {state}";
     }
     Dispatch "DISPATCH" "Elector::dispatch" {
-        Dispatch1 "DISPATCH-1" Choice () => "dropped, not taking part";
+        Dispatch1 "DISPATCH-1" Choice () => "dropped, not participating";
         Dispatch2 "DISPATCH-2" Choice (from: Int, monitors: Int) => "dropped, no such rank";
-        Dispatch3 "DISPATCH-3" Choice () => "dropped, other cluster";
+        Dispatch3 "DISPATCH-3" Choice () => "dropped, different cluster";
         Dispatch5 "DISPATCH-5" Choice (from: Int) => "dropped, unknown address";
-        Dispatch6 "DISPATCH-6" Choice (message_monmap_epoch: Int, monmap_epoch: Int) => "takes the newer map";
+        Dispatch6 "DISPATCH-6" Choice (message_monmap_epoch: Int, monmap_epoch: Int) => "adopts the newer monmap";
         Dispatch7 "DISPATCH-7" Step (message_monmap_epoch: Int, monmap_epoch: Int);
         Dispatch8 "DISPATCH-8" Step ();
-        Dispatch9 "DISPATCH-9" Choice (message_epoch: Int, epoch: Int) => "dropped, old";
+        Dispatch9 "DISPATCH-9" Choice (message_epoch: Int, epoch: Int) => "dropped, old epoch";
         Dispatch10 "DISPATCH-10" Step ();
     }
     Propose "HANDLE-PROPOSE" "Elector::handle_propose" {
         Propose1 "PROPOSE-1" Step Assert (message_epoch: Int);
-        Propose2 "PROPOSE-2" Choice (offered: Int, required: Int) => "naks";
-        Propose3 "PROPOSE-3" Choice (offered: Int, required: Int) => "naks";
+        Propose2 "PROPOSE-2" Choice (offered: Int, required: Int) => "sends a nak";
+        Propose3 "PROPOSE-3" Choice (offered: Int, required: Int) => "sends a nak";
         Propose4 "PROPOSE-4" Choice Else (message_epoch: Int, epoch: Int);
-        Propose5a "PROPOSE-5a" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "lets it in";
-        Propose5b "PROPOSE-5b" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "ignored, old";
-        Propose6a "PROPOSE-6a" Choice (rank: Int, from: Int, leader_acked: Int) => "ignored, has acked a better one";
-        Propose6b "PROPOSE-6b" Choice Else (rank: Int, from: Int) => "restarts";
+        Propose5a "PROPOSE-5a" Choice Else (message_epoch: Int, epoch: Int, quorum: Set)
+            => "calls an election to let it join";
+        Propose5b "PROPOSE-5b" Choice Else (message_epoch: Int, epoch: Int, quorum: Set) => "ignored, stale";
+        Propose6a "PROPOSE-6a" Choice (rank: Int, from: Int, leader_acked: Int)
+            => "ignored, has acked a better candidate";
+        Propose6b "PROPOSE-6b" Choice Else (rank: Int, from: Int) => "calls an election";
         Propose6c "PROPOSE-6c" Choice Else (rank: Int, from: Int) => "already a candidate";
         Propose7a "PROPOSE-7a" Choice Else (rank: Int, from: Int, leader_acked: Int) => "acked";
         Propose7b "PROPOSE-7b" Choice Else (rank: Int, from: Int, leader_acked: Int) => "keeps its vote";
     }
     Ack "HANDLE-ACK" "Elector::handle_ack" {
         Hack1 "HACK-1" Step Assert (message_epoch: Int);
-        Hack2 "HACK-2" Choice (message_epoch: Int, epoch: Int) => "a newer round: restarts";
+        Hack2 "HACK-2" Choice (message_epoch: Int, epoch: Int) => "newer epoch: starts a new election";
         Hack3 "HACK-3" Step Assert (message_epoch: Int, epoch: Int);
-        Hack4 "HACK-4" Choice (offered: Int, required: Int) => "ignored, lacks a feature";
-        Hack5 "HACK-5" Choice (offered: Int, required: Int) => "ignored, lacks a feature";
+        Hack4 "HACK-4" Choice (offered: Int, required: Int) => "ignored, missing feature";
+        Hack5 "HACK-5" Choice (offered: Int, required: Int) => "ignored, missing feature";
         Hack6 "HACK-6" Choice (acked_me: Set, monitors: Int) => VOTE;
         Hack7 "HACK-7" Choice Else (leader_acked: Int) => "ignored";
     }
@@ -94,7 +96,7 @@ and_modern! { branches {
         Hvic1 "HVIC-1" Step Assert (from: Int, rank: Int);
         Hvic2 "HVIC-2" Step Assert (message_epoch: Int);
         Hvic3 "HVIC-3" Step ();
-        Hvic4 "HVIC-4" Choice (message_epoch: Int, epoch: Int) => "unexpected epoch: restarts";
+        Hvic4 "HVIC-4" Choice (message_epoch: Int, epoch: Int) => "unexpected epoch: starts a new election";
         Hvic5 "HVIC-5" Choice Else (message_epoch: Int, epoch: Int) => "now a peon";
         Hvic6 "HVIC-6" Step (leader: Int, quorum: Set);
         Hvic7 "HVIC-7" Step ();
@@ -137,11 +139,11 @@ and_modern! { branches {
         ProbeTimeout "PROBE-TIMEOUT" Choice (alive: Int, needed: Int);
     }
     ProbeGate "HANDLE-PROBE" "Monitor::handle_probe" {
-        ProbeFsid "PROBE-FSID" Choice () => "dropped, other cluster";
+        ProbeFsid "PROBE-FSID" Choice () => "dropped, different cluster";
         ProbeMissing "PROBE-MISSING-FEATURES" Choice ();
     }
     ProbeProbe "HANDLE-PROBE-PROBE" "Monitor::handle_probe_probe" {
-        Probe1 "PROBE-1" Choice (offered: Int, required: Int, release: Int) => "ignored, lacks a feature";
+        Probe1 "PROBE-1" Choice (offered: Int, required: Int, release: Int) => "ignored, missing feature";
         Probe2 "PROBE-2" Step ();
         Probe3 "PROBE-3" Choice (last_committed: Int, message_first_committed: Int);
         Probe4 "PROBE-4" Choice (quorum: Set) => "replies";
@@ -149,14 +151,14 @@ and_modern! { branches {
     }
     ProbeReply "HANDLE-PROBE-REPLY" "Monitor::handle_probe_reply" {
         Reply1 "REPLY-1" Choice () => "ignored";
-        Reply2 "REPLY-2" Choice (message_monmap_epoch: Int, monmap_epoch: Int) => "takes its map";
+        Reply2 "REPLY-2" Choice (message_monmap_epoch: Int, monmap_epoch: Int) => "adopts the peer's monmap";
         Reply5 "REPLY-5" Choice ();
-        Reply10a "REPLY-10a" Choice (message_quorum: Set) => "sees a quorum: calls an election";
+        Reply10a "REPLY-10a" Choice (message_quorum: Set) => "finds a quorum: calls an election";
         Reply11a "REPLY-11a" Choice Else () => "ignored";
         Reply11b "REPLY-11b" Step (outside_quorum: Set);
         Reply11c "REPLY-11c" Choice (alive: Int, needed: Int) => "calls an election";
-        Reply11d "REPLY-11d" Choice Else (alive: Int, needed: Int) => "not enough yet";
-        Reply11e "REPLY-11e" Choice Else (alive: Int, needed: Int) => "not enough yet";
+        Reply11d "REPLY-11d" Choice Else (alive: Int, needed: Int) => "waits for more monitors";
+        Reply11e "REPLY-11e" Choice Else (alive: Int, needed: Int) => "waits for more monitors";
     }
     WinStandalone "WIN-STANDALONE" "Monitor::win_standalone_election" {
         WinStandalone "WIN-STANDALONE" Step (epoch: Int);
@@ -175,7 +177,7 @@ and_modern! { branches {
     // Paxos.
     PaxosGate "PAXOS-GATE" "Monitor::dispatch_op" {
         PaxosGate1 "PAXOS-GATE-1" Choice (message_epoch: Int, epoch: Int) => "newer epoch: probes";
-        PaxosGate2 "PAXOS-GATE-2" Choice (message_epoch: Int, epoch: Int) => "dropped, old";
+        PaxosGate2 "PAXOS-GATE-2" Choice (message_epoch: Int, epoch: Int) => "dropped, old epoch";
         PaxosGate3 "PAXOS-GATE-3" Choice () => "dropped, no quorum";
         PaxosGate4 "PAXOS-GATE-4" Step Assert (from: Int, leader: Int);
         PaxosGate5 "PAXOS-GATE-5" Choice () => "dropped, no quorum";
@@ -199,25 +201,25 @@ and_modern! { branches {
         HandleCollect1 "HANDLE-COLLECT-1" Step Assert ();
         HandleCollect2 "HANDLE-COLLECT-2" Step (); HandleCollect3 "HANDLE-COLLECT-3" Step ();
         HandleCollect4 "HANDLE-COLLECT-4" Choice (message_first_committed: Int, last_committed: Int)
-            => "too far apart: probes";
+            => "version gap: probes";
         HandleCollect6 "HANDLE-COLLECT-6" Step (message_pn: Int, accepted_pn: Int);
-        HandleCollect10 "HANDLE-COLLECT-10" Choice (accepted_pn: Int) => "promises";
+        HandleCollect10 "HANDLE-COLLECT-10" Choice (accepted_pn: Int) => "replies with a promise";
     }
     HandleLast "HANDLE-LAST" "Paxos::handle_last" {
         HandleLast1 "HANDLE-LAST-1" Choice () => "ignored";
         HandleLast2 "HANDLE-LAST-2" Step (peer_first_committed: Int, peer_last_committed: Int);
-        HandleLast3 "HANDLE-LAST-3" Choice (peer_first_committed: Int, last_committed: Int) => "too far apart: probes";
+        HandleLast3 "HANDLE-LAST-3" Choice (peer_first_committed: Int, last_committed: Int) => "version gap: probes";
         HandleLast4 "HANDLE-LAST-4" Step (peer_last_committed: Int, last_committed: Int);
         HandleLast5 "HANDLE-LAST-5" Step (peer: Int, peer_last_committed: Int, last_committed: Int);
         HandleLast5Gap "HANDLE-LAST-5-GAP" Choice (peer: Int, peer_last_committed: Int, first_committed: Int)
-            => "too far apart: probes";
-        HandleLast6 "HANDLE-LAST-6" Choice (message_pn: Int, accepted_pn: Int) => "a higher number: collects again";
+            => "version gap: probes";
+        HandleLast6 "HANDLE-LAST-6" Choice (message_pn: Int, accepted_pn: Int) => "higher pn: collects again";
         HandleLast7 "HANDLE-LAST-7" Choice Else (num_last: Int, quorum: Set) => "counted";
-        HandleLast8 "HANDLE-LAST-8" Choice Else (message_pn: Int, accepted_pn: Int) => "ignored, old";
+        HandleLast8 "HANDLE-LAST-8" Choice Else (message_pn: Int, accepted_pn: Int) => "ignored, stale";
     }
     HandleCommit "HANDLE-COMMIT" "Paxos::handle_commit" {
         HandleCommit1 "HANDLE-COMMIT-1" Step Assert ();
-        HandleCommit2 "HANDLE-COMMIT-2" Choice (message_last_committed: Int, last_committed: Int) => "takes it";
+        HandleCommit2 "HANDLE-COMMIT-2" Choice (message_last_committed: Int, last_committed: Int) => "stored";
     }
     FinishRound "FINISH-ROUND" "Paxos::finish_round" { FinishRound "FINISH-ROUND" Step (); }
     ExtendLease "EXTEND-LEASE" "Paxos::extend_lease" {
@@ -245,25 +247,25 @@ and_modern! { branches {
 
     // Ids that came later. A block without a name adds ids to a procedure that has one above.
     WaitWrite "MON-WAITWRITE" "Monitor::wait_for_paxos_write" { MonWaitWrite "MON-WAITWRITE" Step (); }
-    Preinit "PREINIT" "Monitor::preinit" { Preinit "PREINIT" Choice () => "was removed: refuses to start"; }
+    Preinit "PREINIT" "Monitor::preinit" { Preinit "PREINIT" Choice () => "not in the monmap: refuses to start"; }
     Shutdown "SHUTDOWN" "Monitor::shutdown" { Shutdown "SHUTDOWN" Choice (); }
     Bootstrap { Boot2 "BOOT-2" Step (); }
     ProbeReply {
-        Reply3 "REPLY-3" Choice (name: Int) => "learns its name or address";
-        Reply4 "REPLY-4" Choice (name: Int) => "learns its name or address";
+        Reply3 "REPLY-3" Choice (name: Int) => "learns the peer's name or address";
+        Reply4 "REPLY-4" Choice (name: Int) => "learns the peer's name or address";
         Reply6 "REPLY-6" Step (message_last_committed: Int, floor: Int);
         Reply7 "REPLY-7" Choice Else (last_committed: Int, message_first_committed: Int)
-            => "too far behind: syncs everything";
+            => "too far behind: starts a full sync";
         Reply8 "REPLY-8" Choice Else (last_committed: Int, message_last_committed: Int, drift: Int)
-            => "behind: syncs first";
-        Reply10b "REPLY-10b" Choice Else (message_quorum: Set) => "sees a quorum: asks to join";
+            => "behind: starts a sync";
+        Reply10b "REPLY-10b" Choice Else (message_quorum: Set) => "finds a quorum: asks to join";
     }
     FinishElection "FINISH-ELECTION" "Monitor::finish_election" {
         FinishElection4 "FINISH-ELECTION-4" Step ();
         FinishElection7 "FINISH-ELECTION-7" Step (to: Int);
     }
     Monmap "MON-MONMAP" "MonmapMonitor::update_from_paxos" {
-        MonMonmap "MON-MONMAP" Choice (committed_epoch: Int, epoch: Int) => "new map: probes";
+        MonMonmap "MON-MONMAP" Choice (committed_epoch: Int, epoch: Int) => "new monmap: probes";
     }
     CreateInitial "CREATE-INITIAL" "MonmapMonitor::create_initial" { CreateInitial "CREATE-INITIAL" Step (); }
     RequestForward "REQUEST-FORWARD" "Monitor::forward_request_leader" {
@@ -276,14 +278,14 @@ and_modern! { branches {
         RequestCommit "REQUEST-COMMIT" Choice (count: Int) => "proposes it";
     }
     JoinKnown "REQUEST-JOIN" "MonmapMonitor::preprocess_join" {
-        RequestJoin1 "REQUEST-JOIN-1" Choice (name: Int) => "already in the map";
+        RequestJoin1 "REQUEST-JOIN-1" Choice (name: Int) => "already in the monmap";
     }
     Join "REQUEST-JOIN" "MonmapMonitor::prepare_join" {
-        RequestJoin2 "REQUEST-JOIN-2" Choice Else (name: Int) => "proposes a new map";
+        RequestJoin2 "REQUEST-JOIN-2" Choice Else (name: Int) => "proposes a new monmap";
     }
     Remove "REQUEST-REMOVE" "MonmapMonitor::prepare_command" {
         RequestRemove1 "REQUEST-REMOVE-1" Choice (name: Int) => "nothing to remove";
-        RequestRemove2 "REQUEST-REMOVE-2" Choice Else (name: Int) => "proposes a new map";
+        RequestRemove2 "REQUEST-REMOVE-2" Choice Else (name: Int) => "proposes a new monmap";
     }
 
     // Synchronising.
@@ -293,13 +295,13 @@ and_modern! { branches {
     }
     SyncTimer "SYNC-TIMEOUT" "Monitor::sync_timeout" { SyncTimeout "SYNC-TIMEOUT" Choice (); }
     GetCookie "GET-COOKIE" "Monitor::handle_sync_get_cookie" {
-        GetCookie1 "GET-COOKIE-1" Choice () => "is syncing itself: refuses";
-        GetCookie2 "GET-COOKIE-2" Choice (offered: Int, required: Int) => "ignored, lacks a feature";
-        GetCookie3 "GET-COOKIE-3" Choice (cookie: Int, position: Int) => "gives a cookie";
+        GetCookie1 "GET-COOKIE-1" Choice () => "rejected, synchronizing";
+        GetCookie2 "GET-COOKIE-2" Choice (offered: Int, required: Int) => "ignored, missing feature";
+        GetCookie3 "GET-COOKIE-3" Choice (cookie: Int, position: Int) => "sends a cookie";
     }
     GetChunk "GET-CHUNK" "Monitor::handle_sync_get_chunk" {
-        GetChunk1 "GET-CHUNK-1" Choice (cookie: Int) => "unknown cookie: refuses";
-        GetChunk2 "GET-CHUNK-2" Choice (position: Int, first_committed: Int) => "trimmed away: refuses";
+        GetChunk1 "GET-CHUNK-1" Choice (cookie: Int) => "rejected, unknown cookie";
+        GetChunk2 "GET-CHUNK-2" Choice (position: Int, first_committed: Int) => "rejected, versions trimmed";
         GetChunk3 "GET-CHUNK-3" Choice (position: Int, to: Int, last: Int) => "sends a chunk";
     }
     Cookie "COOKIE" "Monitor::handle_sync_cookie" {
@@ -308,10 +310,10 @@ and_modern! { branches {
     }
     Chunk "CHUNK" "Monitor::handle_sync_chunk" {
         Chunk1 "CHUNK-1" Choice () => "ignored";
-        Chunk2 "CHUNK-2" Choice (to: Int) => "takes it";
+        Chunk2 "CHUNK-2" Choice (to: Int) => "stored";
         Chunk3 "CHUNK-3" Step ();
         Chunk4 "CHUNK-4" Step (first_committed: Int, last_committed: Int);
-        Chunk5 "CHUNK-5" Choice () => "has everything: probes";
+        Chunk5 "CHUNK-5" Choice () => "sync complete: probes";
     }
     NoCookie "NO-COOKIE" "Monitor::handle_sync_no_cookie" { NoCookie "NO-COOKIE" Choice () => "probes"; }
 
@@ -323,7 +325,8 @@ and_modern! { branches {
     }
     HandleLast {
         HandleLast7Uncommitted "HANDLE-LAST-7-UNCOMMITTED" Step (version: Int, pn: Int);
-        HandleLast7Previous "HANDLE-LAST-7-PREVIOUS" Choice (version: Int, pn: Int) => "an older value first";
+        HandleLast7Previous "HANDLE-LAST-7-PREVIOUS" Choice (version: Int, pn: Int)
+            => "proposes an uncommitted value first";
         HandleLast9 "HANDLE-LAST-9" Step ();
     }
     ProposeValue "PROPOSE" "Paxos::propose_pending" { Propose "PROPOSE" Step (version: Int); }
@@ -335,15 +338,15 @@ and_modern! { branches {
         Begin6 "BEGIN-6" Step ();
     }
     HandleBegin "HANDLE-BEGIN" "Paxos::handle_begin" {
-        HandleBegin1 "HANDLE-BEGIN-1" Choice (message_pn: Int, accepted_pn: Int) => "ignored, old";
+        HandleBegin1 "HANDLE-BEGIN-1" Choice (message_pn: Int, accepted_pn: Int) => "ignored, stale";
         HandleBegin2 "HANDLE-BEGIN-2" Step Assert (message_last_committed: Int, last_committed: Int);
         HandleBegin3 "HANDLE-BEGIN-3" Step ();
         HandleBegin4 "HANDLE-BEGIN-4" Step (version: Int, pn: Int);
         HandleBegin5 "HANDLE-BEGIN-5" Choice (version: Int) => "accepts";
     }
     HandleAccept "HANDLE-ACCEPT" "Paxos::handle_accept" {
-        HandleAccept1 "HANDLE-ACCEPT-1" Choice (message_pn: Int, accepted_pn: Int) => "ignored, old";
-        HandleAccept2 "HANDLE-ACCEPT-2" Choice (message_last_committed: Int, last_committed: Int) => "ignored, old";
+        HandleAccept1 "HANDLE-ACCEPT-1" Choice (message_pn: Int, accepted_pn: Int) => "ignored, stale";
+        HandleAccept2 "HANDLE-ACCEPT-2" Choice (message_last_committed: Int, last_committed: Int) => "ignored, stale";
         HandleAccept3 "HANDLE-ACCEPT-3" Step Assert (accepted: Set);
         HandleAccept4 "HANDLE-ACCEPT-4" Choice (accepted: Set, quorum: Set) => "counted";
     }
