@@ -1,6 +1,7 @@
 //! Runs of the simulated cluster: what they keep, how they travel in time, and what programs do to them.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod clock_skew;
 mod long;
 mod program;
 mod properties;

@@ -202,6 +202,8 @@ export type Action =
   | { do: "set_new_tiebreaker"; mon: MonitorRef }
   | { do: "set_location"; mon: MonitorRef; location: string }
   | { do: "disable_stretch_mode" }
+  /** Sets a host's wall clock, in whole milliseconds: positive is ahead, and the limit is one hour either way. */
+  | { do: "clock"; mon: MonitorRef; offset_ms: number }
   | { do: "set_strategy"; strategy: Strategy }
   | { do: "commit"; n: number; mon?: MonitorRef }
   | ({ do: "cut"; how?: "drop" | "reset" } & Link)
@@ -286,6 +288,10 @@ export interface Conditions {
   monmap_epoch?: Some<{ mon: MonitorRef; epoch: number }>;
   /** A monitor has at least this Paxos version. */
   last_committed?: Some<{ mon: MonitorRef; version: number }>;
+  /** The state of a monitor's lease by its own clock. Neither state holds if it has no lease. */
+  lease?: Some<{ mon: MonitorRef; state: "valid" | "expired" }>;
+  /** `MON_CLOCK_SKEW` names this monitor; `null` or `"none"`: there is no such warning. */
+  clock_warning?: Some<MonitorRef | null> | null;
 }
 
 /** What has to be so at an instant, or by then; with `never`, what must not. */
@@ -506,7 +512,10 @@ export interface ClusterEvent {
     | "exit"
     | "abort"
     | "violation"
-    | "write";
+    | "write"
+    | "timecheck";
+  /** For `timecheck`: the monitors that `MON_CLOCK_SKEW` now names. */
+  skewed?: number[];
   mon?: number;
   /** The other monitor. */
   peer?: number;

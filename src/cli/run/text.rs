@@ -7,13 +7,14 @@ use clap::builder::styling::Style;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
+use monscope_core::sim::EventKind;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::inspect::fields::Names;
 use monscope_core::view::verdict::verdict;
-use monscope_core::view::{gather, still};
+use monscope_core::view::{gather, log, still};
 
 use super::simulation::{self, Outcome, Status};
-use crate::output::{BAD, BOLD, GOOD, PLAIN, Report};
+use crate::output::{BAD, BOLD, GOOD, PLAIN, Report, WARNING};
 use crate::progress::Progress;
 
 /// A longer timeline loses its middle.
@@ -47,6 +48,7 @@ impl Timeline {
 pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: &Progress) -> (Outcome, Report) {
     let mut timeline = Timeline::default();
     let mut leader = None;
+    let mut skewed = Vec::new();
     let Ok(outcome) = simulation::play(player, until, lang, progress, |player, events| {
         for action in events.iter().filter_map(|event| player.action(event)) {
             timeline.push(action.at, PLAIN, Names { player, lang }.did(action));
@@ -54,6 +56,13 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
         if leader != player.world().serving() {
             leader = player.world().serving();
             timeline.push(player.now(), if leader.is_some() { GOOD } else { BAD }, describe(player, lang));
+        }
+        for check in events.iter().filter(|event| event.kind == EventKind::Timecheck) {
+            if !check.skewed().eq(skewed.iter().copied()) {
+                skewed = check.skewed().collect();
+                let style = if skewed.is_empty() { GOOD } else { WARNING };
+                timeline.push(check.at, style, log::timecheck(player, check, lang).text());
+            }
         }
         Ok::<(), Infallible>(())
     });

@@ -1,6 +1,7 @@
 //! One monitor: the protocol as a function from input to effects and a decision.
 
 pub mod branches;
+mod clock;
 pub mod decision;
 pub mod effect;
 pub mod elector;
@@ -17,6 +18,7 @@ pub mod tracker;
 
 pub use crate::compat::mon::*;
 pub use branches::Branch;
+pub use clock::{ClockOffset, LeaseState};
 pub use elector::modern::Strategy;
 pub use message::Features;
 pub use message::kind::{Kind, Timer};

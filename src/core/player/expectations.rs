@@ -56,6 +56,25 @@ impl Score {
         }
     }
 
+    /// A lease expires without an event, so `by … lease` is also checked just before the event at `next`.
+    pub(super) fn look_before(&mut self, next: Time, world: &World, trace: &Trace) {
+        if self.open == 0 {
+            return;
+        }
+        let at = Time(next.0.saturating_sub(1)).max(world.now());
+        for (expect, met) in &mut self.rows {
+            let undecided = *met == Met::Open && matches!(expect.when, When::By(by) if at <= by);
+            if undecided
+                && expect.what.iter().any(|condition| matches!(condition, Condition::Lease(..)))
+                && !waits_for_the_end(&expect.what)
+                && holds_all(&expect.what, at, world, trace)
+            {
+                *met = if expect.never { Met::No } else { Met::Yes };
+                self.open -= 1;
+            }
+        }
+    }
+
     /// Something happened: `by …` may have become true.
     pub(super) fn look(&mut self, world: &World, trace: &Trace) {
         if self.open == 0 {
@@ -113,6 +132,9 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
         Condition::Violation(Some(id)) => world.violations().iter().any(|(_, property)| property.id() == id),
         Condition::MonmapEpoch(mon, epoch) => world.monitor(*mon).monmap.epoch == *epoch,
         Condition::LastCommitted(mon, least) => world.monitor(*mon).store.paxos.last_committed >= *least,
+        Condition::Lease(mon, state) => world.monitor(*mon).lease_state(at) == Some(*state),
+        Condition::ClockWarning(None) => world.clock_warning().is_empty(),
+        Condition::ClockWarning(Some(mon)) => world.clock_warning().iter().any(|skew| skew.mon == *mon),
     }
 }
 

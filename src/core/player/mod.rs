@@ -256,6 +256,7 @@ impl Player {
         let before = self.world.last_event();
         // What has to hold before this instant is judged by the world as it is.
         self.score.decide(|due| due < at, &self.world, &self.trace);
+        self.score.look_before(at, &self.world, &self.trace);
         let event = if self.world.next_at().is_some_and(|next| next <= at) {
             self.world.step(&mut self.trace)
         } else {

@@ -5,7 +5,7 @@ pub use crate::mon::Edition;
 pub use crate::mon::State as StateName;
 pub use crate::mon::elector::modern::Strategy;
 use crate::mon::monmap::Rules;
-use crate::mon::{Branch, Kind, MonId, Name, Options, RankSet, Release, Span, Time, named};
+use crate::mon::{Branch, Kind, LeaseState, MonId, Name, Options, RankSet, Release, Span, Time, named};
 use crate::sim::Cluster;
 pub use crate::sim::cluster::{MonSpec, Starts, default_addr, default_name};
 pub use crate::sim::{Action, Address, BadAction, Deed, HealLink, How, Network, Session, Share};
@@ -236,6 +236,10 @@ pub enum Condition {
     Violation(Option<String>),
     MonmapEpoch(MonId, u32),
     LastCommitted(MonId, u64),
+    /// `lease M valid` or `lease M expired`, by the monitor's own clock. Neither holds if it has no lease.
+    Lease(MonId, LeaseState),
+    /// `clock_warning M`: `MON_CLOCK_SKEW` names this monitor; `None`: there is no such warning.
+    ClockWarning(Option<MonId>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

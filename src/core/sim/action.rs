@@ -1,6 +1,6 @@
 //! What can be done to cluster and network.
 
-use crate::mon::{Kind, MonId, Span, Strategy};
+use crate::mon::{ClockOffset, Kind, MonId, Span, Strategy};
 use crate::sim::{How, Session, Share};
 
 /// A fault or an operator command, for [`Player::apply`](crate::Player::apply).
@@ -85,6 +85,8 @@ pub enum Action {
     SetLocation { mon: MonId, location: String },
     /// `ceph mon disable_stretch_mode`
     DisableStretch,
+    /// Set the wall clock of a monitor's host. The offset survives a restart, and can be set while the daemon is down.
+    Clock { mon: MonId, offset: ClockOffset },
 }
 
 /// The link that [`Action::Heal`] restores.
@@ -210,6 +212,7 @@ impl Action {
             | Self::Disallow(mon)
             | Self::Allow(mon)
             | Self::SetTiebreaker(mon)
+            | Self::Clock { mon, .. }
             | Self::SetLocation { mon, .. } => change(mon),
             Self::Heal(None)
             | Self::Latency { link: None, .. }

@@ -97,6 +97,7 @@ impl World {
                 self.ask(None, Request::SetLocation { name, site }, event, trace);
             }
             Action::DisableStretch => self.ask(None, Request::DisableStretch, event, trace),
+            Action::Clock { mon, offset } => self.set_clock(*mon, *offset, event),
             Action::QuorumExit(mon) => self.command(*mon, Input::QuorumExit, event, trace),
             Action::QuorumEnter(mon) => self.command(*mon, Input::QuorumEnter, event, trace),
         }

@@ -28,6 +28,11 @@ pub enum Due {
         mon: MonId,
         token: u32,
     },
+    /// A leader compares its peons' clocks with its own.
+    Timecheck {
+        mon: MonId,
+        token: u32,
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -99,6 +99,16 @@ pub(super) fn explain(world: &World, mon: MonId, timer: Timer, armed: Arming) ->
     lost.min()
         .or_else(|| ids().find_map(|peer| world.silence_of(mon, peer, (armed.by, armed.at))))
         .or_else(|| ids().find_map(|peer| leader_waits_for(world, peer)))
+        .or_else(|| ids().find_map(|peer| clock_jump(world, (mon, peer), timer, armed)))
+}
+
+/// The clock jump that made a timer fire early, or that delayed the lease that it was waiting for.
+fn clock_jump(world: &World, (mon, peer): (MonId, MonId), timer: Timer, armed: Arming) -> Option<EventId> {
+    let own = world.process(mon).jump.filter(|jump| jump.is_forward && jump.by > armed.by);
+    // The leader's last lease may still have been in flight when its clock jumped.
+    let since = world.arming(peer, Timer::LeaseRenew).map_or(armed.by, |renewal| renewal.by.min(armed.by));
+    let leaders = world.process(peer).jump.filter(|jump| !jump.is_forward && jump.by > since);
+    own.or(leaders.filter(|_| timer == Timer::LeaseTimeout)).map(|jump| jump.by)
 }
 
 /// A leader that is itself waiting for somebody grants no lease: what explains that.

@@ -39,6 +39,8 @@ named! {
         Violation => "violation",
         /// A commit that was queued for the disk is written; its cause is what queued it.
         Write => "write",
+        /// A leader compared the clocks; see [`Event::skewed`]. It occurs only in runs in which a clock was set.
+        Timecheck => "timecheck",
     }
 }
 
@@ -104,7 +106,7 @@ pub struct Event {
     /// The branches taken, each where it was taken first.
     pub path: [Option<Branch>; PATH_MAX],
     /// For [`EventKind::User`], the place of the action in the run's list of actions; for a violation, the property's
-    /// number.
+    /// number; for a time check, one bit for each monitor with clock skew.
     pub index: u32,
 }
 
@@ -115,6 +117,12 @@ impl Event {
 
     pub fn branch(&self) -> Option<Branch> {
         self.branches().last()
+    }
+
+    /// The monitors that a time check found to have clock skew. Empty for other events.
+    pub fn skewed(&self) -> impl Iterator<Item = MonId> + use<> {
+        let bits = if self.kind == EventKind::Timecheck { self.index } else { 0 };
+        RankSet(bits.into()).iter().map(|bit| MonId(bit.0))
     }
 
     /// Is it kept when others around it are not any more? What people did, what became of each monitor, who won, what

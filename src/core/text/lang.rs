@@ -9,7 +9,7 @@ use crate::compat::text::override_english;
 /// Embeds the catalogs in `locales/<tag>/`. They are parsed on first use.
 macro_rules! catalogs {
     ($tag:literal) => {
-        catalogs!($tag: branches ceph cli diagnosis document files findings gallery glossary lesson logs outcomes
+        catalogs!($tag: branches ceph cli clock diagnosis document files findings gallery glossary lesson logs outcomes
             page paste recorded run settings steps troubleshoot)
     };
     ($tag:literal: $($file:ident)+) => {

@@ -29,6 +29,7 @@ macro_rules! phrases {
 mod catalog;
 mod ceph;
 mod cli;
+mod clock;
 mod diagnosis;
 mod document;
 mod files;
@@ -69,6 +70,7 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("logs", logs::ALL),
     ("recorded", recorded::ALL),
     ("cli", cli::ALL),
+    ("clock", clock::ALL),
     ("findings", findings::ALL),
     ("steps", steps::ALL),
     ("lesson", lesson::ALL),

@@ -310,6 +310,7 @@ pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Te
         Action::Commit { count: 1, .. } => lang.owned(Phrase::OneCommit),
         Action::Commit { count, .. } => Phrase::Commits.with("n", u64::from(*count)).text(lang),
         Action::Message { deed: Deed::Delay(span), .. } => lang.span_fine(*span),
+        Action::Clock { offset, .. } => lang.span_fine(offset.distance(crate::mon::ClockOffset::ZERO)),
         _ => String::new(),
     };
     let [from, to] = [action.about().0, action.about().1].map(|end| end.map_or("", |end| name(&end)));

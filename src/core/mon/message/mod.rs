@@ -196,7 +196,10 @@ pub enum PaxosOp {
     Commit,
     /// You may answer reads until then.
     Lease {
+        /// The end of the lease in virtual time.
         until: Time,
+        /// The leader's clock. Ceph sends what that clock will show at `until`.
+        clock: crate::mon::ClockOffset,
     },
     LeaseAck,
 }

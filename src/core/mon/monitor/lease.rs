@@ -1,20 +1,21 @@
 //! Leases: the leader lets its members read for a while, and so shows that it lives.
 
+use super::Handled;
 use crate::mon::effect::Outcome;
 use crate::mon::message::{Paxos as Word, PaxosOp};
-use crate::mon::{Branch, Monitor, Rank, RankSet, State, Time, Timer};
+use crate::mon::{Branch, ClockOffset, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
     /// EXTEND-LEASE: the leader lets its members read for a while, and so shows that it lives.
     pub(super) fn extend_lease(&mut self, now: Time, out: &mut Outcome) {
         let until = now + self.options.mon_lease;
-        self.paxos.lease_expire = until;
+        (self.paxos.lease_expire, self.paxos.lease_clock) = (until, self.clock);
         self.paxos.acked_lease = self.rank.map_or(RankSet::EMPTY, RankSet::one);
         out.path.take1(Branch::ExtendLease1, until.0);
         let members = self.members();
         out.path.take1(Branch::ExtendLease2, members);
         for to in members.iter() {
-            self.say(to, PaxosOp::Lease { until }, 0, out);
+            self.say(to, PaxosOp::Lease { until, clock: self.clock }, 0, out);
         }
         if self.armed(Timer::LeaseAck).is_none() {
             // One that runs already is left running: it counts from the first lease not acked by all.
@@ -26,18 +27,33 @@ impl Monitor {
         self.arm(now, Timer::LeaseRenew, renew, out);
     }
 
-    /// HANDLE-LEASE: a peon may read, and answers.
-    pub(super) fn handle_lease(&mut self, now: Time, from: Rank, word: &Word, until: Time, out: &mut Outcome) {
+    /// HANDLE-LEASE: a peon may read, and answers. It acks even a lease that has already expired by its own clock.
+    pub(super) fn handle_lease(
+        &mut self,
+        now: Time,
+        from: Rank,
+        word: &Word,
+        (until, clock): (Time, ClockOffset),
+        out: &mut Outcome,
+    ) -> Handled {
         let last = self.store.paxos.last_committed;
         if self.state != State::Peon || word.last_committed != last {
             out.path.take2(Branch::HandleLease1, word.last_committed, last);
-            return;
+            return Ok(());
         }
-        self.paxos.lease_expire = self.paxos.lease_expire.max(until);
+        if self.lease_stamp().is_none_or(|held| held < clock.reading(until)) {
+            (self.paxos.lease_expire, self.paxos.lease_clock) = (until, clock);
+        }
         out.path.take1(Branch::HandleLease2, self.paxos.lease_expire.0);
         self.say(from, PaxosOp::LeaseAck, 0, out);
         self.arm(now, Timer::LeaseTimeout, self.lease_patience(), out);
         self.become_active(out);
+        if !self.waiting.is_empty() && !self.is_blocked_by_skew(now) {
+            for request in std::mem::take(&mut self.waiting) {
+                self.handle_request(now, request, out)?;
+            }
+        }
+        Ok(())
     }
 
     pub(super) fn handle_lease_ack(&mut self, from: Rank, out: &mut Outcome) {

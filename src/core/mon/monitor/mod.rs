@@ -6,8 +6,10 @@
 //! * `probe`: who is there, both ways.  * `election`: the gate, start, win, lose.  * `sync`: catching up.
 //! * `paxos`, `recovery`, `commit`, `lease`: what follows an election.  * `request`: what clients and joiners ask.
 //! * `change`: what that makes of the monmap.
+//! * `clock`: what depends on the wall clock.
 //! * `stretch`: what a cluster of two sites does when it loses one.
 
+mod clock;
 mod commit;
 mod election;
 mod lease;
@@ -31,8 +33,8 @@ use super::paxos::{Paxos, PaxosStore, Value};
 use super::tracker::{ConnectionTracker, Netsplits, Pair};
 pub use crate::compat::mon::in_monitor::*;
 use crate::mon::{
-    Addr, Branch, Edition, Features, MonId, MonMap, Name, Options, Rank, RankSet, Release, Span, State, Strategy, Time,
-    Timer,
+    Addr, Branch, ClockOffset, Edition, Features, MonId, MonMap, Name, Options, Rank, RankSet, Release, Span, State,
+    Strategy, Time, Timer,
 };
 
 /// What survives the process.
@@ -116,6 +118,8 @@ pub struct Monitor {
     pub options: Options,
     pub settings: DaemonSettings,
     pub store: Store,
+    /// The host's wall clock. Like the store, it outlives the process.
+    pub clock: ClockOffset,
 
     pub state: State,
     pub rank: Option<Rank>,
@@ -144,7 +148,7 @@ pub struct Monitor {
     pub sync_floor: u64,
     pub sync_clients: Vec<Client>,
     pub sync_counter: u64,
-    /// What clients asked for while there was no quorum.
+    /// What clients asked for while there was no quorum, or while clock skew left it without a valid lease.
     pub waiting: Vec<Request>,
     /// What they asked for while it followed: the leader has it, and hasn't said that it is done. (`routed_requests`)
     pub routed: Vec<Forward>,
@@ -189,6 +193,7 @@ impl Monitor {
             edition,
             options,
             settings: DaemonSettings::of(edition),
+            clock: ClockOffset::ZERO,
             state: State::Down,
             rank: None,
             leader: None,
@@ -237,7 +242,7 @@ impl Monitor {
             (self.edition, self.options),
             self.store.clone(),
         );
-        *self = next.with(self.settings);
+        *self = Self { clock: self.clock, ..next.with(self.settings) };
     }
 
     /// Handles one input at `now`; what it asks for and the path it took are left in `out`, which is cleared first.

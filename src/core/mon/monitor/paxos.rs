@@ -93,7 +93,7 @@ impl Monitor {
             PaxosOp::Begin { value } => self.handle_begin(from, word, value, out)?,
             PaxosOp::Accept => self.handle_accept(from, word, out)?,
             PaxosOp::Commit => self.handle_commit(now, word, out)?,
-            PaxosOp::Lease { until } => self.handle_lease(now, from, word, *until, out),
+            PaxosOp::Lease { until, clock } => self.handle_lease(now, from, word, (*until, *clock), out)?,
             PaxosOp::LeaseAck => self.handle_lease_ack(from, out),
         }
         Ok(())

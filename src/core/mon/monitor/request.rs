@@ -12,6 +12,10 @@ impl Monitor {
     pub(super) fn handle_request(&mut self, now: Time, request: Request, out: &mut Outcome) -> Handled {
         match (self.state, self.leader) {
             (State::Leader, _) => self.carry_out_request(now, request, None, out),
+            (State::Peon, _) if self.is_blocked_by_skew(now) && !matches!(request, Request::Join { .. }) => {
+                self.waiting.push(request);
+                Ok(())
+            }
             (State::Peon, Some(leader)) => {
                 out.path.take1(Branch::RequestForward, leader);
                 if matches!(request, Request::Join { .. }) {

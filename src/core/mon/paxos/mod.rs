@@ -5,7 +5,7 @@
 
 pub mod sync;
 
-use crate::mon::{MonMap, Rank, RankSet, Time};
+use crate::mon::{ClockOffset, MonMap, Rank, RankSet, Time};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -169,6 +169,8 @@ pub struct Paxos {
     pub accepted: RankSet,
     /// When the lease granted or held ends; zero: none.
     pub lease_expire: Time,
+    /// The leader's clock when it granted the latest lease. Ceph stores what that clock shows at `lease_expire`.
+    pub lease_clock: ClockOffset,
     pub acked_lease: RankSet,
     /// What this leader's services want committed, oldest first.
     pub proposals: VecDeque<Value>,

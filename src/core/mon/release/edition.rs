@@ -105,6 +105,11 @@ impl Edition {
         }
     }
 
+    /// Timers: do they run on the wall clock? Since Quincy they use a monotonic clock.
+    pub const fn has_wall_clock_timers(self, release: Release) -> bool {
+        matches!(self, Self::Luminous) || release.0 <= Release::PACIFIC.0
+    }
+
     /// Does its map say by what strategy to elect, and who may not lead?
     pub const fn has_rules(self) -> bool {
         matches!(self, Self::Modern)

@@ -61,14 +61,14 @@ options! {
     mon_force_quorum_join: bool = false, Flag;
     /// `mon_compact_on_bootstrap`: no effect, as a store has no size here.
     mon_compact_on_bootstrap: bool = false, Flag idle;
-    /// `mon_clock_drift_allowed`: no effect, as all clocks are right.
-    mon_clock_drift_allowed: Span = Span::from_ms(50), Seconds idle;
-    /// `mon_clock_drift_warn_backoff`, in thousandths: no effect, for the same reason.
+    /// `mon_clock_drift_allowed`: the largest difference from the leader's clock that raises no warning.
+    mon_clock_drift_allowed: Span = Span::from_ms(50), Seconds;
+    /// `mon_clock_drift_warn_backoff`, in thousandths: no effect, as the log messages that it limits are not simulated.
     mon_clock_drift_warn_backoff: u64 = 5_000, Factor idle;
-    /// `mon_timecheck_interval`: no effect, for the same reason.
-    mon_timecheck_interval: Span = Span::from_secs(300), Seconds idle;
-    /// `mon_timecheck_skew_interval`: no effect, for the same reason.
-    mon_timecheck_skew_interval: Span = Span::from_secs(30), Seconds idle;
+    /// `mon_timecheck_interval`: how often the leader compares the clocks.
+    mon_timecheck_interval: Span = Span::from_secs(300), Seconds;
+    /// `mon_timecheck_skew_interval`: the interval after a check that found skew; it grows by this much each time.
+    mon_timecheck_skew_interval: Span = Span::from_secs(30), Seconds;
     /// `paxos_propose_interval`: no effect, as what the services want is proposed at once, one version each.
     paxos_propose_interval: Span = Span::from_secs(1), Seconds idle;
     /// `paxos_min_wait`: no effect, for the same reason.

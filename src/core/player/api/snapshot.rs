@@ -154,7 +154,8 @@ impl ViolationView {
 pub struct EventView {
     pub id: u32,
     pub at_ms: f64,
-    /// What it is: `send deliver drop timer state epoch victory violation user boot command exit abort write`.
+    /// What it is: `send deliver drop timer state epoch victory violation user boot command exit abort write`,
+    /// or `timecheck`.
     pub kind: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mon: Option<u8>,
@@ -183,6 +184,9 @@ pub struct EventView {
     pub epoch: Option<u32>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub quorum: Vec<u8>,
+    /// For a time check: the monitors that `MON_CLOCK_SKEW` now names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub skewed: Option<Vec<u8>>,
     pub branch: Option<&'static str>,
     pub path: Vec<&'static str>,
     pub cause: Option<u32>,
@@ -333,6 +337,7 @@ impl Player {
             state: handled.then(|| event.state.name()),
             epoch: handled.then_some(event.epoch),
             quorum: list(event.quorum),
+            skewed: (event.kind == EventKind::Timecheck).then(|| event.skewed().map(|mon| self.number(mon)).collect()),
             branch: event.branch().map(crate::mon::Branch::id),
             path: event.branches().map(crate::mon::Branch::id).collect(),
             cause: event.cause.map(EventId::get),

@@ -4,7 +4,7 @@ use super::keywords;
 use crate::mon::branches::BRANCHES;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{Features, Kind, MonId, Options, Rank, RankSet, Release, Span, Time};
+use crate::mon::{ClockOffset, Features, Kind, LeaseState, MonId, Options, Rank, RankSet, Release, Span, Time};
 use crate::scenario::lesson_spec::LessonSpec;
 use crate::scenario::{
     Action, Address, Answer, Ask, By, Condition, Deed, DocError, Edition, Every, Expect, HealLink, How, Led, Loop,
@@ -221,6 +221,8 @@ fn action(count: usize) -> BoxedStrategy<Action> {
     prop_oneof![
         alone,
         on_message(count),
+        (mon(count), prop_oneof![Just(0), -999..999, -4_000_000..4_000_000])
+            .prop_map(|(mon, ms)| Action::Clock { mon, offset: ClockOffset::from_ms(ms) }),
         (two(count), share()).prop_map(|(link, share)| Action::Loss { link: Some(link), share }),
         link.prop_map(|((from, to), both, how)| Action::Cut { from, to, both, how }),
         (two(count), any::<bool>(), subsequence(Kind::ALL.to_vec(), 1..4))
@@ -277,6 +279,8 @@ fn conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
         few(2, violation, |id| Condition::Violation(id.map(str::to_owned))),
         few(1, (mon(count), epochs()), |(id, epoch)| Condition::MonmapEpoch(id, epoch)),
         few(1, (mon(count), 0..=limits::VERSION_MAX), |(id, v)| Condition::LastCommitted(id, v)),
+        few(2, (mon(count), select(&LeaseState::ALL[..])), |(id, state)| Condition::Lease(id, state)),
+        few(2, of(mon(count)), Condition::ClockWarning),
     ];
     all.prop_map(|all| all.concat()).prop_filter("something is expected", |all| !all.is_empty())
 }

@@ -196,6 +196,8 @@ fn fit_story(scenario: &mut Scenario, members: &Members, left: &mut Left) {
         | Condition::State(mon, _)
         | Condition::BranchTaken(_, Some(mon))
         | Condition::MonmapEpoch(mon, _)
+        | Condition::Lease(mon, _)
+        | Condition::ClockWarning(Some(mon))
         | Condition::LastCommitted(mon, _) => {
             let now = members.one(*mon);
             *mon = now.unwrap_or(*mon);

@@ -31,6 +31,15 @@ impl Number {
         Self::of(n / 1_000_000, (n % 1_000_000) as u32)
     }
 
+    pub(crate) const fn negated(self) -> Self {
+        Self { negative: !self.negative && (self.whole > 0 || self.millionths > 0), ..self }
+    }
+
+    /// Whether it is negative, and its absolute value.
+    pub(crate) const fn split_sign(self) -> (bool, Self) {
+        (self.negative, Self { negative: false, ..self })
+    }
+
     const fn of(whole: u64, millionths: u32) -> Self {
         Self { negative: false, whole, millionths }
     }

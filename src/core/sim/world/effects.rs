@@ -34,7 +34,8 @@ impl World {
             Effect::Victory { epoch, quorum } => {
                 self.victories += 1;
                 let draft = self.draft(EventKind::Victory, Some(mon));
-                self.record(Event { cause: Some(cause), epoch, quorum, ..draft }, trace);
+                let victory = self.record(Event { cause: Some(cause), epoch, quorum, ..draft }, trace);
+                self.start_timechecks(mon, victory, trace);
             }
             Effect::Exit | Effect::StartAgain => {
                 let ended = self.record(Event { cause: Some(cause), ..self.draft(EventKind::Exit, Some(mon)) }, trace);
@@ -53,8 +54,12 @@ impl World {
     }
 
     fn arm(&mut self, by: EventId) -> Arming {
+        Arming { token: self.new_token(), by, at: self.now }
+    }
+
+    pub(super) const fn new_token(&mut self) -> u32 {
         self.next_token = self.next_token.wrapping_add(1);
-        Arming { token: self.next_token, by, at: self.now }
+        self.next_token
     }
 
     fn send(&mut self, mon: MonId, to: Addr, body: Body, cause: EventId, trace: &mut Trace) {

@@ -1,12 +1,14 @@
 //! The cluster and its network at an instant of virtual time, and the one way it goes on: one entry of the queue at a
 //! time.
 
+mod clocks;
 mod effects;
 mod lead;
 mod look;
 mod record;
 pub(crate) mod start;
 
+pub use clocks::{Jump, Skew};
 pub use record::Stretch;
 
 use super::invariants::{Broken, Checker};
@@ -20,6 +22,7 @@ use crate::mon::message::Body;
 use crate::mon::monmap::Site;
 use crate::mon::{Branch, Input, MonId, Monitor, Rank, Span, State, Time, Timer};
 use crate::sim::{Due, Event, EventId, EventKind, Property, Queue, Starts, Trace};
+use clocks::Timecheck;
 use lead::Outages;
 use record::short_path;
 
@@ -37,6 +40,8 @@ pub struct Process {
     pub exited_by: Option<EventId>,
     /// The timer that sent it back to probing last.
     pub gave_up_by: Option<EventId>,
+    /// The latest clock jump that moved its timers.
+    pub jump: Option<Jump>,
     pub starts: Starts,
     /// Has it a seat in the first map? (One without takes no part in a `boot` of everybody.)
     pub seat: bool,
@@ -50,6 +55,8 @@ pub struct Process {
     timers: [Option<Arming>; Timer::ALL.len()],
     /// The commit that is queued for the disk.
     write: Option<Arming>,
+    /// Its next time check, if it is the leader.
+    timecheck: Option<Timecheck>,
     taken: [u64; BRANCHES.len().div_ceil(64)],
 }
 
@@ -97,6 +104,10 @@ pub struct World {
     pub(super) last_deed: Option<(u32, Span)>,
     /// How many events there were so far in each stretch that somebody asked for.
     counts: Vec<(Stretch, u32)>,
+    /// Whether any clock has been set. Until then, time checks can find nothing and are not scheduled.
+    has_set_clocks: bool,
+    /// The result of the latest time check.
+    skews: Vec<Skew>,
     outcome: Outcome,
     /// The event somebody wants to look at, and what was seen of it.
     watch: Option<EventId>,
@@ -143,6 +154,7 @@ impl World {
             Due::Arrival { slot, .. } => self.wire.take(slot).map(|flight| self.deliver(&flight, trace)),
             Due::Timer { mon, timer, .. } => Some(self.fire(mon, timer, trace)),
             Due::Write { mon, .. } => Some(self.write(mon, trace)),
+            Due::Timecheck { mon, .. } => self.timecheck_due(mon, trace),
             Due::Call { from, to, .. } => {
                 self.wire.connect(at, from, to, &mut self.queue);
                 None
@@ -181,6 +193,7 @@ impl World {
                     let armed = self.processes[mon.index()].timers[timer as usize];
                     armed.is_some_and(|arming| arming.token == token).then_some(mon)
                 }
+                Due::Timecheck { mon, token } => self.awaits_timecheck(mon, token).then_some(mon),
                 Due::Write { mon, token } => {
                     let queued = self.processes[mon.index()].write;
                     // Something that could not wait may have completed it (MON-WAITWRITE).

@@ -8,6 +8,7 @@ use std::num::NonZeroU32;
 
 use super::draw::glyph;
 use super::draw::glyph::{Glyph, Paint};
+use super::inspect::fields::Names;
 use super::verdict::{Telling, action};
 use super::wording::template::decimal;
 use super::wording::{Lang, Line, Phrase, Role, thousandths};
@@ -216,7 +217,7 @@ pub fn icon(event: &Event) -> Option<Glyph> {
     match event.kind {
         EventKind::Deliver | EventKind::Send | EventKind::Drop => event.message.map(glyph::of),
         EventKind::Victory => Some(glyph::of(Kind::Victory)),
-        EventKind::Timer => Some(drawn(glyph::CLOCK, Paint::Hollow, "clock")),
+        EventKind::Timer | EventKind::Timecheck => Some(drawn(glyph::CLOCK, Paint::Hollow, "clock")),
         EventKind::User | EventKind::Violation | EventKind::Abort => {
             Some(drawn("M-6-6L6 6M6-6L-6 6", Paint::Bold, "fault"))
         }
@@ -272,6 +273,7 @@ impl LineWriter<'_> {
             EventKind::Exit => Phrase::LogExits,
             EventKind::Abort => Phrase::LogAborted,
             EventKind::Violation => return self.violation(),
+            EventKind::Timecheck => return timecheck(self.player, event, self.lang),
             EventKind::Send | EventKind::State | EventKind::Epoch => return Line::default(),
         };
         let (message, quorum) = (message(self.lang, event), event.quorum.to_string());
@@ -367,6 +369,13 @@ impl LineWriter<'_> {
         };
         phrase.with("votes", votes as u64).with("need", need as u64).text(self.lang)
     }
+}
+
+/// The result of a time check.
+pub fn timecheck(player: &Player, event: &Event, lang: Lang) -> Line {
+    let names: Vec<String> = event.skewed().map(|mon| Names { player, lang }.mon(mon)).collect();
+    let phrase = if names.is_empty() { Phrase::LogSkewNone } else { Phrase::LogSkewFound };
+    phrase.with("mons", lang.list(&names)).line(lang)
 }
 
 fn event_path_has(event: &Event, branch: Branch) -> bool {

@@ -13,7 +13,7 @@ use super::stage::label::{Detail, state_line};
 use super::stage::scene_of_player::mon_scene;
 use super::verdict::{loss_words, range_words};
 use super::wording::{Lang, Line, Phrase, Role};
-use crate::mon::{MonId, Monitor, Span};
+use crate::mon::{ClockOffset, MonId, Monitor, Span};
 use crate::player::Player;
 use crate::scenario::{Action, Address, Deed, HealLink, How, Session, Share, Starts, Strategy};
 
@@ -28,6 +28,9 @@ const LATENCIES: [(Span, Span); 4] = [
 ];
 
 const LOSSES: [Share; 4] = [Share::NONE, Share(10_000), Share(100_000), Share(500_000)];
+
+/// 8 s is longer than a lease, and a jump of that size triggers the lease timeout.
+const CLOCKS: [ClockOffset; 3] = [ClockOffset::from_ms(-8_000), ClockOffset::ZERO, ClockOffset::from_ms(8_000)];
 
 const COMMITS: [u32; 3] = [1, 100, 1_000];
 
@@ -95,7 +98,7 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     let with_values = |phrase: Phrase| phrase.with("mon", name(player, id));
     let mut title = with_values(Phrase::MenuMonTitle).line(lang);
     title.append(&state_line(&mon_scene(player, m), Detail::Full, lang));
-    let groups = [look.process(m), look.quorum(m), look.commits(m), look.links(id)];
+    let groups = [look.process(m), look.quorum(m), look.commits(m), look.clocks(m), look.links(id)];
     Some(Menu {
         name: with_values(Phrase::MenuMonitor).text(lang),
         title,
@@ -296,6 +299,10 @@ impl Look<'_> {
         let deaf = self.deaf(m);
         group.items = group.items.into_iter().map(|item| item.unless(&deaf)).collect();
         group
+    }
+
+    fn clocks(&self, m: &Monitor) -> Group {
+        self.choice(m.clock, &CLOCKS, |offset| (self.lang.clock_offset(offset), Action::Clock { mon: m.id, offset }))
     }
 
     /// By keyboard and thumb a link is found by its ends.

@@ -239,7 +239,7 @@ impl Look<'_> {
             let mon = self.list(&leader);
             let at = tenths(first.armed(Timer::LeaseTimeout)?.at.0);
             // A pending write has revoked the lease, so there is no expiry to name.
-            let expiry = first.paxos.lease_expire.0;
+            let expiry = first.lease_end().map_or(0, |end| end.0);
             let phrase = if expiry == 0 { Phrase::NoneMissed } else { Phrase::NoneMissedLease };
             return Some(phrase.with("mon", &mon).with("at", at).with("expiry", tenths(expiry)).text(self.names.lang));
         }

@@ -5,11 +5,13 @@
 //!   it is none, and `{?acked_me}one{:}other{.}` chooses.
 //! * `decision_list`: the numbered decision list, with what was tested, taken and never reached.
 //! * `causes`: the causes, back to what somebody did, and what came of an event.
+//! * `clocks`: what clock skew or a clock jump contributed.
 //! * `answer`: who leads and why, in a sentence; `ahead`: what will come of an act.
 
 mod ahead;
 mod answer;
 mod causes;
+mod clocks;
 mod decision_list;
 pub(in crate::view) mod values;
 
@@ -119,11 +121,18 @@ pub(crate) fn explain_with(player: &Player, id: EventId, reference: BranchTexts<
         Some(values) => (decision_list::lists(values, reference), step_lines(values, reference)),
         None => (Vec::new(), Vec::new()),
     };
+    let mut story = story(names, event, values.as_ref(), reference);
+    if let Some(said) = clocks::explain(names, event, watched.as_ref()) {
+        if story.text().ends_with(|last: char| last.is_ascii()) {
+            story.push(Role::Plain, " ");
+        }
+        story.append(&said.line(lang));
+    }
     Some(Why {
         event: event.id,
         head: head(names, event),
         when: when(names, event),
-        story: story(names, event, values.as_ref(), reference),
+        story,
         lists,
         steps,
         changes: watched.as_ref().map(|watched| changed(names, event, watched)),

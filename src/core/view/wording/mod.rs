@@ -18,7 +18,7 @@ pub use crate::compat::text::Val;
 
 pub use crate::text::{Lang, Phrase, Said};
 
-use crate::mon::{Branch, Kind, Span, Timer};
+use crate::mon::{Branch, ClockOffset, Kind, Span, Timer};
 use crate::scenario::StateName;
 use crate::sim::invariants::Property;
 
@@ -129,6 +129,16 @@ impl Lang {
             return self.span_whole(span);
         }
         Phrase::Seconds.with("n", hundredths(span.0)).text(self)
+    }
+
+    /// A clock's offset: `8 s ahead`, `200 ms behind`, `correct`.
+    pub fn clock_offset(self, offset: ClockOffset) -> String {
+        let phrase = match offset.as_ms() {
+            0 => Phrase::ClockCorrect,
+            1.. => Phrase::ClockAhead,
+            _ => Phrase::ClockBehind,
+        };
+        phrase.with("span", self.span_fine(offset.distance(ClockOffset::ZERO))).text(self)
     }
 
     /// What is left of a timer: `5.0 s`.

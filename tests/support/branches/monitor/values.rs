@@ -42,7 +42,7 @@ fn a_value_goes_out_is_accepted_by_all_and_written_in_a_step_of_its_own() {
 
 fn a_peon_accepts_stores_and_waits_for_the_commit_and_the_lease() {
     let mut peon = following(joined(3, 1));
-    peon.says(0, PaxosOp::Lease { until: Time::from_ms(6_000) }, 1, 0);
+    peon.says(0, PaxosOp::Lease { until: Time::from_ms(6_000), clock: Default::default() }, 1, 0);
     assert_eq!(peon.mon.paxos.phase, Phase::Active);
     let value = Value::Plain(7);
     let begin = PaxosOp::Begin { value: value.clone() };
@@ -221,7 +221,7 @@ fn a_share_that_does_not_continue_my_versions_is_left() {
     assert_eq!(peon.mon.store.paxos.last_committed, 4);
     peon.says_all(0, PaxosOp::Commit, (1, 6), 0, share(3, 6));
     assert_eq!(peon.mon.store.paxos.last_committed, 6, "one that overlaps is taken");
-    let lease = PaxosOp::Lease { until: Time::from_ms(9_000) };
+    let lease = PaxosOp::Lease { until: Time::from_ms(9_000), clock: Default::default() };
     assert!(peon.says(0, lease, 5, 0).took(Branch::HandleLease1), "a lease for other versions is not");
 }
 

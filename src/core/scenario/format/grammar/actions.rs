@@ -1,10 +1,14 @@
 //! The table of actions: what a script can do.
 
+use std::cmp::Ordering;
+
 use super::links::{LINK, MESSAGE, SOME_LINK, TWO_WAY};
 use super::terms::{
-    COMMITS, CUT_BY, DELAY, EVERYBODY, GROUPS, KINDS, LATENCY, LOCATION, LOSS, MON, MONS, SOME_MON, STRATEGY, WITH_HOST,
+    COMMITS, CUT_BY, DELAY, EVERYBODY, GROUPS, KINDS, LATENCY, LOCATION, LOSS, MON, MONS, OFFSET, SOME_MON, STRATEGY,
+    WITH_HOST,
 };
 use super::{Row, Shape, Syntax, find};
+use crate::mon::ClockOffset;
 use crate::scenario::format::print::Names;
 use crate::scenario::format::read::Mons;
 use crate::scenario::format::text::Line;
@@ -145,6 +149,13 @@ actions! {
         told [Phrase::DidLocation, Phrase::UndoLocation, Phrase::SetNothing];
     DisableStretch disable_stretch_mode "" {} => { Action::DisableStretch }
         told [Phrase::DidDisableStretch, Phrase::UndoDisableStretch, Phrase::SetNothing];
+    Clock clock "{mon} {offset_ms}" { mon = MON => { mon }, offset_ms = OFFSET => { offset } }
+        => { Action::Clock { mon, offset } }
+        told match offset.cmp(&ClockOffset::ZERO) {
+            Ordering::Greater => [Phrase::DidClockAhead, Phrase::UndoClockAhead, Phrase::MenuClock],
+            Ordering::Less => [Phrase::DidClockBehind, Phrase::UndoClockBehind, Phrase::MenuClock],
+            Ordering::Equal => [Phrase::DidClockCorrect, Phrase::UndoClockCorrect, Phrase::MenuClock],
+        };
     Loss loss "{link} {loss}" { link = TWO_WAY => { link }, loss = LOSS => { share } }
         => { Action::Loss { link, share } }
         told match link {

@@ -1,8 +1,8 @@
 //! The table of conditions: what an `expect` can say.
 
 use super::terms::{
-    BRANCH, ELECTIONS, EPOCH, INSTANT, INVARIANT, KIND, LEADER, LEADERS, LENGTH, MESSAGES, MON, MONMAP_EPOCH, RANKS,
-    SOME_MON, STATE, VERSION, VICTORIES,
+    BRANCH, ELECTIONS, EPOCH, INSTANT, INVARIANT, KIND, LEADER, LEADERS, LEASE, LENGTH, MESSAGES, MON, MON_OR_NONE,
+    MONMAP_EPOCH, RANKS, SOME_MON, STATE, VERSION, VICTORIES,
 };
 use super::{Form, Row, Shape, Syntax};
 use crate::scenario::Condition;
@@ -68,6 +68,8 @@ conditions! {
     Values violation "{violation}" => Violation { 0: violation = INVARIANT };
     Objects monmap_epoch "{mon} {epoch}" => MonmapEpoch { 1: epoch = MONMAP_EPOCH, 0: mon = MON };
     Objects last_committed "{mon} >= {version}" => LastCommitted { 1: version = VERSION, 0: mon = MON };
+    Objects lease "{mon} {state}" => Lease { 1: state = LEASE, 0: mon = MON };
+    Values clock_warning "{clock_warning}" => ClockWarning { 0: clock_warning = MON_OR_NONE };
 }
 
 impl Row<Condition> {

@@ -16,6 +16,8 @@ pub enum Form {
     /// A word, a number, `true` or `false`.
     Scalar(Phrase),
     Time(Phrase),
+    /// A time with a sign.
+    Offset,
     Latency,
     Mon,
     /// A monitor, or `none`, which is null in JSON.
@@ -53,6 +55,7 @@ impl Form {
             }
             Self::Scalar(what) => return Ok(line.word(what)?.scalar()),
             Self::Time(what) => return line.time(what),
+            Self::Offset => return line.offset(),
             Self::Latency => match line.range(Phrase::DocLatency)? {
                 (lowest, Some(highest)) => Data::List(vec![lowest, highest]),
                 (one, None) => return Ok(one),
@@ -102,6 +105,17 @@ impl Form {
         match (self, &value.data) {
             (Self::MonOrNone, Data::Null) => "none".to_owned(),
             (Self::Time(_) | Self::Latency, Data::Number(millis)) => duration(millis.scaled(1_000).unwrap_or_default()),
+            (Self::Offset, Data::Number(millis)) => {
+                let (is_negative, size) = millis.split_sign();
+                let sign = if is_negative {
+                    "-"
+                } else if size.is_zero() {
+                    ""
+                } else {
+                    "+"
+                };
+                [sign, &duration(size.scaled(1_000).unwrap_or_default())].concat()
+            }
             (Self::Latency, Data::List(ends)) if ends[0].data == ends[1].data => self.say(&ends[0]),
             (Self::Latency, Data::List(ends)) => list(self, ends, ".."),
             (Self::Groups, Data::List(groups)) => list(Self::Mon, groups, " | "),

@@ -3,7 +3,7 @@
 use super::Form;
 use super::conditions::CONDITIONS;
 use crate::mon::branches::BRANCHES;
-use crate::mon::{Branch, Kind, MonId, RankSet, Span, Time};
+use crate::mon::{Branch, ClockOffset, Kind, LeaseState, MonId, RankSet, Span, Time};
 use crate::scenario::format::keywords::STOPS;
 use crate::scenario::format::print::Names;
 use crate::scenario::format::read::{Mons, check_location, is_nobody, range, share, strategy};
@@ -73,9 +73,10 @@ pub const SOME_MON: Term<Option<MonId>> = Term::new(
 )
 .or(|| None);
 
-pub const LEADER: Term<Option<MonId>> =
-    Term::new(Form::MonOrNone, |node, mons| (!is_nobody(node)).then(|| mons.mon(node)).transpose(), SOME_MON.show)
-        .or(|| None);
+pub const MON_OR_NONE: Term<Option<MonId>> =
+    Term::new(Form::MonOrNone, |node, mons| (!is_nobody(node)).then(|| mons.mon(node)).transpose(), SOME_MON.show);
+
+pub const LEADER: Term<Option<MonId>> = MON_OR_NONE.or(|| None);
 
 pub const MONS: Term<Vec<MonId>> = Term::new(
     Form::Mons(STOPS),
@@ -166,6 +167,27 @@ pub const DELAY: Term<Span> = Term::new(
     Form::Time(Phrase::DocHowMuchLater),
     |node, _| Ok(Span(node.micros(Phrase::DocDelay, limits::LATENCY_MAX)?)),
     |span, _| (*span).into(),
+);
+
+pub const OFFSET: Term<ClockOffset> = Term::new(
+    Form::Offset,
+    |node, _| {
+        let (is_negative, size) = node.as_number().ok_or_else(|| node.expected(Phrase::DocOffsetMillis))?.split_sign();
+        let ms = size.as_whole().ok_or_else(|| node.expected(Phrase::DocOffsetMillis))?;
+        let ms = i32::try_from(ms).ok().filter(|ms| *ms <= ClockOffset::MAX.as_ms());
+        let ms = ms.ok_or_else(|| node.expected(Phrase::DocOffsetLimit))?;
+        Ok(ClockOffset::from_ms(if is_negative { -ms } else { ms }))
+    },
+    |offset, _| {
+        let size = Number::whole(offset.as_ms().unsigned_abs().into());
+        if *offset < ClockOffset::ZERO { size.negated() } else { size }.into()
+    },
+);
+
+pub const LEASE: Term<LeaseState> = Term::new(
+    Form::Word(Phrase::DocLeaseStateSuch),
+    |node, _| Ok(LeaseState::ALL[node.word(Phrase::DocLeaseState, &LeaseState::NAMES)?]),
+    |state, _| state.name().into(),
 );
 
 pub const LATENCY: Term<(Span, Span)> = Term::new(

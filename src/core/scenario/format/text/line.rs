@@ -116,6 +116,16 @@ impl Line {
         Ok(time)
     }
 
+    /// A time with an optional sign (`+8s`, `-200ms`), as a value in milliseconds.
+    pub fn offset(&mut self) -> Result<Value, DocError> {
+        let token = self.word(Phrase::DocOffsetSuch)?;
+        let micros = parse_time(token.text.strip_prefix(['+', '-']).unwrap_or(&token.text));
+        let micros = micros.filter(|_| token.kind == Kind::Bare);
+        let size = Number::thousandths(micros.ok_or_else(|| token.expected(Phrase::DocOffsetSuch))?);
+        let number = if token.text.starts_with('-') { size.negated() } else { size };
+        Ok(token.value(Data::Number(number)).typed(&token.text))
+    }
+
     /// A stretch of time from one to another (`20ms..60ms`), or a single one: values in milliseconds.
     pub fn range(&mut self, what: Phrase) -> Result<(Value, Option<Value>), DocError> {
         let refuse = || self.expected(Phrase::DocRangeSuch.with("what", what));

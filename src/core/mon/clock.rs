@@ -1,0 +1,71 @@
+//! A host's wall clock, as its offset from virtual time.
+
+use super::{Span, Time, named};
+
+/// How far a wall clock is ahead of the correct time. It is negative if the clock is behind.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ClockOffset(i32);
+
+impl ClockOffset {
+    /// A correct clock.
+    pub const ZERO: Self = Self(0);
+
+    /// The largest offset in either direction: one hour. Larger skews break authentication, which is not simulated.
+    pub const MAX: Self = Self(3_600_000);
+
+    /// Creates an offset from milliseconds, clamped to [`Self::MAX`] in both directions.
+    pub const fn from_ms(ms: i32) -> Self {
+        if ms.unsigned_abs() > Self::MAX.0.unsigned_abs() { Self(Self::MAX.0 * ms.signum()) } else { Self(ms) }
+    }
+
+    /// Returns the offset in milliseconds.
+    pub const fn as_ms(self) -> i32 {
+        self.0
+    }
+
+    /// Returns the absolute difference between two clocks.
+    pub const fn distance(self, other: Self) -> Span {
+        Span::from_ms(self.0.abs_diff(other.0) as u64)
+    }
+
+    /// Returns what this clock shows at `at`, in microseconds. The result is negative early in a run if it is behind.
+    pub const fn reading(self, at: Time) -> i64 {
+        (at.0 as i64).saturating_add(self.0 as i64 * 1_000)
+    }
+
+    /// Returns when this clock shows `reading`, or time zero if that was before the run began.
+    pub const fn time_of(self, reading: i64) -> Time {
+        let at = reading.saturating_sub(self.0 as i64 * 1_000);
+        Time(if at < 0 { 0 } else { at as u64 })
+    }
+}
+
+named! {
+    /// Whether a monitor's lease allows reads, by its own clock.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum LeaseState by name {
+        Valid => "valid",
+        Expired => "expired",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_clock_may_be_behind_at_time_zero() {
+        let behind = ClockOffset::from_ms(-60_000);
+        let reading = behind.reading(Time::from_ms(5_000));
+        assert_eq!(reading, -55_000_000);
+        assert_eq!(behind.time_of(reading), Time::from_ms(5_000));
+        assert_eq!(ClockOffset::ZERO.time_of(reading), Time::ZERO);
+    }
+
+    #[test]
+    fn offsets_are_bounded() {
+        let (most, least) = (ClockOffset::from_ms(i32::MAX), ClockOffset::from_ms(i32::MIN));
+        assert_eq!(most, ClockOffset::MAX);
+        assert_eq!(least.distance(most), Span::from_secs(7_200));
+    }
+}

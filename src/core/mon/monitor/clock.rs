@@ -1,0 +1,54 @@
+//! What depends on the host's wall clock: the end of a lease and, up to Pacific, pending timers.
+
+use super::Armed;
+use crate::mon::{ClockOffset, LeaseState, Monitor, Span, Time, Timer};
+
+impl Monitor {
+    /// The end of the lease as the leader's clock stated it, in microseconds. (`lease_expire`)
+    pub fn lease_stamp(&self) -> Option<i64> {
+        (self.paxos.lease_expire != Time::ZERO).then(|| self.paxos.lease_clock.reading(self.paxos.lease_expire))
+    }
+
+    /// The virtual time at which this monitor's own clock reaches the end of its lease. `None` out of quorum, before
+    /// the first lease, during a write, and in a quorum of one, which needs no lease.
+    pub fn lease_end(&self) -> Option<Time> {
+        self.lease_stamp().filter(|_| self.quorum.len() > 1).map(|stamp| self.clock.time_of(stamp))
+    }
+
+    /// The state of the lease at `at` by this monitor's own clock, or `None` if it has no lease. (`is_lease_valid`)
+    pub fn lease_state(&self, at: Time) -> Option<LeaseState> {
+        if self.quorum.len() == 1 {
+            return Some(LeaseState::Valid);
+        }
+        self.lease_end().map(|end| if at < end { LeaseState::Valid } else { LeaseState::Expired })
+    }
+
+    /// Whether a peon holds its clients' commands back because its clock is ahead of the leader's.
+    ///
+    /// Ceph forwards a command only with a valid lease. The simulator applies that rule only to such a peon; other
+    /// peons forward at once, and send the command again after an election.
+    pub fn is_blocked_by_skew(&self, now: Time) -> bool {
+        self.clock > self.paxos.lease_clock && self.lease_state(now) != Some(LeaseState::Valid)
+    }
+
+    /// Whether a clock jump moves this monitor's pending timers.
+    pub fn has_wall_clock_timers(&self) -> bool {
+        self.edition.has_wall_clock_timers(self.settings.release)
+    }
+
+    /// Moves the pending timers after the clock has jumped from `old` to its current offset. Returns them with their
+    /// new deadlines, earliest first. Pings keep their schedule, because the elector does not use the offset.
+    pub(crate) fn move_timers(&mut self, now: Time, old: ClockOffset) -> Vec<(Timer, Time)> {
+        let pending = Timer::ALL.into_iter().filter(|timer| *timer != Timer::Ping);
+        let mut pending: Vec<(Timer, Armed)> = pending.filter_map(|timer| Some((timer, self.armed(timer)?))).collect();
+        pending.sort_by_cached_key(|(_, armed)| armed.at.0);
+        let mut moved = Vec::with_capacity(pending.len());
+        for (timer, armed) in pending {
+            let at = self.clock.time_of(old.reading(armed.at)).max(now);
+            let start = Time(armed.at.0.saturating_sub(armed.length.0));
+            self.timers[timer as usize] = Some(Armed { at, length: at.since(start).max(Span(1)) });
+            moved.push((timer, at));
+        }
+        moved
+    }
+}

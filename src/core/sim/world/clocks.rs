@@ -1,0 +1,143 @@
+//! Wall clocks: setting one, and the leader's time checks, which raise `MON_CLOCK_SKEW`.
+//!
+//! The schedule is that of `Monitor::timecheck_*`. A check sends no messages and measures exactly, so runs with
+//! correct clocks need no events for it.
+
+use super::Arming;
+use crate::mon::rank::MONITORS_MAX;
+use crate::mon::{ClockOffset, LeaseState, MonId, Options, Span, State, Time};
+use crate::sim::{Due, Event, EventId, EventKind, Trace, World};
+
+// `Event::index` has one bit for each monitor.
+const _: () = assert!(MONITORS_MAX <= u32::BITS as usize);
+
+/// A peon that `MON_CLOCK_SKEW` names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Skew {
+    pub mon: MonId,
+    /// The difference from the leader's clock when it was measured. Ceph's warning gives no sign.
+    pub amount: Span,
+}
+
+/// A change of a wall clock that moved a monitor's pending timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Jump {
+    /// The action that set the clock.
+    pub by: EventId,
+    /// A forward jump makes timers fire early; a backward jump delays them.
+    pub is_forward: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Timecheck {
+    token: u32,
+    at: Time,
+    /// `timecheck_rounds_since_clean`
+    rounds_with_skew: u32,
+}
+
+impl World {
+    /// The offset of a monitor's wall clock, whether or not the daemon is running.
+    pub fn clock_offset(&self, mon: MonId) -> ClockOffset {
+        self.monitor(mon).clock
+    }
+
+    /// The current state of a monitor's lease by its own clock, or `None` if it has no lease.
+    pub fn lease_state(&self, mon: MonId) -> Option<LeaseState> {
+        self.monitor(mon).lease_state(self.now)
+    }
+
+    /// The virtual time at which a monitor's lease expires, or expired, by its own clock.
+    pub fn lease_end(&self, mon: MonId) -> Option<Time> {
+        self.monitor(mon).lease_end()
+    }
+
+    /// The monitors that `MON_CLOCK_SKEW` currently names, by rank. Only the next time check changes the list.
+    pub fn clock_warning(&self) -> &[Skew] {
+        &self.skews
+    }
+
+    pub(in crate::sim) fn set_clock(&mut self, mon: MonId, offset: ClockOffset, by: EventId) {
+        let (i, now) = (mon.index(), self.now);
+        let old = std::mem::replace(&mut self.monitors[i].clock, offset);
+        if old == offset {
+            return;
+        }
+        if !std::mem::replace(&mut self.has_set_clocks, true) {
+            self.schedule_first_timechecks();
+        }
+        // A clock that is set at time zero was already wrong when the daemon started.
+        if now == Time::ZERO || !self.processes[i].up || !self.monitors[i].has_wall_clock_timers() {
+            return;
+        }
+        self.processes[i].jump = Some(Jump { by, is_forward: offset > old });
+        for (timer, at) in self.monitors[i].move_timers(now, old) {
+            let token = self.new_token();
+            let arming = &mut self.processes[i].timers[timer as usize];
+            *arming = arming.map(|arming| Arming { token, ..arming });
+            self.queue.push(at, Due::Timer { mon, timer, token });
+        }
+        if let Some(check) = self.processes[i].timecheck {
+            self.schedule_timecheck(mon, offset.time_of(old.reading(check.at)).max(now), check.rounds_with_skew);
+        }
+    }
+
+    /// All checks so far would have been clean, so each leader is still on the schedule that its victory started.
+    fn schedule_first_timechecks(&mut self) {
+        for i in 0..self.monitors.len() {
+            let m = &self.monitors[i];
+            if m.state == State::Leader {
+                let interval = m.options.mon_timecheck_interval.0.max(1);
+                let wait = Span(interval - self.now.since(m.leader_since).0 % interval);
+                self.schedule_timecheck(m.id, self.now + wait, 0);
+            }
+        }
+    }
+
+    fn schedule_timecheck(&mut self, mon: MonId, at: Time, rounds_with_skew: u32) {
+        let token = self.new_token();
+        self.processes[mon.index()].timecheck = Some(Timecheck { token, at, rounds_with_skew });
+        self.queue.push(at, Due::Timecheck { mon, token });
+    }
+
+    pub(super) fn awaits_timecheck(&self, mon: MonId, token: u32) -> bool {
+        self.monitor(mon).state == State::Leader && self.process(mon).timecheck.is_some_and(|it| it.token == token)
+    }
+
+    /// A new leader checks the clocks at once.
+    pub(super) fn start_timechecks(&mut self, mon: MonId, victory: EventId, trace: &mut Trace) {
+        if self.has_set_clocks && self.monitor(mon).state == State::Leader {
+            self.timecheck(mon, 0, Some(victory), trace);
+        }
+    }
+
+    pub(super) fn timecheck_due(&mut self, mon: MonId, trace: &mut Trace) -> Option<EventId> {
+        let rounds = self.process(mon).timecheck?.rounds_with_skew;
+        if self.serving == Some(mon) {
+            return Some(self.timecheck(mon, rounds, None, trace));
+        }
+        // A round ends only when the whole quorum has answered.
+        self.schedule_timecheck(mon, self.now + delay(&self.monitor(mon).options, rounds), rounds);
+        None
+    }
+
+    fn timecheck(&mut self, mon: MonId, rounds: u32, cause: Option<EventId>, trace: &mut Trace) -> EventId {
+        let leader = self.monitor(mon);
+        let options = leader.options;
+        let peons = leader.members().iter().filter_map(|rank| self.owner(leader.monmap.addr(rank)?));
+        let measured = peons.map(|mon| Skew { mon, amount: self.clock_offset(mon).distance(leader.clock) });
+        self.skews = measured.filter(|skew| skew.amount > options.mon_clock_drift_allowed).collect();
+        // After the first clean round, one more follows soon, to confirm that the skew is gone.
+        let (steps, rounds) = if self.skews.is_empty() { (rounds.min(1), 0) } else { (rounds + 1, rounds + 1) };
+        self.schedule_timecheck(mon, self.now + delay(&options, steps), rounds);
+        let index = self.skews.iter().fold(0, |bits, skew| bits | 1 << skew.mon.0);
+        self.record(Event { cause, index, ..self.draft(EventKind::Timecheck, Some(mon)) }, trace)
+    }
+}
+
+/// The time until the next check. (`timecheck_reset_event`)
+fn delay(options: &Options, rounds_with_skew: u32) -> Span {
+    let backoff = Span(options.mon_timecheck_skew_interval.0.saturating_mul(rounds_with_skew.into()));
+    let usual = options.mon_timecheck_interval.max(Span(1));
+    if backoff == Span::ZERO { usual } else { backoff.min(usual) }
+}

@@ -1,0 +1,41 @@
+//! Clock skew: the action, leases by a monitor's own clock, and the leader's time checks.
+
+use super::Phrase;
+
+phrases! {
+    DocOffsetSuch = "a clock offset such as `+8s`, `-200ms` or `0s`",
+    DocOffsetMillis = "a clock offset in whole milliseconds",
+    DocOffsetLimit = "a clock offset of at most 1 hour in either direction",
+    DocLeaseStateSuch = "`valid` or `expired`",
+    DocLeaseState = "a lease state",
+    DidClockAhead = "{who} set the clock of {mons} to {count} ahead",
+    DidClockBehind = "{who} set the clock of {mons} to {count} behind",
+    DidClockCorrect = "{who} corrected the clock of {mons}",
+    UndoClockAhead = "clock of {mons} {count} ahead",
+    UndoClockBehind = "clock of {mons} {count} behind",
+    UndoClockCorrect = "correct the clock of {mons}",
+    MenuClock = "Clock",
+    ClockAhead = "{span} ahead",
+    ClockBehind = "{span} behind",
+    ClockCorrect = "correct",
+    LogSkewFound = "{=fault}MON_CLOCK_SKEW{/}: clock skew detected on {mons}",
+    LogSkewNone = "time check: no clock skew",
+    WhySkewFound = "The leader compared each peon's clock with its own. The difference exceeds {limit} for {mons}, so \
+        Ceph raises MON_CLOCK_SKEW. The warning never names the leader, even if the leader's clock is the wrong one.",
+    WhySkewNone = "The leader compared each peon's clock with its own. No difference exceeds {limit}, so there is no \
+        MON_CLOCK_SKEW warning.",
+    WhyLeaseExpired = "This lease had already expired when it arrived, because the clock of {mon} is {span} ahead of \
+        the leader's. {mon} still acks it and stays in the quorum, but it cannot serve reads.",
+    WhyLeaseShort = "The clock of {mon} is {span} ahead of the leader's, so this lease is valid for only {left}.",
+    WhyLeaseLong = "The clock of {mon} is {span} behind the leader's, so it treats this lease as valid for longer than \
+        the leader intended.",
+    WhyCommandHeld = "{mon} has no valid lease, because its clock is ahead of the leader's. The command waits until \
+        {mon} has a valid lease.",
+    WhyJumpForward = "This timer fired early because the clock of {mon} jumped forward. Up to Pacific, timers run on \
+        the wall clock.",
+    WhyJumpBack = "The clock of {mon} jumped back, which delayed its next lease renewal. Up to Pacific, timers run on \
+        the wall clock.",
+    FieldLeaseExpired = "expired by its own clock",
+    RemarkTooNew = "{mons} will exit at startup: a monitor can be at most two releases newer than `min_mon_release`, \
+        which is {release}. Set `min_mon_release` to a newer release.",
+}

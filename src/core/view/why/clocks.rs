@@ -1,0 +1,54 @@
+//! What wall clocks contributed to an event.
+
+use std::cmp::Ordering;
+
+use crate::mon::message::{Body, Paxos, PaxosOp};
+use crate::mon::{Branch, State};
+use crate::sim::world::Watched;
+use crate::sim::{Action, Event, EventKind};
+use crate::view::inspect::fields::Names;
+use crate::view::wording::{Phrase, Said};
+
+/// A sentence or two for the event's story, or `None` if clocks played no part.
+pub(super) fn explain(names: Names<'_>, event: &Event, watched: Option<&Watched>) -> Option<Said> {
+    match event.kind {
+        EventKind::Timecheck => Some(timecheck(names, event)),
+        EventKind::Timer => jump(names, event),
+        EventKind::Deliver => lease(names, event, watched?),
+        EventKind::Command => {
+            let Watched { before, after, .. } = watched?;
+            let is_held = after.state == State::Peon && after.waiting.len() > before.waiting.len();
+            is_held.then(|| Phrase::WhyCommandHeld.with("mon", names.mon(after.id)))
+        }
+        _ => None,
+    }
+}
+
+fn timecheck(names: Names<'_>, event: &Event) -> Said {
+    let skewed: Vec<String> = event.skewed().map(|mon| names.mon(mon)).collect();
+    let limit = names.player.scenario().options.mon_clock_drift_allowed;
+    let phrase = if skewed.is_empty() { Phrase::WhySkewNone } else { Phrase::WhySkewFound };
+    phrase.with("mons", names.lang.list(&skewed)).with("limit", names.lang.span_fine(limit))
+}
+
+fn jump(names: Names<'_>, event: &Event) -> Option<Said> {
+    let cause = names.player.known_event(event.missing?)?;
+    let Action::Clock { mon, .. } = names.player.action(cause)?.action else { return None };
+    let phrase = if event.mon == Some(mon) { Phrase::WhyJumpForward } else { Phrase::WhyJumpBack };
+    Some(phrase.with("mon", names.mon(mon)))
+}
+
+fn lease(names: Names<'_>, event: &Event, watched: &Watched) -> Option<Said> {
+    let Some(Body::Paxos(Paxos { op: PaxosOp::Lease { until, clock }, .. })) = watched.said else { return None };
+    event.branches().find(|branch| *branch == Branch::HandleLease2)?;
+    let peon = &watched.after;
+    let left = peon.clock.time_of(clock.reading(until)).since(event.at);
+    let phrase = match peon.clock.cmp(&clock) {
+        Ordering::Equal => return None,
+        Ordering::Less => Phrase::WhyLeaseLong,
+        Ordering::Greater if left.0 == 0 => Phrase::WhyLeaseExpired,
+        Ordering::Greater => Phrase::WhyLeaseShort,
+    };
+    let span = names.lang.span_fine(peon.clock.distance(clock));
+    Some(phrase.with("mon", names.mon(peon.id)).with("span", span).with("left", names.lang.span_fine(left)))
+}
