@@ -7,8 +7,8 @@ use std::path::Path;
 use anyhow::Result;
 use fs_err as fs;
 
-use crate::Sources;
 use crate::files::{copy_dir, copy_file, list_files};
+use crate::{Sources, course};
 
 /// Their files end up side by side, because the released URLs are flat.
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
@@ -22,7 +22,7 @@ pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
     for dir in FLATTENED_DIRS {
         copy_dir(&www.join(dir), site)?;
     }
-    copy_dir(&www.join("course"), &site.join("course"))?;
+    course::write(sources, site)?;
     write_styles(&www.join("styles"), site)?;
     write_gallery(&sources.core.join("scenario/gallery"), site)?;
     write_languages(sources, site)

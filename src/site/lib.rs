@@ -3,6 +3,7 @@
 //! This crate is internal to monscope's build and has no stable API.
 
 mod assets;
+mod course;
 mod files;
 mod html;
 mod minify;
@@ -13,6 +14,7 @@ use anyhow::Result;
 use fs_err as fs;
 
 pub use assets::add_package_files;
+pub use course::localize_lesson;
 pub use files::{copy_dir, list_files};
 
 /// The directories of the two source packages. The core is inside the page's directory only in a checkout.

@@ -321,6 +321,8 @@ export interface Question {
   question: string;
   question_in?: Translations;
   answers: QuestionAnswer[];
+  /** Where "Show me" starts to replay. By default, at the question. */
+  replay_ms?: number;
   /** For tasks: actions that do not solve it. */
   forbid?: Action["do"][];
   /** For tasks: the only actions that solve it. */
@@ -374,6 +376,8 @@ export interface Scenario {
   notes?: { at_ms: number; text: string; text_in?: Translations }[];
   expect?: Expectation[];
   ask?: Question[];
+  /** Extra detail that the stage shows. */
+  overlays?: ("monmap" | "paxos" | "leases" | "scores")[];
   /** Sections that the page repeats. */
   loop?: { from_ms: number; to_ms: number }[];
   /** Where it came from, if Ceph printed it: who led (`null`: nobody), and who was outside the quorum. */

@@ -25,6 +25,7 @@ fn monitor(i: u8, state: StateName, epoch: u32) -> MonScene {
         outside_quorum: 1,
         down: None,
         timer: None,
+        overlay: Default::default(),
     }
 }
 

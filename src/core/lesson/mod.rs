@@ -22,13 +22,10 @@ pub use progress::Progress;
 pub use steps::Step;
 pub use task::TaskStatus;
 
-use crate::mon::{Span, Time};
+use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::{By, Scenario};
 use task::Attempt;
-
-/// How much of the time before a note [`Command::Replay`] plays again.
-const REPLAY_SPAN: Span = Span(1_500_000);
 
 /// What the learner sees. The numbers are indexes in [`Scenario::asks`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +48,7 @@ pub enum Command {
     /// Goes to a step, or to the first open question before it.
     GoTo(usize),
     Answer(usize),
-    /// Plays the moment before the current note again.
+    /// Plays the part of the run that decided the latest question again, up to the current note.
     Replay,
     /// Starts to repeat the loop of the current step.
     Loop,
@@ -249,8 +246,9 @@ impl Lesson {
                 Plan::pause_at(self.steps[index.min(self.last_reachable())].at)
             }
             (Command::Replay, Phase::Note) => {
-                let asked = self.due_questions(player).last().map(|ask| player.scenario().asks[*ask].at)?;
-                Plan::play_from(asked.max(Time(self.step(player)?.at.0.saturating_sub(REPLAY_SPAN.0))))
+                let (ask, note_at) = (*self.due_questions(player).last()?, self.step(player)?.at);
+                let stated = player.scenario().question_spec(ask).and_then(|spec| spec.replay);
+                Plan::play_from(stated.filter(|from| *from < note_at).unwrap_or(player.scenario().asks[ask].at))
             }
             (Command::Loop, _) => {
                 let (from, _) = self.pending_loop(player)?;

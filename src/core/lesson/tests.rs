@@ -152,9 +152,18 @@ fn back_and_replay_keep_the_answers() {
     assert_eq!((session.state(), session.lesson.chosen(0)), ((12_000, Phase::Answered(0)), Some(2)));
     assert!(!session.send(Command::Answer(1)));
     session.run(&[Command::Next]).send(Command::Replay);
-    assert_eq!((session.state().0, session.playing), (28_500, true));
+    assert_eq!((session.state().0, session.playing), (12_000, true));
     session.send(Command::Next);
     assert_eq!((session.state(), session.playing), ((30_000, Phase::Note), false), "Next skips while playing");
+}
+
+#[test]
+fn replay_starts_where_the_question_says_unless_that_is_after_its_note() {
+    for (replay, from) in [("20s", 20_000), ("31s", 12_000)] {
+        let mut session = Session::new(&format!("monitors 3\nask 12s \"A?\" x* y\nreplay {replay}\nnote 30s \"x\""));
+        session.run(&[Command::Next, Command::Answer(0)]).send(Command::Replay);
+        assert_eq!((session.state().0, session.playing), (from, true));
+    }
 }
 
 #[test]

@@ -39,8 +39,8 @@ impl Player {
     pub fn built_in(&self) -> Option<&'static Entry> {
         let same = |entry: &&Entry| {
             read(entry.text).is_ok_and(|built_in| {
-                let seed = self.scenario.seed;
-                Scenario { seed, ..built_in } == self.scenario
+                let Scenario { seed, overlays, .. } = self.scenario;
+                Scenario { seed, overlays, ..built_in } == self.scenario
             })
         };
         GALLERY.iter().filter(|entry| entry.title() == self.scenario.title).filter(|_| self.by_hand() == 0).find(same)

@@ -25,7 +25,7 @@ pub mod what_if;
 #[allow(deprecated, reason = "a released path")]
 pub use crate::compat::tour;
 use crate::mon::{MonId, Rank, Time};
-use crate::scenario::{Action, BadAction, By, ENGINE, Note, Scenario, Scripted};
+use crate::scenario::{Action, BadAction, By, ENGINE, Note, Overlay, Scenario, Scripted};
 use crate::sim::world::Watched;
 use crate::sim::{Event, EventId, EventKind, Trace, World};
 
@@ -141,6 +141,11 @@ impl Player {
     /// The scenario as it was given; what people did since is in [`Self::document`].
     pub const fn scenario(&self) -> &Scenario {
         &self.scenario
+    }
+
+    /// Turns an overlay on or off. It becomes part of the scenario, so links and exports keep it.
+    pub fn toggle_overlay(&mut self, overlay: Overlay) {
+        self.scenario.overlays = self.scenario.overlays.toggled(overlay);
     }
 
     pub fn note(&self) -> Option<&Note> {

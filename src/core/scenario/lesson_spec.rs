@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::{Action, Ask, Scenario, Scripted};
-use crate::mon::named;
+use crate::mon::{Time, named};
 use crate::text::Lang;
 
 /// A text in other languages, by language tag.
@@ -38,6 +38,8 @@ pub struct QuestionSpec {
     /// `None`: inferred from the answers.
     pub kind: Option<QuestionKind>,
     pub question: Translations,
+    /// Where *Show me* starts: just before the moment that decides the question. `None`: at the question.
+    pub replay: Option<Time>,
     pub rules: TaskRules,
     /// By index in [`Ask::answers`].
     pub answers: BTreeMap<usize, AnswerSpec>,

@@ -15,6 +15,7 @@ pub mod limits;
 pub mod links;
 mod model;
 mod neutral;
+mod overlays;
 mod rank_order;
 mod refused;
 mod remarks;
@@ -24,6 +25,7 @@ pub mod syntax;
 pub use crate::compat::scenario::*;
 pub use format::read::read_action;
 pub use model::*;
+pub use overlays::{Overlay, Overlays};
 pub use rank_order::*;
 pub use syntax::error::{DocError, Mistake, Place};
 

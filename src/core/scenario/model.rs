@@ -1,5 +1,6 @@
 //! The scenario as a value, whatever form it was written in.
 
+use super::Overlays;
 use super::lesson_spec::LessonSpec;
 pub use crate::mon::Edition;
 pub use crate::mon::State as StateName;
@@ -71,6 +72,9 @@ pub struct Scenario {
     /// Sections that the page repeats.
     #[doc(hidden)]
     pub loops: Vec<Loop>,
+    /// The overlays that the stage shows.
+    #[doc(hidden)]
+    pub overlays: Overlays,
     #[doc(hidden)]
     pub origin: Origin,
     /// What of a printed cluster was not understood, or guessed; for whoever opens it, and no part of the document.

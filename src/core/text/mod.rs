@@ -38,6 +38,7 @@ pub mod glossary;
 mod lang;
 mod lesson;
 mod logs;
+mod overlays;
 mod page;
 mod paste;
 mod recorded;
@@ -74,6 +75,7 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("findings", findings::ALL),
     ("steps", steps::ALL),
     ("lesson", lesson::ALL),
+    ("overlays", overlays::ALL),
     ("troubleshoot", troubleshoot::ALL),
 ];
 

@@ -7,7 +7,7 @@ use super::stage::display::{Look, StagePicture};
 use super::stage::in_motion::Moving;
 use super::stage::layout::{Layout, Rect, Room};
 use super::stage::legend::{ROWS, counts, word};
-use super::stage::scene::Scene;
+use super::stage::scene::{MonScene, Scene};
 use super::stage::scene_of_player::gather;
 use super::timeline::picture::GUTTER;
 use super::timeline::scale::{SUB, ZOOM_ONE};
@@ -217,7 +217,8 @@ pub const SIGN: f32 = 48.0;
 pub fn sign(entry: &Entry) -> String {
     let mut player = Player::new(entry.scenario());
     player.advance_to(entry.moment);
-    let scene = gather(&player);
+    let mut scene = gather(&player);
+    scene.monitors.retain(MonScene::exists);
     let count = scene.monitors.len();
     let place = |mon: MonId| {
         let (x, y) = hand(f32::from(mon.0) / count as f32);

@@ -48,6 +48,7 @@ pub const HEAL: Icon = Icon("M1.5 7H4.8M9.2 7H12.5M9.2 7A2.2 2.2 0 1 1 4.8 7A2.2
 pub const OPEN: Icon = Icon("M6 3H3V11H11V8M8 2.5H11.5V6M11.5 2.5L6.5 7.5", "");
 
 pub const MORE: Icon = Icon("", "M2 7A.5 .5 0 1 0 2 6.99ZM6.5 7A.5 .5 0 1 0 6.5 6.99ZM11 7A.5 .5 0 1 0 11 6.99Z");
+pub const LAYERS: Icon = Icon("M7 2L12.5 5L7 8L1.5 5ZM1.5 8.5L7 11.5L12.5 8.5", "");
 pub const TICK: Icon = Icon("M2 7.5L5.5 11L12 3.5", "");
 
 impl Icon {

@@ -8,6 +8,7 @@ use monscope_core::view::wording::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::overlays;
 use crate::page::browser::{Icon, icon};
 use crate::page::dialogs::share;
 use crate::page::navigation::{self, Mode, SavedRun};
@@ -56,6 +57,7 @@ pub fn Bar(props: &BarProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
     let has_settings = page.view == View::Run && (!props.quiet || page.all_tools);
+    let has_overlays = page.view == View::Run && !page.run.is_recorded();
     let (theme, theme_icon) = theme(page.theme);
     let next_theme = page.press(Change::Theme(page.next_theme()));
     let (help, open_help) = (lang.say(Phrase::PageHelp), page.press(Change::Dialog(Dialog::Help)));
@@ -83,6 +85,10 @@ pub fn Bar(props: &BarProps) -> Html {
             if let Some((label, onclick)) = last_run.clone() {
                 <button type="button" class="wide last-run" {onclick}><span>{ label }</span></button>
             }
+            if has_overlays {
+                <MenuButton menu={Menu::Overlays} name={lang.say(Phrase::OverlayMenu)} icon={icon::LAYERS}
+                    class="wide overlays">{ overlays::items(page) }</MenuButton>
+            }
             { share::menu(page) }
             <span class="wide">
                 if props.standalone {
@@ -103,6 +109,12 @@ pub fn Bar(props: &BarProps) -> Html {
                 }
                 { menu_item(lang.say(theme), next_theme) }
                 { menu_item(help, open_help) }
+                if has_overlays {
+                    <div role="group" aria-label={lang.say(Phrase::OverlayMenu)}>
+                        <span aria-hidden="true">{ lang.say(Phrase::OverlayMenu) }</span>
+                        { overlays::items(page) }
+                    </div>
+                }
             </MenuButton>
         </header>
     }

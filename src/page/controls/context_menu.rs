@@ -31,7 +31,7 @@ pub struct CardProps {
 
 pub fn view(page: &PageHandle, ring: &Ring) -> Html {
     match page.menu {
-        None | Some(Menu::Share | Menu::More) => Html::default(),
+        None | Some(Menu::Share | Menu::Overlays | Menu::More) => Html::default(),
         Some(menu) => html! { <Card ring={ring.clone()} {menu} /> },
     }
 }
@@ -44,7 +44,7 @@ fn content(page: &PageHandle, open: Menu) -> Option<menu::Menu> {
         Menu::Link(a, b, _) => Some(menu::link(player, a, b, lang)),
         Menu::Message(id) => menu::message(player, id, lang),
         Menu::Several(..) => Some(menu::several(player, &page.picked, lang)),
-        Menu::Flights | Menu::Share | Menu::More => None,
+        Menu::Flights | Menu::Share | Menu::Overlays | Menu::More => None,
     })
 }
 
@@ -241,7 +241,7 @@ fn anchor(ring: &Ring, open: Menu) -> (f32, f32, f32) {
             (x, y, r + 8.0)
         }),
         Menu::Message(id) => ring.message(id).map(|mark| (mark.x, mark.y, 18.0)),
-        Menu::Flights | Menu::Share | Menu::More => None,
+        Menu::Flights | Menu::Share | Menu::Overlays | Menu::More => None,
     };
     // The list of messages stands where their legend is.
     at.unwrap_or((ring.element().client_width() as f32 - WIDTH, 0.0, 0.0))

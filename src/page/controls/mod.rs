@@ -5,6 +5,7 @@ pub mod breakpoints;
 pub mod context_menu;
 pub mod gallery;
 pub mod keyboard;
+mod overlays;
 pub mod presenter;
 pub mod timeline_options;
 pub mod toolbar;

@@ -52,6 +52,7 @@ pub enum Menu {
     Several(f32, f32),
     Flights,
     Share,
+    Overlays,
     /// What the bar has no room for on a narrow page.
     More,
 }

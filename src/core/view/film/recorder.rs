@@ -279,6 +279,7 @@ impl<'a> Recorder<'a> {
 
 /// What of a scene rests: no countdown, nothing on its way.
 fn resting(scene: &Scene) -> Scene {
+    let now = scene.now;
     let mut scene = Scene {
         now: Time::ZERO,
         flights: Vec::new(),
@@ -288,6 +289,7 @@ fn resting(scene: &Scene) -> Scene {
         ..scene.clone()
     };
     for mon in &mut scene.monitors {
+        mon.overlay = mon.overlay.frozen(now);
         mon.timer = mon.timer.map(|timer| crate::view::TimerScene { at: None, ..timer });
     }
     scene

@@ -391,7 +391,7 @@ impl Inspector<'_> {
     }
 }
 
-fn ten_thousandths(billionths: i64) -> u32 {
+pub(super) fn ten_thousandths(billionths: i64) -> u32 {
     ((billionths.max(0) + 50_000) / 100_000) as u32
 }
 

@@ -5,6 +5,7 @@ use std::num::NonZeroU32;
 use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status, until};
 use crate::mon::{MonId, Rank, Span, State, Time};
 use crate::sim::EventId;
+use crate::view::stage::overlay::MonitorOverlay;
 use crate::view::timeline::facts::Step;
 use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations};
 use crate::view::{Known, MonScene, Provenance, Scene};
@@ -107,6 +108,7 @@ impl Recording {
             outside_quorum: 0,
             down: None,
             timer: None,
+            overlay: MonitorOverlay::default(),
         }
     }
 

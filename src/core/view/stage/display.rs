@@ -4,6 +4,7 @@
 use super::in_motion::Moving;
 use super::label::{Around, Ballot, Detail, Label, label, state_word};
 use super::layout::{Layout, OUTLINE, Place, Spot};
+use super::overlay_drawing::{label_lines, link_score, monmap, score_text};
 use super::scene::{MonScene, Scene};
 use crate::mon::{Kind, MonId, Rank};
 use crate::scenario::StateName;
@@ -18,7 +19,7 @@ pub struct StagePicture {
     /// groups of a partition.
     pub back: Vec<Shape>,
     pub links: Vec<Link>,
-    /// A broad arrow from each monitor to the one it follows.
+    /// A broad arrow from each monitor to the one it follows, and the connection scores above them.
     pub follows: Vec<Shape>,
     pub discs: Vec<Disc>,
 }
@@ -121,9 +122,9 @@ impl StagePicture {
         let outlines = scene.groups.iter().filter_map(|group| draw.outline(group));
         let follows = scene.monitors.iter().filter_map(|mon| draw.follow(mon));
         Self {
-            back: hull.into_iter().chain(outlines).collect(),
+            back: hull.into_iter().chain(outlines).chain(monmap(scene, layout, lang).into_iter().flatten()).collect(),
             links: draw.links(),
-            follows: follows.flatten().collect(),
+            follows: follows.chain(draw.link_scores()).flatten().collect(),
             discs: draw.discs(),
         }
     }
@@ -144,6 +145,8 @@ impl StagePicture {
 
 /// Up to so many monitors, links at rest are drawn.
 const LINKS_SHOWN: usize = 15;
+/// With more monitors, only the scores of dead links are drawn.
+const MAX_MONITORS_WITH_ALL_SCORES: usize = 7;
 
 pub(super) const REST: Pen = Pen::line("link", 1.25);
 /// One end is down, or may be.
@@ -228,13 +231,24 @@ impl Draw<'_> {
             shapes.push(Shape::path(SIGN, d, [sign.0, sign.1, turn, 1.0]));
         }
         let kinds = if is_cut { 0 } else { lost.0 | lost.1 };
-        Some(Link {
-            a: first,
-            b: second,
-            from,
-            to,
-            name: self.link_name((a, b), (is_cut, one_way), kinds, second),
-            shapes,
+        let mut name = self.link_name((a, b), (is_cut, one_way), kinds, second);
+        let mut scores = self.scene.overlay.link_scores.iter();
+        if let Some((.., score)) = scores.find(|link| (link.0, link.1) == (a.min(b), a.max(b))) {
+            name = Phrase::ScoreOfLink.with("link", name).with("score", score_text(*score)).text(self.lang);
+        }
+        Some(Link { a: first, b: second, from, to, name, shapes })
+    }
+
+    fn link_scores(&self) -> impl Iterator<Item = [Shape; 2]> {
+        let is_crowded = self.layout.spots.len() > MAX_MONITORS_WITH_ALL_SCORES;
+        let scores = self.scene.overlay.link_scores.iter().filter(move |(.., score)| !is_crowded || *score == 0);
+        scores.filter_map(|&(a, b, score)| {
+            let (from, to) = self.layout.way(a, b, 0.0, 2.0)?;
+            let (x, y) = self.sign(from, to, true);
+            let is_cut = [(a, b), (b, a)].iter().any(|link| self.scene.cuts.contains(link));
+            let is_filtered = self.scene.filters.iter().any(|it| [(a, b), (b, a)].contains(&(it.0, it.1)));
+            let has_sign = is_cut && !self.parted(a, b) || is_filtered;
+            Some(link_score(score, (x, if has_sign { y + 21.0 } else { y })))
         })
     }
 
@@ -370,8 +384,12 @@ impl Draw<'_> {
         if mon.paused {
             parts.push(Phrase::PageMonitorPaused);
         }
-        let parts = parts.into_iter();
+        let around = Around { scene: self.scene, usual_epoch: 0, lang };
+        // Without the countdown, which a screen reader would announce continually.
+        let overlays = label_lines(mon, Detail::Short, around).into_iter();
+        let overlays = overlays.map(|line| Phrase::OverlayInName.with("detail", line.text()).text(lang));
         parts
+            .into_iter()
             .map(|phrase| {
                 phrase
                     .with("mon", &mon.name)
@@ -382,6 +400,7 @@ impl Draw<'_> {
                     .with("peer", peer.map_or("", |peer| &peer.name))
                     .text(lang)
             })
+            .chain(overlays)
             .collect()
     }
 }

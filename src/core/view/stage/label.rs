@@ -1,5 +1,6 @@
 //! What is said beside a disc: as much of it as there is room for.
 
+use super::overlay_drawing::label_lines;
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, Rank, Span};
 use crate::scenario::StateName;
@@ -125,6 +126,14 @@ impl Around<'_> {
 }
 
 pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
+    let mut label = base_label(mon, detail, around);
+    if detail <= Detail::Name {
+        label_lines(mon, detail, around).into_iter().for_each(|line| label.add(false, line));
+    }
+    label
+}
+
+fn base_label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
     let mut label = Label::default();
     match detail {
         Detail::Bare => return label,
@@ -342,6 +351,7 @@ fn samples(id: MonId, around: Around<'_>) -> Vec<(MonScene, StateName)> {
         let mut sample = mon.clone();
         sample.state = Some(state);
         sample.epoch = Some(88);
+        sample.overlay = mon.overlay.widest();
         sample.participating = true;
         sample.paused = false;
         sample.electing_me = false;

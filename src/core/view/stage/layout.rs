@@ -4,6 +4,7 @@
 //! is cut off and no words meet; where there is none, less is said, or the discs get smaller.
 
 use super::label::{Around, Detail, Extent, extent};
+use super::overlay_drawing::MONMAP_HEIGHT;
 use super::scene::{MonScene, Scene};
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, hand};
@@ -108,6 +109,12 @@ pub struct Layout {
 
 impl Layout {
     pub fn new(room: &Room, scene: &Scene, lang: Lang) -> Self {
+        let reserved = if scene.overlay.monmap.is_some() { MONMAP_HEIGHT } else { 0.0 };
+        let above_monmap = Room { height: (room.height - reserved).max(0.0), ..room.clone() };
+        Self { height: room.height, ..Self::best(&above_monmap, scene, lang) }
+    }
+
+    fn best(room: &Room, scene: &Scene, lang: Lang) -> Self {
         let centred = Self::centred(room, scene, lang);
         if centred.detail <= Detail::Tiny || room.clear.is_empty() || centred.spots.len() > 9 {
             return centred;
@@ -194,7 +201,7 @@ impl Layout {
 /// The monitors in rank order; those outside the map come last, in the order of the document.
 fn order(scene: &Scene) -> Vec<MonId> {
     let key = |mon: &MonScene| (mon.rank.map_or(u8::MAX, |rank| rank.0), mon.id);
-    let mut order: Vec<_> = scene.monitors.iter().map(key).collect();
+    let mut order: Vec<_> = scene.monitors.iter().filter(|mon| mon.exists()).map(key).collect();
     order.sort_by_cached_key(|(rank, id)| u64::from(*rank) << 8 | u64::from(id.0));
     order.into_iter().map(|(_, id)| id).collect()
 }

@@ -5,6 +5,8 @@ pub mod in_motion;
 pub mod label;
 pub mod layout;
 pub mod legend;
+pub mod overlay;
+mod overlay_drawing;
 mod provenance;
 pub mod scene;
 pub mod scene_of_player;

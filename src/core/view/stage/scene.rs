@@ -1,6 +1,7 @@
 //! The facts behind a picture: what is true of cluster and network at an instant, as far as anybody knows. They may
 //! come from a player, or from the logs of real monitors.
 
+use super::overlay::{ClusterOverlay, MonitorOverlay};
 use crate::mon::{Kind, MonId, Rank, RankSet, Span, Time, Timer};
 use crate::scenario::{Action, By, StateName};
 
@@ -25,6 +26,7 @@ pub struct Scene {
     /// The monitors that don't reach each other, as that leader reports it.
     pub splits: Vec<(MonId, MonId)>,
     pub last_deed: Option<DeedScene>,
+    pub overlay: ClusterOverlay,
 }
 
 impl Scene {
@@ -80,6 +82,14 @@ pub struct MonScene {
     pub down: Option<DownScene>,
     /// The timer that decides what it does next, if any runs.
     pub timer: Option<TimerScene>,
+    pub overlay: MonitorOverlay,
+}
+
+impl MonScene {
+    /// False for a monitor that the script creates later: it is not in the monmap and has never run.
+    pub fn exists(&self) -> bool {
+        self.rank.is_some() || self.down != Some(DownScene { since: Time::ZERO, killed: false })
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,5 +1,6 @@
 //! Gathers the facts of a player's present instant.
 
+use super::overlay::{ClusterOverlay, MonitorOverlay};
 use super::scene::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
 use crate::mon::paxos::Phase;
 use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Timer};
@@ -34,6 +35,7 @@ pub fn gather(player: &Player) -> Scene {
         because: player.unwritable_because().map(deed),
         splits: splits(player),
         last_deed: player.last_deed().map(deed),
+        overlay: ClusterOverlay::of(player),
     }
 }
 
@@ -107,6 +109,7 @@ pub(in crate::view) fn mon_scene(player: &Player, m: &Monitor) -> MonScene {
         outside_quorum: m.outside_quorum.len(),
         down: (!process.up).then_some(DownScene { since: process.since, killed }),
         timer: deciding_timer(m),
+        overlay: MonitorOverlay::of(player, m),
     }
 }
 

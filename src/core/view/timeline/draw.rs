@@ -228,7 +228,8 @@ impl Strip<'_> {
         }
         // Before it booted for the first time.
         let start = steps.first().map_or(end, |step| step.at);
-        if self.x(start) > from && steps.first().is_none_or(|step| step.boots) {
+        let existed = !self.facts.created_later.contains(&mon);
+        if existed && self.x(start) > from && steps.first().is_none_or(|step| step.boots) {
             let from_start = self.x(Time::ZERO);
             self.bar(picture, mon, Some(State::Down), (from_start, self.x(start)), (from, to));
         }

@@ -111,6 +111,8 @@ pub struct Facts {
     /// Until this time, the first election is not shown as an outage.
     pub(super) startup_limit: Time,
     pub(super) annotations: Option<Annotations>,
+    /// The monitors that do not exist until they first boot.
+    pub(super) created_later: Vec<MonId>,
 }
 
 impl Facts {
@@ -122,9 +124,8 @@ impl Facts {
     /// Forgets all that it was told, but not that the scale has moved.
     pub(super) fn clear(&mut self) {
         let names = std::mem::take(&mut self.names);
-        let moved = self.moved + 1;
-        *self = Self::new(names, self.folding.emptied());
-        self.moved = moved;
+        let (moved, created_later) = (self.moved + 1, std::mem::take(&mut self.created_later));
+        *self = Self { moved, created_later, ..Self::new(names, self.folding.emptied()) };
     }
 
     pub(in crate::view) fn annotate(&mut self, annotations: Annotations) {

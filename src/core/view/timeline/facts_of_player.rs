@@ -23,7 +23,9 @@ pub fn facts_of(player: &Player) -> Facts {
     });
     let folding = Folding::new(usual, slowest.max().unwrap_or(longest));
     let names = scenario.monitors.iter().map(|spec| spec.name.clone());
-    Facts::new(names.collect(), folding)
+    let mut facts = Facts::new(names.collect(), folding);
+    facts.created_later = (scenario.seats()..scenario.monitors.len()).map(|index| MonId(index as u8)).collect();
+    facts
 }
 
 impl Facts {

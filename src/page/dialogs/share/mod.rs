@@ -103,7 +103,7 @@ fn is_imported(page: &PageHandle) -> bool {
 fn wishes(page: &PageHandle) -> PageOptions {
     let speed = page.run.clock().speed_milli();
     page.run.look(|player| {
-        let entry = player.built_in();
+        let entry = player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays);
         let seed = player.scenario().seed;
         let tells = player.steps().len() > 1 && player.by_hand() == 0;
         let (at, events) = player.moment();

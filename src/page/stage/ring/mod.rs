@@ -12,6 +12,7 @@ use std::rc::{Rc, Weak};
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Look;
+use monscope_core::view::stage::overlay::MonitorOverlay;
 use monscope_core::view::still::{OVERLAYS_FROM, overlay_of_story, overlays};
 use monscope_core::view::wording::{Lang, Phrase};
 use monscope_core::view::{Disc, FlyingMessage, Layout, Moving, Room, Scene, StagePicture};
@@ -83,7 +84,8 @@ struct State {
 #[derive(Clone, PartialEq)]
 struct Key {
     room: Room,
-    monitors: Vec<(MonId, Option<Rank>, String)>,
+    monitors: Vec<(MonId, Option<Rank>, String, MonitorOverlay)>,
+    has_monmap: bool,
 }
 
 impl Ring {
@@ -294,7 +296,7 @@ impl Inner {
     /// The place of everything, made again only when the room or the monitors have changed.
     fn layout(&self, state: &mut State, scene: &Scene) -> Rc<Layout> {
         let notes = |player: &monscope_core::player::Player| !player.scenario().notes.is_empty();
-        let monitors = scene.monitors.iter();
+        let monitors = scene.monitors.iter().filter(|mon| mon.exists());
         let (width, height) = self.size.get();
         let key = Key {
             room: Room {
@@ -312,7 +314,8 @@ impl Inner {
                     overlays(width, self.run.look(notes))
                 },
             },
-            monitors: monitors.map(|m| (m.id, m.rank, m.name.clone())).collect(),
+            monitors: monitors.map(|m| (m.id, m.rank, m.name.clone(), m.overlay.widest())).collect(),
+            has_monmap: scene.overlay.monmap.is_some(),
         };
         match &state.layout {
             Some((known, layout)) if *known == key => layout.clone(),

@@ -18,7 +18,7 @@ use std::rc::{Rc, Weak};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
 use monscope_core::player::{Clock, Player};
-use monscope_core::scenario::{Action, BadAction, DocError, Scenario, Scripted};
+use monscope_core::scenario::{Action, BadAction, DocError, Overlay, Scenario, Scripted};
 use monscope_core::sim::EventId;
 use monscope_core::view::still::Window;
 use monscope_core::view::{Replay, Scene};
@@ -247,6 +247,11 @@ impl RunHandle {
 
     pub fn remove_stop(&self, place: usize) {
         self.0.player.borrow_mut().remove_stop(place);
+        self.0.show();
+    }
+
+    pub fn toggle_overlay(&self, overlay: Overlay) {
+        self.0.player.borrow_mut().toggle_overlay(overlay);
         self.0.show();
     }
 

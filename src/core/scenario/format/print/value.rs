@@ -6,7 +6,7 @@ use crate::scenario::format::grammar::actions;
 use crate::scenario::format::keywords::{NO_FEATURES, VERSION, implies_quorum, whole};
 use crate::scenario::lesson_spec::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
-use crate::scenario::{Action, Answer, Ask, By, Led, MonSpec, Network, Origin, Share, Starts, When};
+use crate::scenario::{Action, Answer, Ask, By, Led, MonSpec, Network, Origin, Overlay, Share, Starts, When};
 
 #[derive(Default)]
 struct Fields(Vec<Field>);
@@ -65,6 +65,7 @@ pub fn scenario(names: &Names<'_>) -> Value {
     all.put("seed", if seed < 1 << 53 { Value::from(seed) } else { seed.to_string().into() });
     all.unless_empty("network", network(&scenario.network));
     all.unless_empty("options", names.options());
+    all.unless_empty("overlays", scenario.overlays.iter().map(Overlay::name).collect::<Value>());
     lists(names, &mut all);
     all.into()
 }
@@ -213,6 +214,7 @@ fn question(names: &Names<'_>, index: usize, ask: &Ask) -> Fields {
     fields.put("question", ask.question.as_str());
     fields.translations("question_in", Some(&spec.question));
     fields.put("answers", ask.answers.iter().enumerate().map(answer).collect::<Value>());
+    fields.some("replay_ms", spec.replay);
     let rules = &spec.rules;
     fields.unless_empty("forbid", rules.forbid.iter().copied().collect::<Value>());
     fields.unless_empty("only", rules.only.iter().copied().collect::<Value>());

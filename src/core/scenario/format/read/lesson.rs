@@ -72,7 +72,7 @@ struct QuestionReader<'a> {
 
 impl QuestionReader<'_> {
     fn question(&mut self, node: &Node<'_>) -> Result<(Ask, QuestionSpec), DocError> {
-        let fields = ["at_ms", "question", "answers", "id", "kind", "question_in"];
+        let fields = ["at_ms", "question", "answers", "id", "kind", "question_in", "replay_ms"];
         node.only(Phrase::DocQuestionField, &[&fields[..], &RULE_FIELDS].concat())?;
         let (answers, specs) = split(list(node, "answers", |answer| self.answer(answer, node))?);
         if answers.is_empty() {
@@ -85,9 +85,13 @@ impl QuestionReader<'_> {
             id: node.get("id").map(|id| self.id(&id)).transpose()?,
             kind: kind.transpose()?.map(|index| QuestionKind::ALL[index]),
             question: translations(node, "question", Phrase::DocQuestion, limits::NOTE_MAX)?,
+            replay: node.get("replay_ms").map(|_| time(node, "replay_ms")).transpose()?,
             rules: self.rules(node)?,
             answers: specs,
         };
+        if spec.replay.is_some_and(|from| from < at) {
+            return Err(node.need("replay_ms")?.error(Phrase::DocReplayTooEarly));
+        }
         self.check_kind(node, &ask, &spec)?;
         Ok((ask, spec))
     }

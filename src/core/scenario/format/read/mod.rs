@@ -12,8 +12,8 @@ use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Options, Span, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
 use crate::scenario::{
-    Action, By, Condition, Edition, Every, Expect, Led, Loop, Network, Origin, RankOrder, Scenario, Scripted, Session,
-    Share, Starts, Strategy, Then, When, limits,
+    Action, By, Condition, Edition, Every, Expect, Led, Loop, Network, Origin, Overlay, RankOrder, Scenario, Scripted,
+    Session, Share, Starts, Strategy, Then, When, limits,
 };
 use crate::text::Phrase;
 
@@ -82,6 +82,7 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
             scenario.strategy = default;
         }
     }
+    scenario.overlays = list(&doc, "overlays", overlay)?.into_iter().collect();
     scenario.script = script(&doc, &mons)?;
     scenario.every = list(&doc, "every", |node| every(node, &mons))?;
     each_action(&doc, &mut |action| refuse_action(action, &scenario))?;
@@ -139,6 +140,10 @@ pub fn conditions(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condi
 
 pub fn strategy(node: &Node<'_>) -> Result<Strategy, DocError> {
     Ok(Strategy::ALL[node.word(Phrase::DocStrategy, &Strategy::NAMES)?])
+}
+
+fn overlay(node: &Node<'_>) -> Result<Overlay, DocError> {
+    Ok(Overlay::ALL[node.word(Phrase::DocOverlay, &Overlay::NAMES)?])
 }
 
 pub fn needs_modern(node: &Node<'_>, edition: Edition) -> Result<(), DocError> {

@@ -122,6 +122,7 @@ pub(super) fn lines(word: &str, fields: &[Field]) -> Vec<String> {
 fn question_lines(question: &[Field]) -> Vec<String> {
     let items = |fields, name| find(fields, name).map_or(&[][..], Value::items);
     let mut lines = translations("in", question, "question_in");
+    lines.extend(find(question, "replay_ms").map(|_| say("replay", question)));
     let rules = ["forbid", "only", "limit"].into_iter().filter(|rule| find(question, rule).is_some());
     lines.extend(rules.map(|rule| say(rule, question)));
     lines.extend(items(question, "require").iter().map(|action| say("require", action.fields())));

@@ -77,6 +77,7 @@ const STATEMENTS: &[Statement] = &[
     line("loss", To::Object("network"), "{loss}", &[("loss", VALUE)]),
     line("duplicate", To::Object("network"), "{duplicate}", &[("duplicate", VALUE)]),
     line("option", To::Object("options"), "{option}", &[("option", OPTION)]),
+    line("overlays", To::Document, "{overlays}", &[("overlays", parts::OVERLAYS)]),
     line("at", To::List("script"), "{at_ms} {action} [by {by}]", &[
         ("at_ms", TIME), ("action", ACTION), ("by", Form::Word(Phrase::DocByWhom)),
     ]),
@@ -92,6 +93,7 @@ const STATEMENTS: &[Statement] = &[
         ("text", ANSWER), ("because", Form::Quoted(Phrase::DocQuotedReason)),
     ]),
     line("on", To::Above, "{text} at {at_ms} {action}", &[("text", ANSWER), ("at_ms", TIME), ("action", ACTION)]),
+    line("replay", To::Above, "{replay_ms}", &[("replay_ms", TIME)]),
     line("forbid", To::Above, "{forbid}", &[("forbid", parts::FORBID)]),
     line("only", To::Above, "{only}", &[("only", parts::ONLY)]),
     line("limit", To::Above, "{limit}", &[("limit", Form::Scalar(Phrase::DocActionLimit))]),

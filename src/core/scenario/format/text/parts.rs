@@ -176,21 +176,28 @@ fn answer(line: &mut Line) -> Result<Value, DocError> {
 /// `kill quorum_exit`
 pub const FORBID: Form = Form::Fields {
     names: &["forbid"],
-    take: |line| action_names(line, "forbid"),
+    take: |line| word_list(line, "forbid", Phrase::DocAction),
     say: |fields| Some(Form::Places.say(find(fields, "forbid")?)),
 };
 
 pub const ONLY: Form = Form::Fields {
     names: &["only"],
-    take: |line| action_names(line, "only"),
+    take: |line| word_list(line, "only", Phrase::DocAction),
     say: |fields| Some(Form::Places.say(find(fields, "only")?)),
 };
 
-fn action_names(line: &mut Line, field: &str) -> Result<Vec<Field>, DocError> {
+pub const OVERLAYS: Form = Form::Fields {
+    names: &["overlays"],
+    take: |line| word_list(line, "overlays", Phrase::DocOverlay),
+    say: |fields| Some(Form::Places.say(find(fields, "overlays")?)),
+};
+
+/// Reads the rest of the line as one or more words.
+fn word_list(line: &mut Line, field: &str, what: Phrase) -> Result<Vec<Field>, DocError> {
     let at = line.place();
     let mut names = Vec::new();
     while names.is_empty() || !line.at_end() {
-        names.push(line.word(Phrase::DocAction)?.text_value());
+        names.push(line.word(what)?.text_value());
     }
     Ok(vec![Field::new(field, Value::new(at, Data::List(names)))])
 }

@@ -1,0 +1,46 @@
+//! Optional layers of detail on the stage.
+
+use crate::mon::named;
+
+named! {
+    /// A layer of detail on the stage. It never affects the run.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Overlay by name {
+        /// The newest monmap and its majority.
+        Monmap => "monmap",
+        /// Each monitor's committed and accepted versions.
+        Paxos => "paxos",
+        /// Whether each monitor's lease is valid.
+        Leases => "leases",
+        /// Connection scores. Only the modern edition has them.
+        Scores => "scores",
+    }
+}
+
+/// A set of overlays.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Overlays(u8);
+
+impl Overlays {
+    /// Returns whether `overlay` is in the set.
+    pub const fn contains(self, overlay: Overlay) -> bool {
+        self.0 & 1 << overlay as u8 != 0
+    }
+
+    /// Returns the set with `overlay` added, or removed if it was present.
+    #[must_use]
+    pub const fn toggled(self, overlay: Overlay) -> Self {
+        Self(self.0 ^ 1 << overlay as u8)
+    }
+
+    /// Iterates in the order of [`Overlay::ALL`].
+    pub fn iter(self) -> impl Iterator<Item = Overlay> {
+        Overlay::ALL.into_iter().filter(move |overlay| self.contains(*overlay))
+    }
+}
+
+impl FromIterator<Overlay> for Overlays {
+    fn from_iter<I: IntoIterator<Item = Overlay>>(overlays: I) -> Self {
+        Self(overlays.into_iter().fold(0, |bits, overlay| bits | 1 << overlay as u8))
+    }
+}

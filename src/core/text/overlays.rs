@@ -1,0 +1,27 @@
+//! The text of the stage overlays.
+
+use super::Phrase;
+
+phrases! {
+    OverlayMenu = "Overlays",
+    OverlayMonmap = "Monmap and majority",
+    OverlayPaxos = "Paxos versions",
+    OverlayLeases = "Leases",
+    OverlayScores = "Connection scores",
+    OverlayScoresUnavailable = "Connection scores (modern edition only)",
+    DocOverlay = "an overlay",
+    DocReplayTooEarly = "the replay cannot start before its question",
+    MonmapMembers = "{=strong}monmap e{epoch}{/}: {members} · majority {=strong}{majority} of {count}{/}",
+    MonmapCount = "{=strong}monmap e{epoch}{/} · majority {=strong}{majority} of {count}{/}",
+    PaxosCommitted = "committed {=strong}v{version}{/}",
+    PaxosAccepted = "{=tone}accepted v{version}{/}",
+    LeaseValid = "lease {=tone}valid{/}",
+    LeaseValidFor = "lease {=tone}valid{/} for {left}",
+    LeaseExpired = "lease {=fault}expired{/}",
+    LeaseTimedOut = "lease {=fault}timed out{/}",
+    LeaseNone = "{=dim}no lease{/}",
+    ScoreTotal = "score {=strong}{score}{/}",
+    ScoreOfLink = "{link}, connection score {score}",
+    OverlayInName = ", {detail}",
+    ClockOffsetLabel = "clock {=fault}{offset}{/}",
+}

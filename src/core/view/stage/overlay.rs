@@ -1,0 +1,141 @@
+//! The facts that overlays show, and how they are read from a player.
+
+use crate::mon::{MonId, Monitor, Rank, Time, Timer};
+use crate::player::Player;
+use crate::scenario::Overlay;
+use crate::view::inspect::ten_thousandths;
+
+/// The overlays that do not belong to one monitor.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ClusterOverlay {
+    pub monmap: Option<MonmapSummary>,
+    /// The lower of the scores that the two ends of a link give each other, in ten-thousandths. A dead link counts 0.
+    pub link_scores: Vec<(MonId, MonId, u32)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MonmapSummary {
+    pub epoch: u32,
+    pub size: usize,
+    pub majority: usize,
+}
+
+/// A field is `Some` whenever its overlay is on, even if the monitor is down, so that the layout stays still.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct MonitorOverlay {
+    pub paxos: Option<PaxosVersions>,
+    pub lease: Option<LeaseState>,
+    /// Its total connection score as it knows it, in ten-thousandths.
+    pub score: Option<u32>,
+    /// How far its wall clock is ahead, in microseconds. `Some` if the script sets its clock at any time.
+    pub clock_offset: Option<i64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PaxosVersions {
+    pub committed: u64,
+    /// A version that is stored, but not known to be committed.
+    pub accepted: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaseState {
+    None,
+    /// Valid until this instant of the run; `None` in pictures without countdowns.
+    Valid(Option<Time>),
+    Expired,
+    /// The monitor left the quorum because its lease timeout fired.
+    TimedOut,
+}
+
+impl LeaseState {
+    /// A scene is reused between events, so a valid lease may have expired by `now`.
+    pub(super) fn at(self, now: Time) -> Self {
+        match self {
+            Self::Valid(Some(until)) if until <= now => Self::Expired,
+            state => state,
+        }
+    }
+}
+
+impl MonitorOverlay {
+    pub(super) fn of(player: &Player, monitor: &Monitor) -> Self {
+        let overlays = player.scenario().overlays;
+        let store = &monitor.store.paxos;
+        let paxos = || PaxosVersions {
+            committed: store.last_committed,
+            accepted: store.uncommitted().map(|value| value.version),
+        };
+        let tracker = monitor.elector.modern().filter(|_| overlays.contains(Overlay::Scores));
+        Self {
+            paxos: overlays.contains(Overlay::Paxos).then(paxos),
+            lease: overlays.contains(Overlay::Leases).then(|| lease_state(player, monitor)),
+            score: tracker.map(|it| ten_thousandths(it.logic.peer_tracker.total(monitor.rank).0.billionths())),
+            clock_offset: None,
+        }
+    }
+
+    /// The same overlays with values that need the most room.
+    #[must_use]
+    pub fn widest(self) -> Self {
+        Self {
+            paxos: self.paxos.map(|_| PaxosVersions { committed: 888, accepted: Some(888) }),
+            lease: self.lease.map(|_| LeaseState::TimedOut),
+            score: self.score.map(|_| 88_888),
+            clock_offset: self.clock_offset.map(|_| 88_800_000),
+        }
+    }
+
+    /// The same state at `now`, without the countdown.
+    #[must_use]
+    pub(in crate::view) fn frozen(self, now: Time) -> Self {
+        let freeze = |lease: LeaseState| match lease.at(now) {
+            LeaseState::Valid(_) => LeaseState::Valid(None),
+            state => state,
+        };
+        Self { lease: self.lease.map(freeze), ..self }
+    }
+}
+
+impl ClusterOverlay {
+    pub(super) fn of(player: &Player) -> Self {
+        let overlays = player.scenario().overlays;
+        let map = player.world().newest_map().filter(|_| overlays.contains(Overlay::Monmap));
+        Self {
+            monmap: map.map(|map| MonmapSummary { epoch: map.epoch, size: map.len(), majority: map.majority() }),
+            link_scores: if overlays.contains(Overlay::Scores) { link_scores(player) } else { Vec::new() },
+        }
+    }
+}
+
+fn lease_state(player: &Player, monitor: &Monitor) -> LeaseState {
+    let world = player.world();
+    if monitor.state.in_quorum() {
+        return match monitor.paxos.lease_expire {
+            _ if monitor.monmap.len() == 1 => LeaseState::Valid(None),
+            Time::ZERO => LeaseState::None,
+            until => LeaseState::Valid(Some(until)),
+        };
+    }
+    let process = world.process(monitor.id);
+    let timeout = process.gave_up_by.and_then(|id| player.event(id));
+    let timeout = timeout.filter(|event| event.timer == Some(Timer::LeaseTimeout) && event.at >= process.since);
+    let is_current = timeout.is_some_and(|timeout| {
+        let later = player.known_between(timeout.id.get(), world.last_event());
+        !later.iter().any(|event| event.mon == Some(monitor.id) && event.state.in_quorum())
+    });
+    if is_current { LeaseState::TimedOut } else { LeaseState::None }
+}
+
+fn link_scores(player: &Player) -> Vec<(MonId, MonId, u32)> {
+    let world = player.world();
+    let score = |from: &Monitor, to: &Monitor| {
+        let report = &from.elector.modern().filter(|_| world.process(from.id).up)?.logic.peer_tracker.my_report;
+        let peer: Rank = from.monmap.rank_of_addr(to.addr)?;
+        report.score(peer)?;
+        Some(report.share(peer).map_or(0, |score| ten_thousandths(score.billionths())))
+    };
+    let monitors = world.monitors();
+    let pairs = monitors.iter().enumerate().flat_map(|(index, a)| monitors[index + 1..].iter().map(move |b| (a, b)));
+    pairs.filter_map(|(a, b)| Some((a.id, b.id, score(a, b).into_iter().chain(score(b, a)).min()?))).collect()
+}

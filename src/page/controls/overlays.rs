@@ -1,0 +1,38 @@
+//! The menu items that turn the stage's overlays on and off.
+
+use monscope_core::scenario::{Edition, Overlay};
+use monscope_core::view::wording::Phrase;
+use yew::prelude::*;
+
+use crate::page::browser::icon;
+use crate::page::state::PageHandle;
+
+/// The menu stays open, so that several overlays can be compared.
+pub fn items(page: &PageHandle) -> Html {
+    let (overlays, edition) = page.run.look(|player| (player.scenario().overlays, player.scenario().edition));
+    let item = |overlay: Overlay| {
+        let is_available = overlay != Overlay::Scores || edition == Edition::Modern;
+        let label = match overlay {
+            Overlay::Monmap => Phrase::OverlayMonmap,
+            Overlay::Paxos => Phrase::OverlayPaxos,
+            Overlay::Leases => Phrase::OverlayLeases,
+            Overlay::Scores if is_available => Phrase::OverlayScores,
+            Overlay::Scores => Phrase::OverlayScoresUnavailable,
+        };
+        let onclick = page.on(move |page, event: MouseEvent| {
+            // The menu would move the focus to its button, and close.
+            event.stop_propagation();
+            if is_available {
+                page.run.toggle_overlay(overlay);
+            }
+        });
+        html! {
+            <button type="button" role="menuitemcheckbox" tabindex="-1" {onclick}
+                aria-checked={(is_available && overlays.contains(overlay)).to_string()}
+                aria-disabled={(!is_available).then_some("true")}>
+                { icon::TICK.node() }{ page.lang.say(label) }
+            </button>
+        }
+    };
+    Overlay::ALL.into_iter().map(item).collect()
+}
