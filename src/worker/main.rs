@@ -5,6 +5,8 @@
 mod diagnose;
 mod examples;
 mod guides;
+mod manual;
+mod markdown;
 mod pictures;
 
 use js_sys::{Float32Array, Promise};
@@ -39,6 +41,7 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
     let response = match job {
         Job::Diagnose { known_files } => Response::Diagnosed(diagnose::files(&files, known_files, &host, lang).await),
         Job::Example(symptom) => Response::Diagnosed(diagnose::example(symptom, lang)),
+        Job::Manual(topic) => Response::Section(manual::section(topic, lang)),
         Job::Animation { run, light, dark } => exported(pictures::animation(&run, light, dark, lang)),
         Job::Slides { run, colours, name } => {
             exported(pictures::slide_archive(&run, &colours, &name, &host, lang).await)

@@ -12,9 +12,12 @@ use wasm_bindgen_cli_support::Bindgen;
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The page's sources, besides `www` and the core.
-pub const INPUTS: [&str; 9] = [
+pub const INPUTS: [&str; 12] = [
     "Cargo.lock",
     "Cargo.toml",
+    "docs/election",
+    "docs/election.md",
+    "docs/election.zh.md",
     "docs/troubleshooting.md",
     "docs/troubleshooting.zh.md",
     "index.html",

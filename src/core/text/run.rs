@@ -322,6 +322,10 @@ phrases! {
     WhyFollow = "Follow the latest event",
     WhyPrevious = "Previous event of {mon}",
     WhyNext = "Next event of {mon}",
+    ManualTitle = "How the election works",
+    ManualLoading = "Loading the explanation…",
+    ManualUnavailable = "The explanation could not be loaded. Check your connection, then open this dialog again.",
+    ManualExample = "Open an example of this step",
     ReferenceTitle = "Every branch, by procedure",
     ReferenceHint = "Each decision that a monitor makes, and the Ceph function that makes it. The Log and Why panels \
         refer to these IDs.",

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::case::{Outcome, Symptom};
+use super::manual::{Section, Topic};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
@@ -20,6 +21,8 @@ pub enum Job {
     },
     /// Diagnoses a recorded example.
     Example(Symptom),
+    /// Returns a section of the manual's page on the election.
+    Manual(Topic),
     /// Draws an animated SVG, for light and dark pages.
     Animation { run: Drawing, light: Vec<String>, dark: Vec<String> },
     /// Draws a ZIP file with a PNG for each step. The file names begin with `name`.
@@ -40,6 +43,7 @@ pub enum Response {
     /// Any number of these precede the result.
     Progress(Progress),
     Diagnosed(Outcome),
+    Section(Section),
     File(Vec<u8>),
     Failed(String),
 }

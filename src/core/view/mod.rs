@@ -13,6 +13,7 @@ pub mod film;
 pub mod inspect;
 pub mod job;
 pub mod log;
+pub mod manual;
 pub mod menu;
 pub mod note;
 pub mod recorded;

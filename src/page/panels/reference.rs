@@ -1,56 +1,83 @@
-//! The reference: every procedure with its branches, in a window.
+//! A dialog about one branch: its meaning, the section of the manual that covers it, and all other branches.
 
 use monscope_core::mon::Branch;
 use monscope_core::mon::branches::{BRANCHES, Procedure};
+use monscope_core::scenario::read;
+use monscope_core::view::job::{Job, Response};
+use monscope_core::view::manual::{Section, Topic};
 use monscope_core::view::why::ids_of;
-use monscope_core::view::wording::Phrase;
-use web_sys::Element;
+use monscope_core::view::wording::{Lang, Phrase};
+use web_sys::AbortController;
 use yew::prelude::*;
 
-use crate::page::browser::use_element;
-use crate::page::state::use_page;
-use crate::page::widgets::Window;
+use crate::page::browser::scripts::run_job;
+use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::widgets::{Window, blocks, use_loaded, with_code};
 
 #[derive(PartialEq, Properties)]
 pub struct ReferenceProps {
-    /// The branch it is opened at.
     pub branch: Branch,
 }
 
 #[component]
 pub fn ReferenceView(props: &ReferenceProps) -> Html {
     let page = &use_page();
-    let at = props.branch;
-    let here = use_node_ref();
-    use_element(&here, at, |here: Element| here.scroll_into_view());
-    let mut procedures: Vec<Procedure> = Vec::new();
+    let (current, lang) = (props.branch, page.lang);
+    let section = use_loaded((Topic::of(current.procedure()), lang), load_section);
+    let mut procedures = vec![current.procedure()];
     for branch in BRANCHES {
         if !procedures.contains(&branch.procedure()) {
             procedures.push(branch.procedure());
         }
     }
-    let entry = |branch: Branch| {
-        let node = if branch == at { here.clone() } else { NodeRef::default() };
-        html! {
-            <div class={(branch == at).then_some("here")} ref={node}>
-                <dt>{ branch.id() }</dt>
-                <dd>{ page.lang.branch(branch).sentence }</dd>
-            </div>
-        }
+    let entry = |branch: Branch, class: Option<&'static str>| {
+        html! { <div {class}><dt>{ branch.id() }</dt><dd>{ lang.branch(branch).sentence }</dd></div> }
     };
     let group = |procedure: &Procedure| {
         html! {
             <section>
-                <h3>{ procedure.name() }<code>{ procedure.ceph_function() }</code></h3>
-                <dl>{ for ids_of(*procedure).into_iter().map(entry) }</dl>
+                <h4>{ procedure.name() }<code>{ procedure.ceph_function() }</code></h4>
+                <dl>{ for ids_of(*procedure).into_iter().map(|branch| entry(branch, None)) }</dl>
             </section>
         }
     };
+    let explanation = match &section {
+        Some(Some(section)) => section_view(page, section),
+        Some(None) => html! { <p role="alert">{ lang.say(Phrase::ManualUnavailable) }</p> },
+        None => html! { <p role="status">{ lang.say(Phrase::ManualLoading) }</p> },
+    };
     let children = html! {
         <div class="reference" tabindex="0">
-            <p>{ page.lang.say(Phrase::ReferenceHint) }</p>
+            <dl>{ entry(current, Some("here")) }</dl>
+            <div class="manual">{ explanation }</div>
+            <h3>{ lang.say(Phrase::ReferenceTitle) }</h3>
+            <p>{ lang.say(Phrase::ReferenceHint) }</p>
             { for procedures.iter().map(group) }
         </div>
     };
-    html! { <Window title={page.lang.say(Phrase::ReferenceTitle)} keeps=false>{ children }</Window> }
+    html! { <Window title={lang.say(Phrase::ManualTitle)} keeps=false>{ children }</Window> }
+}
+
+/// The text is in the worker, so that it adds nothing to the page's first download.
+async fn load_section((topic, lang): (Topic, Lang)) -> Option<Section> {
+    match run_job(Job::Manual(topic), Vec::new(), lang, &AbortController::new().ok()?, |_| ()).await? {
+        Response::Section(section) => Some(section),
+        _ => None,
+    }
+}
+
+fn section_view(page: &PageHandle, section: &Section) -> Html {
+    let text = section.scenario.clone();
+    let onclick = page.on(move |page, _: MouseEvent| {
+        let Ok(scenario) = read(&text) else { return };
+        page.dispatch(Change::CloseDialog);
+        page.show_paused(scenario);
+    });
+    html! {
+        <>
+            <h3>{ with_code(&section.title) }</h3>
+            { blocks(&section.blocks) }
+            <button type="button" class="line" {onclick}>{ page.lang.say(Phrase::ManualExample) }</button>
+        </>
+    }
 }

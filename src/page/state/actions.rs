@@ -108,7 +108,13 @@ impl PageHandle {
         self.put(scenario, at, true);
     }
 
-    /// The same with a document, which waits where the page was asked not to play by itself.
+    /// Opens a scenario paused at its first note.
+    pub fn show_paused(&self, scenario: Scenario) {
+        let at = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
+        self.put(scenario, at, false);
+    }
+
+    /// Like [`Self::show`], but stays paused if the page was asked not to play automatically.
     pub fn open(&self, scenario: Scenario, at: Time) {
         self.put(scenario, at, !self.run.waits());
     }

@@ -1,8 +1,5 @@
 //! Finds and fetches the lessons of a course.
 
-use std::cell::Cell;
-use std::rc::Rc;
-
 use monscope_core::lesson::{LessonPath, lesson_names};
 use monscope_core::scenario::{Scenario, read};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -12,6 +9,7 @@ use yew::prelude::*;
 
 use crate::page::browser::{fetch_text, scripts};
 use crate::page::state::PageHandle;
+use crate::page::widgets::use_loaded;
 
 /// The place of the open lesson in its course.
 #[derive(Clone, PartialEq)]
@@ -19,30 +17,6 @@ pub(super) struct Placement {
     pub(super) index: usize,
     pub(super) count: usize,
     pub(super) next_title: Option<String>,
-}
-
-/// Runs `load` whenever `key` changes. Returns `None` until the result for the current key has arrived.
-#[hook]
-pub(super) fn use_loaded<K, T, F>(key: K, load: fn(K) -> F) -> Option<T>
-where
-    K: Clone + PartialEq + 'static,
-    T: Clone + 'static,
-    F: Future<Output = T> + 'static,
-{
-    let loaded = use_state(|| None::<(K, T)>);
-    let setter = loaded.setter();
-    use_effect_with(key.clone(), move |key| {
-        let (key, is_current) = (key.clone(), Rc::new(Cell::new(true)));
-        let is_wanted = is_current.clone();
-        spawn_local(async move {
-            let value = load(key.clone()).await;
-            if is_wanted.get() {
-                setter.set(Some((key, value)));
-            }
-        });
-        move || is_current.set(false)
-    });
-    loaded.as_ref().filter(|(loaded_key, _)| *loaded_key == key).map(|(_, value)| value.clone())
 }
 
 #[hook]

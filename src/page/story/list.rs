@@ -9,11 +9,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::course::{self, use_loaded};
+use super::course;
 use super::effects::{focus_story, shadow_root};
 use super::storage;
 use crate::page::state::{Change, View, use_page};
-use crate::page::widgets::{focus, link};
+use crate::page::widgets::{focus, link, use_loaded};
 
 #[component]
 pub fn Course() -> Html {

@@ -7,10 +7,11 @@ use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::parts::{prose, steps};
+use super::parts::steps;
 use crate::page::browser::into_sight;
 use crate::page::stage::svg::known_mark;
 use crate::page::state::PageHandle;
+use crate::page::widgets::with_code;
 
 pub(super) fn list(page: &PageHandle, entries: &[Entry]) -> Html {
     html! { if !entries.is_empty() { <ul class="findings">{ for entries.iter().map(|it| entry(page, it)) }</ul> } }
@@ -41,7 +42,7 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
         <li>
             <div class="finding-title">
                 { known_mark(known, None) }
-                <p class={entry.severity.map(|_| "strong")}>{ prose(&entry.title) }</p>
+                <p class={entry.severity.map(|_| "strong")}>{ with_code(&entry.title) }</p>
                 { show }
             </div>
             <p class="dim">
@@ -49,7 +50,7 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
                 if let Some(when) = &entry.when { { " · " }{ when } }
             </p>
             if let Some(likely) = &entry.likely {
-                <p>{ prose(&Phrase::CaseLikely.with("likely", likely).text(lang)) }</p>
+                <p>{ with_code(&Phrase::CaseLikely.with("likely", likely).text(lang)) }</p>
             }
             { quotes(&entry.evidence, lang) }
             { steps(&entry.next) }

@@ -17,6 +17,7 @@ use super::{local_files, storage};
 use crate::page::browser::{now_ms, scripts};
 use crate::page::state::case::{CaseChange, Cause, OpenCase, Shared, Submission};
 use crate::page::state::{Change, Notice, PageHandle, View};
+use crate::page::widgets::code_spans;
 
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
@@ -194,7 +195,7 @@ fn code_as_strong(text: &str) -> Line {
         text: text.into(),
         role: if is_code { Role::Strong } else { Role::Plain },
     };
-    Line(super::parts::spans(text).map(run).collect())
+    Line(code_spans(text).map(run).collect())
 }
 
 /// While Troubleshoot is in view, the stage shows what was observed and the player has the case's scenario.

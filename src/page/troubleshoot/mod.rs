@@ -20,6 +20,7 @@ use super::browser::{icon, use_element};
 use super::state::case::CaseChange;
 use super::state::{Change, PageHandle, View, use_page};
 use super::widgets::{focus, icon_button};
+use crate::page::widgets::with_code;
 pub use banner::{SimulationBanner, belongs_to_case, is_simulating, is_users_cluster};
 pub use intake::{opened, take};
 pub use lifecycle::{opens_report, use_case};
@@ -87,7 +88,7 @@ fn errors(page: &PageHandle) -> Html {
         <div class="case-notice failed">
             <div>
                 <b>{ page.lang.say(Phrase::CaseRefused) }</b>
-                { for page.case.errors.iter().map(|error| html! { <p>{ parts::prose(error) }</p> }) }
+                { for page.case.errors.iter().map(|error| html! { <p>{ with_code(error) }</p> }) }
             </div>
             { icon_button(icon::CROSS, page.lang.say(Phrase::PageClose), dismiss) }
         </div>

@@ -7,28 +7,10 @@ use yew::prelude::*;
 use crate::page::browser::write_to_clipboard;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::select;
-
-/// Splits a text at its backticks, and marks the parts that are code. Unpaired backticks are ordinary text.
-pub(super) fn spans(text: &str) -> impl Iterator<Item = (&str, bool)> {
-    let is_balanced = text.matches('`').count().is_multiple_of(2);
-    text.split(move |c| c == '`' && is_balanced).zip([false, true].into_iter().cycle())
-}
-
-pub(super) fn prose(text: &str) -> Html {
-    spans(text)
-        .map(|(part, is_code)| {
-            if is_code {
-                html! { <code>{ part }</code> }
-            } else {
-                part.into()
-            }
-        })
-        .collect()
-}
+use crate::page::widgets::{select, with_code};
 
 pub(super) fn steps(steps: &[NextStep]) -> Html {
-    let step = |step: &NextStep| html! { <li><p>{ prose(&step.text) }</p>{ commands(&step.commands) }</li> };
+    let step = |step: &NextStep| html! { <li><p>{ with_code(&step.text) }</p>{ commands(&step.commands) }</li> };
     html! { if !steps.is_empty() { <ol class="next-steps">{ for steps.iter().map(step) }</ol> } }
 }
 

@@ -2,7 +2,7 @@
 
 use gloo_events::EventListener;
 use monscope_core::diagnosis::MonitorStatus;
-use monscope_core::view::case::{Block, CaseReport, Guide, Simulation, SimulationKind, Variant};
+use monscope_core::view::case::{CaseReport, Guide, Simulation, SimulationKind, Variant};
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -10,13 +10,13 @@ use web_sys::{Element, window};
 use yew::prelude::*;
 
 use super::banner::simulate;
-use super::parts::{CopyButton, method_choice, prose, steps};
+use super::parts::{CopyButton, method_choice, steps};
 use super::{evidence, finding};
 use crate::page::browser::{into_sight, use_element};
 use crate::page::panels::recorded_log::RecordedLog;
 use crate::page::state::case::{CaseChange, OpenCase};
 use crate::page::state::{Change, PageHandle, use_page};
-use crate::page::widgets::{choice, focus};
+use crate::page::widgets::{blocks, choice, focus, with_code};
 
 #[component]
 pub(super) fn Report() -> Html {
@@ -84,7 +84,7 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
     let lang = page.lang;
     let heading = |phrase| html! { <h3>{ lang.say(phrase) }</h3> };
     let paragraphs = |texts: &[String], class: &'static str| -> Html {
-        texts.iter().map(|text| html! { <p {class}>{ prose(text) }</p> }).collect()
+        texts.iter().map(|text| html! { <p {class}>{ with_code(text) }</p> }).collect()
     };
     let first_heading = match report.restart_plan {
         _ if !report.findings.is_empty() => Phrase::CaseFindings,
@@ -119,7 +119,7 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
             { simulations(page, variant, report) }
             if let Some(elections) = &report.elections {
                 { heading(Phrase::CaseEvents) }
-                <p>{ prose(elections) }</p>
+                <p>{ with_code(elections) }</p>
                 { finding::list(page, &report.events) }
             }
             if !report.monitors.is_empty() {
@@ -170,7 +170,7 @@ fn simulations(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Htm
             <h3>{ lang.say(Phrase::CaseSimulations) }</h3>
             { for predictions.into_iter().map(|text| html! { <p>{ text }</p> }) }
             <ul class="simulations">{ for variant.simulations.iter().map(row) }</ul>
-            { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ prose(text) }</p> }) }
+            { for variant.assumptions.iter().map(|text| html! { <p class="dim">{ with_code(text) }</p> }) }
         </>
     }
 }
@@ -186,15 +186,7 @@ fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<Str
 }
 
 fn guide(guide: &Guide) -> Html {
-    let block = |block: &Block| match block {
-        Block::Paragraph(text) => html! { <p>{ prose(text) }</p> },
-        Block::List { is_numbered, items } => html! {
-            <@{if *is_numbered { "ol" } else { "ul" }}>
-                { for items.iter().map(|item| html! { <li>{ prose(item) }</li> }) }
-            </@>
-        },
-    };
-    html! { <details><summary>{ &guide.title }</summary>{ for guide.blocks.iter().map(block) }</details> }
+    html! { <details><summary>{ &guide.title }</summary>{ blocks(&guide.blocks) }</details> }
 }
 
 fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {

@@ -5,9 +5,10 @@ use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use super::evidence::EvidenceForm;
-use super::parts::{commands, method_choice, prose};
+use super::parts::{commands, method_choice};
 use crate::page::state::case::{CaseChange, Cause, Submission};
 use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::widgets::with_code;
 
 #[component]
 pub(super) fn Start() -> Html {
@@ -40,8 +41,8 @@ fn symptom(page: &PageHandle, symptom: Symptom) -> Html {
     });
     html! {
         <li>
-            <h3>{ prose(title) }</h3>
-            <p>{ prose(lang.say(symptom.instruction())) }</p>
+            <h3>{ with_code(title) }</h3>
+            <p>{ with_code(lang.say(symptom.instruction())) }</p>
             { commands(&symptom.commands(page.case.method())) }
             <button type="button" class="line" aria-label={label} {onclick}>
                 { lang.say(Phrase::CaseShowExample) }

@@ -1,0 +1,65 @@
+//! Maps each procedure to the section of `docs/election.md` that explains it.
+
+use serde::{Deserialize, Serialize};
+
+use super::case::Block;
+use crate::mon::branches::Procedure;
+
+/// The sections, in the order of the document.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Topic {
+    QuorumExit,
+    Dispatch,
+    Bootstrap,
+    Start,
+    HandlePropose,
+    Defer,
+    HandleAck,
+    Expire,
+    Victory,
+    HandleVictory,
+    HandleNak,
+    PaxosRecovery,
+    Leases,
+    Strategies,
+}
+
+/// A section in one language, with the scenario that its figure shows.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Section {
+    pub title: String,
+    pub blocks: Vec<Block>,
+    pub scenario: String,
+}
+
+impl Topic {
+    pub const fn of(procedure: Procedure) -> Self {
+        use Procedure::*;
+        match procedure {
+            Exit | Enter => Self::QuorumExit,
+            Gate | Gate4 | Dispatch => Self::Dispatch,
+            Preinit | InitState | Shutdown | Reset | Bootstrap | WaitWrite | ProbeTimer | ProbeGate | ProbeProbe
+            | ProbeReply | WinStandalone | AStandalone | Monmap | JoinKnown | Join | Remove | SyncStart | SyncTimer
+            | GetCookie | GetChunk | Cookie | Chunk | NoCookie => Self::Bootstrap,
+            Init | AInit | Bump | ABump | AClear | Start | AStart | StartElection | JoinElection | TimerSet => {
+                Self::Start
+            }
+            Propose | B3 | AProp | APrefix | AClassic => Self::HandlePropose,
+            Defer | ADefer => Self::Defer,
+            Ack | B5 | AAck => Self::HandleAck,
+            Expire | AEnd | TimerCancel => Self::Expire,
+            Victory | B4 | AVic | WinElection | FinishElection | Joined | CreateInitial => Self::Victory,
+            VictoryClaim | B6 | AClaim | LoseElection => Self::HandleVictory,
+            NakOldPeer | Nak | B7 => Self::HandleNak,
+            PaxosGate | PaxosRestart | LeaderInit | PeonInit | Collect | NewPn | HandleCollect | HandleLast
+            | HandleCommit | FinishRound | CollectTimer | StoreState | ProposeValue | Begin | HandleBegin
+            | HandleAccept | CommitStart | CommitFinish | AcceptTimer | RequestForward | RequestWait
+            | RequestCommit | HandleForward | HandleRoute => Self::PaxosRecovery,
+            ExtendLease | HandleLease | HandleLeaseAck | RenewTimer | LeaseAckTimer | LeaseTimer => Self::Leases,
+            AStable | AScore | ADisallow | AConn | ACbump | Removed | Renumber | RequestRules | Strategy | Allowed
+            | Stretch | TrackerEpoch | TrackerLive | TrackerDead | TrackerVersion | TrackerMerge | TrackerDecode
+            | TrackerClean | TrackerReset | B9 | B9SendPing | B9PingCheck | B9DeadPing | B9Ping | B9BeginDead
+            | B9Pending => Self::Strategies,
+        }
+    }
+}
