@@ -44,6 +44,7 @@ const FALSE_CLAIMS: &[(&str, &[&str])] = &[
 fn read_all(path: &Path) -> String {
     match fs::read_dir(path) {
         Ok(entries) => entries.map(|entry| read_all(&entry.expect("a directory entry").path())).collect(),
+        Err(_) if path.extension().is_some_and(|extension| extension == "png") => String::new(),
         Err(_) => fs::read_to_string(path).expect("a text file"),
     }
 }

@@ -29,33 +29,33 @@ fn table() -> Vec<(&'static str, String)> {
     let range = |(from, to): (u64, u64), unit: u64| format!("{} to {}", from as f64 / unit as f64, grouped(to / unit));
     vec![
         ("monitors", grouped(MONS_MAX)),
-        ("the name of a monitor or a site", characters(NAME_MAX)),
-        ("the title", characters(TITLE_MAX)),
-        ("a note, a question, an answer", characters(NOTE_MAX)),
-        ("notes, expectations, questions, loops", format!("{} of each", most(LINES_MAX))),
-        ("actions, with those of `every` written out", most(SCRIPT_MAX)),
-        ("commits that one action asks for", grouped(COMMITS_MAX)),
-        ("a scenario", format!("{} MB", DOCUMENT_MAX >> 20)),
-        ("a file with the output of Ceph", format!("{} MB", FILE_MAX >> 20)),
-        ("values inside each other, in JSON", most(DEPTH_MAX)),
-        ("a time in a scenario, or to open a run at", format!("{} days", TIME_MAX / 86_400_000_000)),
-        ("the period of `every`", format!("at least {} ms", PERIOD_MIN / 1_000)),
-        ("how long a message takes", format!("{} hour", LATENCY_MAX / 3_600_000_000)),
-        ("messages on their way at once, before the run ends", most(FLIGHTS_MAX)),
-        ("which message of its kind on a link", grouped(ORDINAL_MAX)),
-        ("an epoch to begin with", grouped(EPOCH_MAX)),
-        ("a Paxos version to begin with", grouped(VERSION_MAX)),
-        ("an option that is a time", format!("{} s", range(OPTION_SPAN, 1_000_000))),
-        ("an option that is a factor", range(OPTION_FACTOR, 1_000)),
-        ("an option that is a number", range(OPTION_COUNT, 1)),
-        ("an option that is a margin", range(OPTION_MARGIN, 1_000_000)),
+        ("monitor or site name", characters(NAME_MAX)),
+        ("title", characters(TITLE_MAX)),
+        ("note, question or answer", characters(NOTE_MAX)),
+        ("notes, expectations, questions and loops", format!("{} of each", most(LINES_MAX))),
+        ("actions, after expanding `every`", most(SCRIPT_MAX)),
+        ("commits in one action", grouped(COMMITS_MAX)),
+        ("scenario size", format!("{} MB", DOCUMENT_MAX >> 20)),
+        ("size of a file of Ceph output", format!("{} MB", FILE_MAX >> 20)),
+        ("JSON nesting depth", most(DEPTH_MAX)),
+        ("time in a scenario, or start time of a run", format!("{} days", TIME_MAX / 86_400_000_000)),
+        ("interval of `every`", format!("at least {} ms", PERIOD_MIN / 1_000)),
+        ("message latency", format!("{} hour", LATENCY_MAX / 3_600_000_000)),
+        ("messages in flight (the run stops at this limit)", most(FLIGHTS_MAX)),
+        ("message number on a link", grouped(ORDINAL_MAX)),
+        ("initial epoch", grouped(EPOCH_MAX)),
+        ("initial Paxos version", grouped(VERSION_MAX)),
+        ("time option", format!("{} s", range(OPTION_SPAN, 1_000_000))),
+        ("factor option", range(OPTION_FACTOR, 1_000)),
+        ("integer option", range(OPTION_COUNT, 1)),
+        ("margin option", range(OPTION_MARGIN, 1_000_000)),
     ]
 }
 
 #[test]
 fn the_manual_names_every_limit() {
     let rows = table();
-    let mut wanted = String::from("| what | at most |\n|---|---|\n");
+    let mut wanted = String::from("| item | limit |\n|---|---|\n");
     for (what, most) in &rows {
         wanted.extend(["| ", what, " | ", most, " |\n"]);
     }

@@ -465,7 +465,7 @@ fn every_link_leads_somewhere() {
 #[test]
 fn the_figures_of_the_readme_stand_in_the_manual() {
     let readme = source("README.md");
-    let (_, chapter) = readme.split_once("## How good").expect("the chapter");
+    let (_, chapter) = readme.split_once("## Accuracy, performance and limits").expect("the chapter");
     let chapter = chapter.split("\n## ").next().unwrap_or_default();
     let manual: String =
         ["accuracy", "performance", "scenarios"].map(|page| source(&format!("docs/{page}.md"))).concat();

@@ -113,7 +113,7 @@ export class Cluster {
  * `-ink-3`; for each of `leader`, `peon`, `electing`, `probing`, `sync`, `down` and `fault` `--monscope-leader`,
  * `--monscope-leader-ink` and `--monscope-leader-soft` (what the disc of that state is filled with);
  * `--monscope-paxos`, `-paxos-ink`, `-outage`, `-on-leader`; `--monscope-font` and `--monscope-mono`. Its parts are
- * `mon-scope::part(bar)`, `stage`, `story`, `verdict`, `tools`, `tabs`, `panel` and `time`.
+ * `mon-scope::part(bar)`, `stage`, `story`, `verdict`, `tools`, `tabs`, `panel`, `time` and `diagnosis`.
  *
  * Its events bubble; see {@link MonScopeEvents}. They are dispatched after the call that caused them has returned, so
  * that who listens may steer the cluster.

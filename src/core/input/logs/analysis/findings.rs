@@ -57,18 +57,19 @@ pub(in crate::input) fn names(run: &Run, monitors: &[usize]) -> Said {
 }
 
 /// `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h`, `2 days`
-fn span(micros: i64) -> String {
+fn span(micros: i64) -> Said {
     // Rounded, so that a skew of 7.999 s is not printed as 7.9 s.
     let micros = if (100_000..10 * SECOND).contains(&micros) { micros + 50_000 } else { micros };
     let seconds = if micros < 10 * SECOND { micros / SECOND } else { (micros + SECOND / 2) / SECOND };
-    match seconds {
-        0 if micros < 100_000 => format!("{} ms", micros / 1_000),
-        0..=9 => format!("{}.{} s", seconds, micros % SECOND / 100_000),
-        10..=119 => format!("{seconds} s"),
-        120..=7_199 => format!("{} min", seconds / 60),
-        7_200..=172_799 => format!("{} h", seconds / 3_600),
-        _ => format!("{} days", seconds / 86_400),
-    }
+    let (unit, amount) = match seconds {
+        0 if micros < 100_000 => (Phrase::Millis, (micros / 1_000).to_string()),
+        0..=9 => (Phrase::Seconds, format!("{}.{}", seconds, micros % SECOND / 100_000)),
+        10..=119 => (Phrase::Seconds, seconds.to_string()),
+        120..=7_199 => (Phrase::ReportMinutes, (seconds / 60).to_string()),
+        7_200..=172_799 => (Phrase::ReportHours, (seconds / 3_600).to_string()),
+        _ => (Phrase::ReportDays, (seconds / 86_400).to_string()),
+    };
+    unit.with("n", amount)
 }
 
 /// One finding for incidents of the same kind and monitors, which are in order of time.
