@@ -122,7 +122,9 @@ fn checks(evidence: &Evidence, lang: Lang) -> Vec<Check> {
 
 /// The guide to monmap surgery is never offered: no input proves that the other monitors are lost for good.
 pub(super) fn guides(report: &Report) -> [Phrase; 3] {
+    let has_skew = report.findings.iter().any(|it| it.cause.ends_with("clock_skew") || it.cause == "expired_leases");
     match report.quorum.state {
+        QuorumState::Shown if has_skew => [Phrase::ClinicClockSkew, Phrase::ClinicOutside, Phrase::ClinicAgain],
         QuorumState::Shown if report.restart_plan.is_some() => {
             [Phrase::ClinicRestart, Phrase::ClinicComesAndGoes, Phrase::ClinicAgain]
         }

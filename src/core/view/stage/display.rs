@@ -4,7 +4,7 @@
 use super::in_motion::Moving;
 use super::label::{Around, Ballot, Detail, Label, label, state_word};
 use super::layout::{Layout, OUTLINE, Place, Spot};
-use super::overlay_drawing::{label_lines, link_score, monmap, score_text};
+use super::overlay_drawing::{footer, label_lines, link_score, score_text};
 use super::scene::{MonScene, Scene};
 use crate::mon::{Kind, MonId, Rank};
 use crate::scenario::StateName;
@@ -122,7 +122,7 @@ impl StagePicture {
         let outlines = scene.groups.iter().filter_map(|group| draw.outline(group));
         let follows = scene.monitors.iter().filter_map(|mon| draw.follow(mon));
         Self {
-            back: hull.into_iter().chain(outlines).chain(monmap(scene, layout, lang).into_iter().flatten()).collect(),
+            back: hull.into_iter().chain(outlines).chain(footer(scene, layout, lang)).collect(),
             links: draw.links(),
             follows: follows.chain(draw.link_scores()).flatten().collect(),
             discs: draw.discs(),

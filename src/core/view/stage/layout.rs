@@ -4,7 +4,7 @@
 //! is cut off and no words meet; where there is none, less is said, or the discs get smaller.
 
 use super::label::{Around, Detail, Extent, extent};
-use super::overlay_drawing::MONMAP_HEIGHT;
+use super::overlay_drawing::FOOTER_ROW_HEIGHT;
 use super::scene::{MonScene, Scene};
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, hand};
@@ -109,9 +109,9 @@ pub struct Layout {
 
 impl Layout {
     pub fn new(room: &Room, scene: &Scene, lang: Lang) -> Self {
-        let reserved = if scene.overlay.monmap.is_some() { MONMAP_HEIGHT } else { 0.0 };
-        let above_monmap = Room { height: (room.height - reserved).max(0.0), ..room.clone() };
-        Self { height: room.height, ..Self::best(&above_monmap, scene, lang) }
+        let reserved = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
+        let above_footer = Room { height: (room.height - reserved).max(0.0), ..room.clone() };
+        Self { height: room.height, ..Self::best(&above_footer, scene, lang) }
     }
 
     fn best(room: &Room, scene: &Scene, lang: Lang) -> Self {

@@ -1,8 +1,8 @@
 //! The facts that overlays show, and how they are read from a player.
 
-use crate::mon::{MonId, Monitor, Rank, Time, Timer};
+use crate::mon::{LeaseState, MonId, Monitor, Rank, Time, Timer};
 use crate::player::Player;
-use crate::scenario::Overlay;
+use crate::scenario::{Action, Overlay};
 use crate::view::inspect::ten_thousandths;
 
 /// The overlays that do not belong to one monitor.
@@ -11,6 +11,8 @@ pub struct ClusterOverlay {
     pub monmap: Option<MonmapSummary>,
     /// The lower of the scores that the two ends of a link give each other, in ten-thousandths. A dead link counts 0.
     pub link_scores: Vec<(MonId, MonId, u32)>,
+    /// The monitors that `MON_CLOCK_SKEW` names. `Some` if the script sets any clock.
+    pub clock_warning: Option<Vec<MonId>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,11 +26,11 @@ pub struct MonmapSummary {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MonitorOverlay {
     pub paxos: Option<PaxosVersions>,
-    pub lease: Option<LeaseState>,
+    pub lease: Option<LeaseStatus>,
     /// Its total connection score as it knows it, in ten-thousandths.
     pub score: Option<u32>,
-    /// How far its wall clock is ahead, in microseconds. `Some` if the script sets its clock at any time.
-    pub clock_offset: Option<i64>,
+    /// How far its wall clock is ahead, in milliseconds. `Some` if the script sets its clock at any time.
+    pub clock_offset_ms: Option<i64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,16 +41,16 @@ pub struct PaxosVersions {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LeaseState {
+pub enum LeaseStatus {
     None,
-    /// Valid until this instant of the run; `None` in pictures without countdowns.
+    /// Valid until this instant of the run; `None` for a single monitor, and in pictures without countdowns.
     Valid(Option<Time>),
     Expired,
     /// The monitor left the quorum because its lease timeout fired.
     TimedOut,
 }
 
-impl LeaseState {
+impl LeaseStatus {
     /// A scene is reused between events, so a valid lease may have expired by `now`.
     pub(super) fn at(self, now: Time) -> Self {
         match self {
@@ -71,7 +73,7 @@ impl MonitorOverlay {
             paxos: overlays.contains(Overlay::Paxos).then(paxos),
             lease: overlays.contains(Overlay::Leases).then(|| lease_state(player, monitor)),
             score: tracker.map(|it| ten_thousandths(it.logic.peer_tracker.total(monitor.rank).0.billionths())),
-            clock_offset: None,
+            clock_offset_ms: clocks_set(player).any(|mon| mon == monitor.id).then(|| monitor.clock.as_ms().into()),
         }
     }
 
@@ -80,17 +82,17 @@ impl MonitorOverlay {
     pub fn widest(self) -> Self {
         Self {
             paxos: self.paxos.map(|_| PaxosVersions { committed: 888, accepted: Some(888) }),
-            lease: self.lease.map(|_| LeaseState::TimedOut),
+            lease: self.lease.map(|_| LeaseStatus::TimedOut),
             score: self.score.map(|_| 88_888),
-            clock_offset: self.clock_offset.map(|_| 88_800_000),
+            clock_offset_ms: self.clock_offset_ms.map(|_| 88_800),
         }
     }
 
     /// The same state at `now`, without the countdown.
     #[must_use]
     pub(in crate::view) fn frozen(self, now: Time) -> Self {
-        let freeze = |lease: LeaseState| match lease.at(now) {
-            LeaseState::Valid(_) => LeaseState::Valid(None),
+        let freeze = |lease: LeaseStatus| match lease.at(now) {
+            LeaseStatus::Valid(_) => LeaseStatus::Valid(None),
             state => state,
         };
         Self { lease: self.lease.map(freeze), ..self }
@@ -104,17 +106,32 @@ impl ClusterOverlay {
         Self {
             monmap: map.map(|map| MonmapSummary { epoch: map.epoch, size: map.len(), majority: map.majority() }),
             link_scores: if overlays.contains(Overlay::Scores) { link_scores(player) } else { Vec::new() },
+            clock_warning: clocks_set(player)
+                .next()
+                .map(|_| player.world().clock_warning().iter().map(|skew| skew.mon).collect()),
         }
+    }
+
+    /// How many rows are reserved below the ring.
+    pub fn footer_rows(&self) -> u8 {
+        u8::from(self.monmap.is_some()) + u8::from(self.clock_warning.is_some())
     }
 }
 
-fn lease_state(player: &Player, monitor: &Monitor) -> LeaseState {
+fn clocks_set(player: &Player) -> impl Iterator<Item = MonId> {
+    player.script().iter().filter_map(|entry| match entry.action {
+        Action::Clock { mon, .. } => Some(mon),
+        _ => None,
+    })
+}
+
+fn lease_state(player: &Player, monitor: &Monitor) -> LeaseStatus {
     let world = player.world();
     if monitor.state.in_quorum() {
-        return match monitor.paxos.lease_expire {
-            _ if monitor.monmap.len() == 1 => LeaseState::Valid(None),
-            Time::ZERO => LeaseState::None,
-            until => LeaseState::Valid(Some(until)),
+        return match world.lease_state(monitor.id) {
+            None => LeaseStatus::None,
+            Some(LeaseState::Expired) => LeaseStatus::Expired,
+            Some(LeaseState::Valid) => LeaseStatus::Valid(world.lease_end(monitor.id)),
         };
     }
     let process = world.process(monitor.id);
@@ -124,7 +141,7 @@ fn lease_state(player: &Player, monitor: &Monitor) -> LeaseState {
         let later = player.known_between(timeout.id.get(), world.last_event());
         !later.iter().any(|event| event.mon == Some(monitor.id) && event.state.in_quorum())
     });
-    if is_current { LeaseState::TimedOut } else { LeaseState::None }
+    if is_current { LeaseStatus::TimedOut } else { LeaseStatus::None }
 }
 
 fn link_scores(player: &Player) -> Vec<(MonId, MonId, u32)> {

@@ -1,8 +1,8 @@
-//! Draws the overlays: lines in the labels of monitors, scores on links, and the monmap below the ring.
+//! Draws the overlays: lines in the labels of monitors, scores on links, and boxes below the ring.
 
 use super::label::{Around, Detail};
 use super::layout::Layout;
-use super::overlay::LeaseState;
+use super::overlay::LeaseStatus;
 use super::scene::{MonScene, Scene};
 use crate::mon::{RankSet, Span};
 use crate::scenario::StateName;
@@ -11,34 +11,35 @@ use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
 use crate::view::wording::template::push_fixed;
 use crate::view::wording::{Lang, Line, Phrase, Tone};
 
-/// The height that the monmap takes from the bottom of the stage.
-pub(super) const MONMAP_HEIGHT: f32 = 30.0;
+/// The height of each box below the ring, with its margins.
+pub(super) const FOOTER_ROW_HEIGHT: f32 = 28.0;
 const BOX: Pen = Pen::fill("panel").edged("edge", 1.0);
 const FONT_SIZE: f32 = 12.0;
+/// The padding at each side, and half the height.
+const FOOTER_PADDING: Point = (8.0, 11.0);
 
 /// The lines that the overlays add to a monitor's label.
 pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) -> Vec<Line> {
     let (overlay, lang) = (mon.overlay, around.lang);
     let is_up = mon.state != Some(StateName::Down);
     let mut lines = Vec::new();
-    if let Some(offset) = overlay.clock_offset.filter(|offset| *offset != 0) {
+    if let Some(offset) = overlay.clock_offset_ms.filter(|offset| *offset != 0) {
         let sign = if offset < 0 { "−" } else { "+" };
-        let size = Span(offset.unsigned_abs());
-        let size = match size.0 / 1_000 {
+        let size = match offset.unsigned_abs() {
             millis @ ..1_000 => Phrase::Millis.with("n", millis).text(lang),
-            _ => lang.span_whole(size),
+            millis => lang.span_whole(Span::from_ms(millis)),
         };
         lines.push(Phrase::ClockOffsetLabel.with("offset", [sign, &size].concat()).line(lang));
     }
     if let Some(lease) = overlay.lease.filter(|_| is_up) {
         let said = match lease.at(around.scene.now) {
-            LeaseState::Valid(Some(until)) if detail == Detail::Full => {
+            LeaseStatus::Valid(Some(until)) if detail == Detail::Full => {
                 Phrase::LeaseValidFor.with("left", lang.span_left(until.since(around.scene.now)))
             }
-            LeaseState::Valid(_) => Phrase::LeaseValid.into(),
-            LeaseState::Expired => Phrase::LeaseExpired.into(),
-            LeaseState::TimedOut => Phrase::LeaseTimedOut.into(),
-            LeaseState::None => Phrase::LeaseNone.into(),
+            LeaseStatus::Valid(_) => Phrase::LeaseValid.into(),
+            LeaseStatus::Expired => Phrase::LeaseExpired.into(),
+            LeaseStatus::TimedOut => Phrase::LeaseTimedOut.into(),
+            LeaseStatus::None => Phrase::LeaseNone.into(),
         };
         lines.push(said.toned_line(Tone::Peon, lang));
     }
@@ -65,7 +66,30 @@ pub(super) fn link_score(score: u32, at: Point) -> [Shape; 2] {
     boxed(Line::plain(score_text(score)), at, Type::new(hue, 11.0).weight(600), (4.0, 8.0))
 }
 
-pub(super) fn monmap(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
+pub(super) fn footer(scene: &Scene, layout: &Layout, lang: Lang) -> impl Iterator<Item = Shape> {
+    monmap(scene, layout, lang).into_iter().chain(clock_warning(scene, layout, lang)).flatten()
+}
+
+/// The center of a box below the ring; row 1 is the lowest.
+fn footer_center(layout: &Layout, row: u8) -> Point {
+    (layout.width / 2.0, layout.height - (f32::from(row) - 0.5) * FOOTER_ROW_HEIGHT)
+}
+
+fn clock_warning(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
+    let skewed = scene.overlay.clock_warning.as_ref().filter(|skewed| !skewed.is_empty())?;
+    let name = |id| Some(Phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
+    let names: Vec<String> = skewed.iter().copied().filter_map(name).collect();
+    let full = Some(Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang)).filter(|line| fits(line, layout));
+    let line = full.unwrap_or_else(|| Line::plain("MON_CLOCK_SKEW"));
+    let at = footer_center(layout, scene.overlay.footer_rows());
+    Some(boxed(line, at, Type::new("fault-ink", FONT_SIZE), FOOTER_PADDING))
+}
+
+fn fits(line: &Line, layout: &Layout) -> bool {
+    width(line, FONT_SIZE) + 2.0 * FOOTER_PADDING.0 <= layout.width
+}
+
+fn monmap(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
     let map = scene.overlay.monmap.as_ref()?;
     let line = |phrase: Phrase| {
         phrase
@@ -75,9 +99,9 @@ pub(super) fn monmap(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shap
             .with("count", map.size as u64)
             .line(lang)
     };
-    let full = Some(line(Phrase::MonmapMembers)).filter(|line| width(line, FONT_SIZE) + 24.0 <= layout.width);
-    let at = (layout.width / 2.0, layout.height - MONMAP_HEIGHT / 2.0);
-    Some(boxed(full.unwrap_or_else(|| line(Phrase::MonmapCount)), at, Type::new("ink", FONT_SIZE), (8.0, 11.0)))
+    let full = Some(line(Phrase::MonmapMembers)).filter(|line| fits(line, layout));
+    let at = footer_center(layout, 1);
+    Some(boxed(full.unwrap_or_else(|| line(Phrase::MonmapCount)), at, Type::new("ink", FONT_SIZE), FOOTER_PADDING))
 }
 
 /// An upper bound for common fonts.

@@ -85,7 +85,7 @@ struct State {
 struct Key {
     room: Room,
     monitors: Vec<(MonId, Option<Rank>, String, MonitorOverlay)>,
-    has_monmap: bool,
+    footer_rows: u8,
 }
 
 impl Ring {
@@ -315,7 +315,7 @@ impl Inner {
                 },
             },
             monitors: monitors.map(|m| (m.id, m.rank, m.name.clone(), m.overlay.widest())).collect(),
-            has_monmap: scene.overlay.monmap.is_some(),
+            footer_rows: scene.overlay.footer_rows(),
         };
         match &state.layout {
             Some((known, layout)) if *known == key => layout.clone(),
