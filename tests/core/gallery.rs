@@ -3,7 +3,7 @@
 use monscope_core::mon::{MonId, Rank, RankSet, Span, State, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{FIRST, GALLERY, Group, find, first};
-use monscope_core::scenario::{self, Action, Scenario};
+use monscope_core::scenario::{self, Action, Scenario, When};
 use monscope_core::view::wording::Lang;
 use monscope_core::view::{gather, verdict};
 
@@ -47,6 +47,28 @@ fn every_expectation_is_met_with_other_seeds() {
     }
 }
 
+/// Playback stops at the last note and cannot be continued, so that frame must show the result.
+#[test]
+fn the_last_note_is_checked_at_its_own_time() {
+    for entry in GALLERY {
+        let scenario = read(entry.slug);
+        let last = scenario.notes.last().expect("a story has notes").at;
+        let is_checked = scenario.expects.iter().any(|expect| expect.when == When::At(last) && !expect.never);
+        assert!(is_checked, "{}: no `expect at` line at {last}", entry.slug);
+    }
+}
+
+#[test]
+fn a_story_ends_with_a_working_quorum_unless_its_point_is_the_loss_of_quorum() {
+    for entry in GALLERY {
+        let scenario = read(entry.slug);
+        let last = scenario.notes.last().expect("a story has notes").at;
+        let mut player = Player::new(scenario);
+        player.advance_to(last);
+        assert_eq!(player.world().serving().is_none(), entry.slug == "joining", "{}", entry.slug);
+    }
+}
+
 #[test]
 fn each_is_told_and_checked_and_has_a_name_of_its_own() {
     assert!(GALLERY.len() >= 9);
@@ -56,6 +78,7 @@ fn each_is_told_and_checked_and_has_a_name_of_its_own() {
         assert!(!scenario.title.is_empty(), "{}", entry.slug);
         assert!(scenario.notes.len() >= 2 && scenario.expects.len() >= 2, "{}", entry.slug);
         assert!(GALLERY[..place].iter().all(|other| other.title() != entry.title()));
+        assert!(GALLERY[..place].iter().all(|other| other.headline() != entry.headline()));
         // What is printed is the same scenario.
         assert_eq!(scenario::read(&scenario.to_text()).as_ref(), Ok(&scenario), "{}", entry.slug);
         assert_eq!(scenario::read(&scenario.to_json()).as_ref(), Ok(&scenario), "{}", entry.slug);
@@ -74,7 +97,7 @@ fn the_list_has_every_scenario_in_its_group_with_a_line_about_it() {
         let line = entry.line;
         // As wide as a column of the list.
         assert!(line.ends_with('.') && line.len() <= 60, "{line}");
-        assert!(!line.contains('`') && line != entry.title(), "{line}");
+        assert!(!line.contains('`') && line != entry.headline(), "{line}");
     }
 }
 

@@ -1,5 +1,5 @@
-//! The built-in scenarios. Each is a text of its own, with notes that tell what happens and expectations that a test
-//! checks.
+//! The built-in scenarios. Each is a text file with notes that explain what happens, and expectations that a test
+//! checks. Playback stops at each note, so a note must be true at its own time.
 
 mod search;
 mod translation;
@@ -15,41 +15,21 @@ pub const FIRST: &str = "leader-dies";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub group: Group,
-    /// Its name in addresses: the name of its file.
+    /// Its name in URLs, which is also the name of its file.
     pub slug: &'static str,
+    /// A one-line summary.
     pub line: &'static str,
     /// The instant that its picture shows.
     pub moment: Time,
-    /// The names of two others to go on with.
+    /// The slugs of two related stories.
     pub next: [&'static str; 2],
     pub text: &'static str,
 }
 
-/// What the gallery says where a document's title says too little. The titles stay: programs and pages written against
-/// 0.1 know the documents by them.
-const HEADLINES: &[(&str, &str)] = &[
-    ("A broken link, by connectivity", "The best connected monitor leads"),
-    ("A broken link to the lowest rank", "One broken link, endless elections"),
-    ("A value outlives its leader", "The leader dies during a write"),
-    ("One that may not lead", "A monitor that may not lead"),
-    ("A victory that is heard twice", "A victory message arrives twice"),
-    ("A latecomer", "A monitor returns after a long absence"),
-    ("A lone monitor", "A single monitor"),
-    ("A cluster is founded", "A new cluster is founded"),
-    ("Without a majority", "No majority, no leader"),
-    ("A proposal from an older epoch", "An outdated proposal starts an election"),
-    ("A link that is broken one way", "A link fails in one direction"),
-    ("An answer from yesterday", "An outdated answer starts an election"),
-    ("A vote for the dead", "A vote for a dead monitor delays the next leader"),
-    ("Two strategies at once", "Two strategies in one cluster"),
-    ("A timer outlives its election", "A leftover timer starts an election"),
-];
-
 impl Entry {
-    /// What the gallery calls it: what one will see.
+    /// The title that is displayed.
     pub fn headline(&self) -> &'static str {
-        let title = correct_title(self.title());
-        HEADLINES.iter().find(|(known, _)| *known == title).map_or(title, |(_, headline)| headline)
+        correct_title(self.title())
     }
 
     /// Its notes, in order.
@@ -70,7 +50,7 @@ impl Entry {
     }
 
     pub fn scenario(&self) -> Scenario {
-        // What would print the error would be in the page only for this.
+        // Formatting the error would add code to the page for a case that cannot occur.
         let Ok(scenario) = super::parse(self.text) else { unreachable!("a test reads every entry") };
         scenario
     }
@@ -101,7 +81,7 @@ impl Group {
 
 macro_rules! gallery {
     ($($group:ident { $($slug:literal at $moment:literal then $one:literal $other:literal: $line:literal,)+ })+) => {
-        /// All of them, group by group, from what is usual to what is rare.
+        /// All stories by group, from the most common situations to the rarest.
         pub const GALLERY: &[Entry] = &[
             $($(Entry {
                 group: Group::$group,
@@ -118,55 +98,62 @@ macro_rules! gallery {
 gallery! {
     FirstSteps {
         "cold-start" at 90 then "leader-dies" "no-majority": "Five monitors find each other and elect a leader.",
-        "leader-dies" at 30_000 then "peon-dies" "leader-cut-off": "The others notice, vote, and carry on.",
-        "peon-dies" at 35_000 then "quorum-exit-enter" "joining": "Four of five are up, yet map updates pause.",
-        "lone-monitor" at 1_000 then "cold-start" "joining": "It needs nobody's vote but its own.",
+        "leader-dies" at 30_000 then "peon-dies" "leader-cut-off":
+            "The other monitors time out and elect a new leader.",
+        "peon-dies" at 35_000 then "quorum-exit-enter" "joining":
+            "Four of five are still up, yet map updates are blocked.",
+        "lone-monitor" at 1_000 then "cold-start" "joining": "It needs only its own vote to become the leader.",
     }
     Failures {
-        "no-majority" at 40_000 then "even-split" "joining": "Two of five monitors keep trying, and never win.",
+        "no-majority" at 40_000 then "even-split" "joining":
+            "Two of five monitors keep calling elections, but cannot win.",
         "paused-leader" at 50_000 then "leader-dies" "one-way-link":
-            "A short freeze is harmless, a long one costs the lead.",
-        "commit-lost-leader" at 20_300 then "sync" "wrong-mtu": "The next leader finishes what it began.",
+            "A short pause is harmless; a long one causes an election.",
+        "commit-lost-leader" at 20_300 then "sync" "wrong-mtu": "The next leader commits the unfinished update.",
         "sync" at 100_500 then "latecomer" "commit-lost-leader":
-            "A monitor that missed too much copies the whole store.",
+            "A monitor that missed too many commits must synchronize.",
     }
     Networks {
-        "even-split" at 24_000 then "joining" "two-sites": "Two against two: neither half can elect a leader.",
-        "minority-cut-off" at 45_000 then "leader-cut-off" "even-split": "Three monitors go on, two can only wait.",
-        "leader-cut-off" at 40_000 then "minority-cut-off" "broken-link": "The majority elects a leader of its own.",
+        "even-split" at 24_000 then "joining" "two-sites": "Two against two: neither side can elect a leader.",
+        "minority-cut-off" at 45_000 then "leader-cut-off" "even-split":
+            "Three monitors form a quorum; the other two must wait.",
+        "leader-cut-off" at 40_000 then "minority-cut-off" "broken-link": "The majority elects a new leader.",
         "broken-link" at 28_000 then "broken-link-connectivity" "one-way-link":
-            "Two monitors keep taking the lead from each other.",
-        "one-way-link" at 28_000 then "broken-link" "wrong-mtu": "A monitor hears the leader, but can't answer.",
-        "wrong-mtu" at 30_000 then "one-way-link" "commit-lost-leader": "Large messages get lost, small ones pass.",
+            "Two monitors keep replacing each other as leader.",
+        "one-way-link" at 28_000 then "broken-link" "wrong-mtu":
+            "A peon receives the leader's messages, but cannot reply.",
+        "wrong-mtu" at 30_000 then "one-way-link" "commit-lost-leader":
+            "Small messages get through, but large ones are dropped.",
     }
     Membership {
-        "new-cluster" at 20 then "joining" "cold-start": "The first leader commits the first map.",
-        "joining" at 20_050 then "remove" "even-split": "Why a fourth monitor adds no safety.",
-        "remove" at 25_000 then "joining" "disallowed-leader": "The leader commits the map that leaves it out.",
+        "new-cluster" at 20 then "joining" "cold-start": "The first leader commits the first monmap.",
+        "joining" at 20_050 then "remove" "even-split": "Four monitors tolerate no more failures than three.",
+        "remove" at 25_000 then "joining" "disallowed-leader": "The leader commits its own removal from the monmap.",
         "quorum-exit-enter" at 20_000 then "leader-dies" "latecomer":
-            "What the commands quorum exit and quorum enter do.",
-        "latecomer" at 20_050 then "old-proposal" "sync": "The others hold an election to let it in.",
-        "too-old" at 15_000 then "latecomer" "strategy-mismatch": "A monitor of an older release is turned away.",
+            "What the quorum exit and quorum enter commands do.",
+        "latecomer" at 20_050 then "old-proposal" "sync": "The quorum holds an election so that it can rejoin.",
+        "too-old" at 15_000 then "latecomer" "strategy-mismatch":
+            "The cluster rejects a monitor that runs an older release.",
     }
     Strategies {
         "broken-link-connectivity" at 45_000 then "two-sites" "broken-link":
-            "How the connectivity strategy deals with a broken link.",
-        "disallowed-leader" at 5_000 then "two-sites" "remove":
-            "How the disallow strategy passes over the lowest rank.",
+            "How the connectivity strategy handles a broken link.",
+        "disallowed-leader" at 5_000 then "two-sites" "remove": "How the disallow strategy skips the lowest rank.",
         "two-sites" at 60_000 then "even-split" "broken-link-connectivity":
-            "A third site decides which of the two goes on.",
+            "A third site decides which of the two keeps the quorum.",
         "strategy-mismatch" at 50_000 then "broken-link-connectivity" "too-old":
-            "A monitor with an old map asks in vain for votes.",
+            "The others ignore a monitor that has an outdated monmap.",
     }
     Rare {
-        "two-victories" at 7_100 then "broken-link" "late-victory": "One vote, given twice, makes two leaders.",
-        "old-proposal" at 12_050 then "latecomer" "stale-answers": "A monitor starts with an old epoch on its disk.",
+        "two-victories" at 7_100 then "broken-link" "late-victory":
+            "One monitor votes twice, and two leaders are elected.",
+        "old-proposal" at 12_050 then "latecomer" "stale-answers": "A monitor starts with an old epoch in its store.",
         "stale-deferral" at 17_000 then "two-victories" "paused-leader":
-            "A monitor stays bound to a candidate that is gone.",
-        "late-victory" at 220 then "two-victories" "old-proposal": "One duplicated message brings new elections.",
+            "A monitor keeps waiting for a candidate that has crashed.",
+        "late-victory" at 220 then "two-victories" "old-proposal": "One duplicated message causes more elections.",
         "stale-answers" at 21_600 then "stale-deferral" "peon-dies": "A peon reports a quorum that no longer exists.",
         "timer-while-probing" at 6_400 then "late-victory" "leader-cut-off":
-            "A monitor that was cut off calls an election alone.",
+            "An isolated monitor calls an election on its own.",
     }
 }
 

@@ -14,12 +14,8 @@ static IDS: LazyLock<BTreeMap<&str, String>> =
 impl Entry {
     /// The id and English wording of each translatable text. A note is identified by its time.
     pub(crate) fn texts(&self) -> Vec<(String, &'static str)> {
-        let (slug, title) = (self.slug, correct_title(self.title()));
-        let mut texts = vec![(format!("{slug}.title"), title)];
-        if self.headline() != title {
-            texts.push((format!("{slug}.headline"), self.headline()));
-        }
-        texts.push((format!("{slug}.summary"), self.line));
+        let slug = self.slug;
+        let mut texts = vec![(format!("{slug}.title"), self.headline()), (format!("{slug}.summary"), self.line)];
         texts.extend(self.timed_notes().map(|(time, note)| (format!("{slug}.note.{time}"), note)));
         texts
     }
@@ -33,10 +29,29 @@ impl Lang {
     }
 }
 
-/// Saved runs and embedding pages identify a built-in story by its title, so a false one is corrected only for display.
+/// Each released title, and the wording that is displayed in its place. Saved runs and embedding pages identify a
+/// built-in story by its title, so the `title` lines themselves cannot change.
+const DISPLAYED_TITLES: &[(&str, &str)] = &[
+    ("A lone monitor", "A single monitor"),
+    ("Without a majority", "No majority, no leader"),
+    ("A value outlives its leader", "The leader dies during a map update"),
+    ("A broken link to the lowest rank", "One broken link causes an election storm"),
+    ("A link that is broken one way", "A link fails in one direction"),
+    ("A wrong MTU: every election succeeds, nothing can be written", "A wrong MTU blocks map updates"),
+    ("A cluster is founded", "Creating a new cluster"),
+    ("Out of the quorum and back", "Leaving and rejoining the quorum"),
+    ("A latecomer", "A monitor returns after a long absence"),
+    ("Too old for this cluster", "A monitor is too old to join"),
+    ("A broken link, by connectivity", "The best-connected monitor leads"),
+    ("One that may not lead", "A monitor that is not allowed to lead"),
+    ("Two strategies at once", "Two election strategies in one cluster"),
+    ("A proposal from an older epoch", "An outdated proposal triggers an election"),
+    ("A vote for the dead", "A vote for a dead monitor delays the election"),
+    ("A victory that is heard twice", "A victory message arrives twice"),
+    ("An answer from yesterday", "An outdated probe reply triggers an election"),
+    ("A timer outlives its election", "A leftover timer triggers an election"),
+];
+
 pub(crate) fn correct_title(title: &str) -> &str {
-    match title {
-        "A wrong MTU: every election succeeds, nothing can be written" => "A wrong MTU blocks map updates",
-        _ => title,
-    }
+    DISPLAYED_TITLES.iter().find(|(released, _)| *released == title).map_or(title, |&(_, displayed)| displayed)
 }
