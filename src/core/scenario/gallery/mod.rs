@@ -112,6 +112,7 @@ gallery! {
         "commit-lost-leader" at 20_300 then "sync" "wrong-mtu": "The next leader commits the unfinished update.",
         "sync" at 100_500 then "latecomer" "commit-lost-leader":
             "A monitor that missed too many commits must synchronize.",
+        "clock-skew" at 16_000 then "paused-leader" "one-way-link": "A peon stays in quorum, but cannot serve reads.",
     }
     Networks {
         "even-split" at 24_000 then "joining" "two-sites": "Two against two: neither side can elect a leader.",

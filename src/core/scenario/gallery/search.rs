@@ -46,6 +46,7 @@ const TOPICS: &[(&str, &[&str])] = &[
     ("no quorum lost loss outage 失去 丢失 法定人数", &["no-majority", "even-split"]),
     ("hangs hanging hung frozen slow stalls sigstop 卡住 卡死 挂起", &["paused-leader"]),
     ("synchronizing synchronising synchronization 同步", &["sync"]),
+    ("clocks skewed drift time ntp chrony mon_clock_skew 时钟偏差 时钟偏移 时钟漂移 时间同步", &["clock-skew"]),
     ("bootstrap startup 启动", &["cold-start", "new-cluster"]),
     ("adding monmap 添加 扩容", &["joining"]),
     ("removing monmap 删除 移除 缩容", &["remove"]),
@@ -128,6 +129,7 @@ mod tests {
         assert_finds(&["flap", "flapping", "抖动"], &["broken-link", "one-way-link"]);
         assert_finds(&["election storm", "选举风暴"], &["no-majority", "broken-link", "one-way-link", "wrong-mtu"]);
         assert_finds(&["MTU", "jumbo frames"], &["wrong-mtu"]);
+        assert_finds(&["clock", "clock skew", "NTP", "MON_CLOCK_SKEW", "时钟"], &["clock-skew"]);
         assert_finds(&["Paxos"], &["commit-lost-leader", "sync", "wrong-mtu"]);
     }
 
