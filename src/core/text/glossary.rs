@@ -70,7 +70,7 @@ terms! {
         "Clients read and write data directly on the OSDs, so connected clients keep working while map updates are \
          blocked. Without a quorum, new clients cannot connect and most ceph commands hang. A client's I/O stalls \
          once it needs a new map (for example, after an OSD failure) or a new cephx ticket.",
-    skew "Clock skew" ["clock skew", "skew", "skewed"] "leader-dies":
+    skew "Clock skew" ["clock skew", "skew", "skewed"] "clock-skew":
         "The difference between the clocks of two monitors. By default, Ceph raises MON_CLOCK_SKEW when it exceeds 50 \
          ms. Steady skew does not cause elections, but a peon whose clock is far ahead of the leader's receives \
          leases that have already expired and cannot serve reads.",
