@@ -58,11 +58,11 @@ terms! {
         "A vote. A monitor sends an ack to the candidate that it defers to. A candidate needs acks from a majority, \
          including its own, to win.",
     bootstrap "Bootstrap" ["bootstrap", "bootstraps", "bootstrapping"] "cold-start":
-        "The procedure with which a monitor starts over: it leaves the quorum and probes the other monitors. A \
-         monitor bootstraps when it starts, when the monmap changes, and after a timeout such as the lease timeout.",
+        "The procedure by which a monitor starts over: it leaves the quorum and probes the other monitors. A monitor \
+         bootstraps when it starts, when the monmap changes, and after a timeout such as the lease timeout.",
     candidate "Candidate" ["candidate", "candidates"] "cold-start":
-        "A monitor that has proposed itself as leader and is collecting votes. It withdraws if a better candidate \
-         proposes, which by default means one with a lower rank.",
+        "A monitor that has proposed itself as leader and is collecting votes. It withdraws if it receives a proposal \
+         from a better candidate (by default, one with a lower rank).",
     monitor "Ceph Monitor" ["ceph monitor"] "cold-start":
         "A daemon (ceph-mon) that keeps the master copy of the cluster maps and authenticates clients. A cluster \
          usually has three or five monitors so that it can tolerate failures.",
@@ -72,8 +72,8 @@ terms! {
          once it needs a new map (for example, after an OSD failure) or a new cephx ticket.",
     skew "Clock skew" ["clock skew", "skew", "skewed"] "clock-skew":
         "The difference between the clocks of two monitors. By default, Ceph raises MON_CLOCK_SKEW when it exceeds 50 \
-         ms. Steady skew does not cause elections, but a peon whose clock is far ahead of the leader's receives \
-         leases that have already expired and cannot serve reads.",
+         ms. Steady skew does not cause elections, but a peon whose clock is far ahead of the leader's cannot serve \
+         reads, because its leases appear to have expired when they arrive.",
     map "Cluster map" ["cluster map"] "no-majority":
         "The state that the monitors maintain, including the monmap and the OSD map. Clients use it to locate their \
          data. Updating any of these maps requires a quorum.",
@@ -93,9 +93,9 @@ terms! {
         "A series of elections in which each new quorum is soon disrupted. A typical cause is a monitor that can \
          reach only some of the others.",
     strategy "Election strategy" ["election strategy", "strategy", "strategies"] "disallowed-leader":
-        "The rule that decides which candidate is preferred. The default, classic, prefers the lowest rank, and \
-         disallow does the same but excludes the monitors that you list. The connectivity strategy prefers the best \
-         connection score.",
+        "The rule that decides which candidate is preferred. The classic strategy (the default) prefers the lowest \
+         rank; the disallow strategy does the same but excludes the monitors that you list. The connectivity strategy \
+         prefers the best connection score.",
     election_timeout "Election timeout" ["election timeout"] "leader-dies":
         "How long a candidate waits for votes: 5 s by default. A candidate wins immediately if every monitor in the \
          monmap acks it. Otherwise it waits for the timeout and wins if it has a majority.",
@@ -108,7 +108,7 @@ terms! {
         "Permission from the leader for a peon to serve reads. A lease lasts 5 s and is renewed every 3 s. After 10 s \
          without a renewal, the lease timeout fires and triggers an election.",
     lease_timeout "Lease timeout" ["lease timeout"] "leader-dies":
-        "The timer with which a peon detects that its leader is gone. It fires 10 s after the last lease arrived, \
+        "The timer that a peon uses to detect the loss of its leader. It fires 10 s after the last lease arrived, \
          about 5 s after that lease expired. The peon then bootstraps, which leads to an election if a majority is \
          reachable.",
     majority "Majority" ["majority", "majorities"] "joining":
@@ -136,7 +136,7 @@ terms! {
         "A message that asks the other monitors whether they are running and whether a quorum exists. A monitor sends \
          probes when it starts and whenever it loses contact with its leader.",
     propose "Propose" ["propose", "proposes"] "cold-start":
-        "In an election, the message with which a monitor asks the others to vote for it. In Paxos, the leader \
+        "In an election, the message that a monitor sends to ask the others for their votes. In Paxos, the leader \
          proposes a change by asking the peons to accept it.",
     quorum "Quorum" ["quorum", "quorums"] "no-majority":
         "The leader and its peons, which together must be a majority of the monitors in the monmap. Without a quorum, \

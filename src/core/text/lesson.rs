@@ -13,10 +13,10 @@ phrases! {
     StoryBrowse = "Browse stories",
     StoryRestart = "Back to the first step",
     // Questions.
-    QuestionPickMonitor = "Click a monitor, here or in the cluster.",
+    QuestionPickMonitor = "Click a monitor here or in the diagram.",
     QuestionNoPenalty = "There is no penalty for a wrong guess.",
     QuestionSkip = "Just show me",
-    QuestionHands = "Ask for a show of hands on each answer.",
+    QuestionHands = "Ask for a show of hands for each answer.",
     QuestionReveal = "Reveal",
     QuestionHidden = "Hidden until you answer",
     QuestionAnswered = "You answered: {answer}. Now watch the run.",
@@ -63,5 +63,5 @@ phrases! {
     DocRuleOfChoice = "`{name}` applies only to tasks, but this is a multiple-choice question",
     DocTaskAnswers = "a task needs exactly one answer: its goal, marked as correct",
     DocTaskScript = "the goal of a task cannot have actions",
-    DocAnswerTooEarly = "the actions of an answer must be scheduled after its question",
+    DocAnswerTooEarly = "an answer's actions must be scheduled after the question",
 }

@@ -10,7 +10,7 @@ phrases! {
     OverlayScores = "Connection scores",
     OverlayScoresUnavailable = "Connection scores (modern edition only)",
     DocOverlay = "an overlay",
-    DocReplayTooEarly = "the replay cannot start before its question",
+    DocReplayTooEarly = "a replay cannot start before its question",
     MonmapMembers = "{=strong}monmap e{epoch}{/}: {members} · majority {=strong}{majority} of {count}{/}",
     MonmapCount = "{=strong}monmap e{epoch}{/} · majority {=strong}{majority} of {count}{/}",
     PaxosCommitted = "committed {=strong}v{version}{/}",

@@ -56,8 +56,8 @@ phrases! {
     PresentKeys = "PageDown, PageUp: next, previous · Space: play · B: blank · Esc: exit",
     PresentExit = "Exit presenter mode",
     ShareLinkItem = "Link",
-    ShareCluster = "This link contains your monitors' names, addresses and quorum, but not the evidence, so its \
-        report may be less specific. To share the full report, use Copy as Markdown.",
+    ShareCluster = "This link contains your monitors' names and addresses and the quorum, but not the evidence, so the \
+        report that it opens may be less specific. To share the full report, use Copy as Markdown.",
     ShareNoLink = "Links cannot contain logs. Use Copy as Markdown.",
     NavExample = "Example: {symptom}",
 
@@ -70,7 +70,7 @@ phrases! {
     StoryByItself = "autoplay",
     StoryShort = "In short:",
     StoryNext = "Try next",
-    StoryLeft = "You have left the story and are now in control of the run.",
+    StoryLeft = "You have left the story and now control the run.",
     StoryReturn = "Return to the story",
     TermShow = "Show me",
 
@@ -130,14 +130,14 @@ phrases! {
     HintRestart = "Click a monitor to restart it.",
     HintPause = "Click a monitor to pause or resume it.",
     HintCut = "Click a link to cut or heal it. To cut one direction only, click the sender, then the receiver.",
-    HintCutSecond = "Now click the monitor that {mons} should be unable to reach.",
+    HintCutSecond = "Now click the receiver. {mons} will not be able to reach it.",
     HintPartition = "Drag around the monitors on one side, or click each one. Then choose “Cut off”.",
     HintPartitionSome = "One side: {mons}.",
     HintPartitionDo = "Cut off",
     HintExit = "Click a monitor to make it leave or rejoin the quorum.",
     HintHeal = "Heals every link.",
     HintUndo = "Undoes your last action.",
-    HintFlights = "Lists the messages in flight, their effects and the available actions.",
+    HintFlights = "Lists the messages in flight, what each will do, and the actions you can take.",
     HintCancel = "Cancel",
 
     // Menus of monitors, links and messages.
@@ -161,7 +161,7 @@ phrases! {
     MenuDrop = "Drop",
     MenuDuplicate = "Duplicate",
     MenuDeliver = "Deliver now",
-    MenuDeliverWith = "Deliver now, with the {n} before it",
+    MenuDeliverWith = "Deliver now, with the {n} ahead of it",
     MenuDelay = "Delay by",
     RefusedDown = "mon.{mon} is not running.",
     RefusedPaused = "mon.{mon} is paused and can't respond.",
@@ -181,7 +181,7 @@ phrases! {
     FlightHeld = "Held until its session resumes.",
     FlightHeldByCut = "Held until the link is healed.",
     FlightArrived = "Waiting for mon.{peer}, which is paused.",
-    FlightWillWait = "Will be held before it is handled.",
+    FlightWillWait = "Will be held before it is processed.",
     FlightNone = "No messages in flight.",
     FlightGone = "That message is no longer in flight.",
     RangeMillis = "{from}–{to} ms",
@@ -195,10 +195,10 @@ phrases! {
     TimeRestart = "Back to the start",
     TimePlay = "Play",
     TimePause = "Pause the run",
-    TimeStep = "Step one event",
-    TimeStepBack = "Step one event back",
-    TimeNext = "To the next election event",
-    TimePrevious = "To the previous election event",
+    TimeStep = "Step forward one event",
+    TimeStepBack = "Step back one event",
+    TimeNext = "Go to the next election event",
+    TimePrevious = "Go to the previous election event",
     TimeNow = "Virtual time",
     TimeSlowed = "slowed {n}×",
     TimeHurried = "sped up {n}×",
@@ -276,24 +276,24 @@ phrases! {
 
     // The tour.
     TourTitle = "What am I looking at?",
-    TourMonitors = "Each circle is a monitor: a daemon that keeps the maps of a Ceph cluster. There are five, so the \
-        cluster can tolerate the loss of two.",
+    TourMonitors = "Each circle is a monitor: a daemon that maintains the maps of a Ceph cluster. There are five, so \
+        the cluster can tolerate the loss of two.",
     TourQuorum = "The monitors must agree on every map update: mon.a proposes a change (diamonds), and the others \
         accept it. This requires a quorum: more than half of all monitors.",
     TourLeader = "One member of the quorum is the leader: mon.a, marked with a crown. Every 3 seconds it renews the \
         others' leases, which also tells them that it is still running.",
-    TourDeath = "What if the leader dies? Kill it and watch: the others notice 10 seconds after they received its \
-        last lease.",
+    TourDeath = "What if the leader dies? Kill it and watch: the others notice 10 seconds after receiving their last \
+        lease.",
     TourVotes = "Now they hold an election. Each monitor proposes itself (triangles) and acks a candidate with a \
         lower rank (check marks). The boxes next to mon.b show its votes.",
     TourVictory = "mon.b has a majority. It declares victory (stars), the others become its peons, and map updates \
         resume.",
-    TourWhy = "Why mon.b? This panel shows each decision that it made, and traces the chain of events back to the \
-        crash of mon.a.",
-    TourTime = "The timeline shows the whole run, with a row for each monitor and a line for each message. It is \
-        shaded where map updates were blocked. Drag along it to go back to any moment.",
-    TourYou = "Now it's your turn. Click a monitor to restart or kill it, or a link to cut it, and see which monitor \
-        becomes the leader.",
+    TourWhy = "Why mon.b? This panel shows each decision that mon.b made and traces the chain of events back to \
+        mon.a's crash.",
+    TourTime = "The timeline shows the whole run, with a row for each monitor and a line for each message. Shading \
+        shows when map updates were blocked. Drag along the timeline to go back to any moment.",
+    TourYou = "Now it's your turn. Click a monitor to restart or kill it, or click a link to cut it. Then see which \
+        monitor becomes the leader.",
     TourPlace = "{n} of {all}",
     TourBack = "Back",
     TourNext = "Next",
@@ -315,24 +315,24 @@ phrases! {
     StoryPresent = "Present",
     HelpMarks = "next mark on the timeline (with Shift: the previous one)",
     HelpLoop = "start / end a loop here",
-    HelpStrip = "When the timeline has focus, ← → step, + − zoom, 0 shows the whole run, Shift ← → scrolls and Enter \
-        selects. With the mouse, drag to move through time, Shift-drag to scroll, Alt-drag to set a loop, and use the \
-        wheel to zoom.",
+    HelpStrip = "When the timeline has focus, use ← → to step, + − to zoom, 0 to show the whole run, Shift ← → to \
+        scroll and Enter to select. With the mouse, drag to move through time, Shift-drag to scroll, Alt-drag to set a \
+        loop, and use the wheel to zoom.",
     HelpRestart = "back to the start",
     HelpSpeed = "slower / faster",
     HelpTools = "tools: kill or restart, pause or resume, cut link, partition, quorum exit or enter, heal all",
     HelpUndo = "undo (also Ctrl Z)",
     HelpMonitors = "move between monitors, tools or panels",
-    HelpMenu = "open the menu of a monitor and its links",
+    HelpMenu = "open the menu for a monitor and its links",
     HelpFlights = "list the messages in flight and their actions",
-    HelpLog = "in the log: move between lines, and go to the selected event",
+    HelpLog = "in the log: move between lines and go to the selected event",
     HelpEscape = "deselect the tool, or close a menu or dialog",
     HelpFocused = "When a monitor has focus, K, R, P and E act on it directly.",
     HelpLeader = "The leader is solid and has a crown. Wide arrows connect it to its peons.",
-    HelpElecting = "A monitor in an election is hollow. The boxes count its votes, the mark shows the majority, and a \
-        dashed arrow points to the candidate that it voted for.",
+    HelpElecting = "A monitor in an election is hollow. The boxes show its votes, and the mark shows how many it needs \
+        for a majority. A dashed arrow points to the candidate that it voted for.",
     HelpProbing = "A probing monitor is dotted. A monitor that is down is dashed and gray.",
-    HelpArc = "The arc around a monitor shows its timer.",
+    HelpArc = "The arc around a monitor shows the progress of its timer.",
     HelpLanes = "On the timeline, each monitor has a row: solid for leader, thin for peon, hollow for electing and \
         dotted for probing. Shading shows when map updates are blocked.",
     HelpShapes = "Hollow shapes are requests, and filled shapes are replies. Each is labeled with its epoch. Messages \
@@ -358,9 +358,9 @@ phrases! {
     SetWrongNumber = "Enter a number from {lowest} to {highest}.",
     SetWrongOrder = "The maximum latency can't be less than the minimum.",
     SetWrongLoss = "Lossless sessions never lose a message.",
-    SetWrongDuplicate = "Messages can arrive twice only in lossy sessions.",
+    SetWrongDuplicate = "Messages can be duplicated only in lossy sessions.",
     SetWrongName = "“{name}” is not a valid name: use only letters, digits and -_.+",
-    SetWrongNoName = "At least one monitor needs a name.",
+    SetWrongNoName = "Enter at least one monitor name.",
     SetWrongTwice = "Two monitors are named {name}.",
     SetWrongMany = "There can be at most 31 monitors, including those that join later.",
     SetWrongNobody = "No monitor is named {name}.",

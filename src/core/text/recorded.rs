@@ -4,7 +4,7 @@ use super::Phrase;
 
 phrases! {
     RecordedTitle = "Your logs",
-    RecordedRead = "Read: {files}. {lines} lines, {from} to {to} UTC. Nothing has left this browser.",
+    RecordedRead = "Read: {files}. {lines} lines, {from} to {to} UTC. No data has left your browser.",
     RecordedReading = "Reading {name}: {done} of {all} MB",
     RecordedStop = "Stop",
     RecordedOmitted = "Findings not shown: {count}. Run `monscope run --log` to see all of them.",
@@ -41,7 +41,7 @@ phrases! {
     RecordedPosition = "{clock}. {verdict}",
     RecordedEvents = "Events in the logs",
     RecordedNoEvents = "The logs show no elections or faults here.",
-    RecordedOnly = "Show only events of mon.{mon}",
+    RecordedOnly = "Showing only events for mon.{mon}",
     RecordedCause = "Cause: {what}",
     RecordedSection = "looping {from} to {to}",
     RecordedControls = "Time controls",
@@ -50,8 +50,8 @@ phrases! {
     // What happened, in the order of time.
     RecordedNobody = "no other monitor",
     RecordedCalled = "{mons} called an election: {reason}.",
-    RecordedWon = "{mons} won and formed a quorum with {quorum}.",
-    RecordedWonIn = "{mons} won epoch {epoch} and formed a quorum with {quorum}.",
+    RecordedWon = "{mons} won the election and formed a quorum with {quorum}.",
+    RecordedWonIn = "{mons} won the election in epoch {epoch} and formed a quorum with {quorum}.",
     RecordedNotWon = "This election had no winner.",
 
     // Why a monitor called an election.

@@ -21,7 +21,7 @@ phrases! {
     TimerLeaseTimeout = "no lease for {length}",
     TimerAccept = "accepts missing for {length}",
     TimerPing = "checks its peers",
-    TimerRecovery = "recovered after {length} with both sites up",
+    TimerRecovery = "recovery ends after {length} with both sites up",
     TimerSync = "no reply from its sync provider for {length}",
 
     // Numbers, lists and units.
@@ -94,11 +94,12 @@ phrases! {
     VerdictCandidates = "{count} candidates; a leader needs {need} of {all} votes.",
     VerdictElecting = "{count} electing; a leader needs {need} of {all} votes.",
     VerdictProbing = "{count} probing; an election needs {need} of {all} monitors.",
-    VerdictUnnoticed = "The peons of mon.{mon} will not notice until their lease timeout fires.",
-    VerdictWon = "mon.{mon} won epoch {epoch}; its victory has reached {have} of {all} monitors.",
+    VerdictUnnoticed = "The peons of mon.{mon} will not notice until their lease timeouts fire.",
+    VerdictWon = "mon.{mon} won the election in epoch {epoch}; its victory message has reached {have} of {all} \
+        monitors.",
     VerdictWithout = "mon.{mon} is the leader in epoch {epoch}, but its quorum is missing {mons}.",
-    VerdictTwoLeaders = "There are two leaders, but neither has its whole quorum.",
-    VerdictLeaders = "{count} monitors act as leader, but none has its whole quorum.",
+    VerdictTwoLeaders = "There are two leaders, but neither has a complete quorum.",
+    VerdictLeaders = "{count} monitors are acting as leader, but none has a complete quorum.",
     VerdictLost = "mon.{mon} still thinks it is the leader in epoch {epoch}.",
     VerdictSplit = "Ceph warns that {mons} can't reach each other.",
     VerdictSplits = "Ceph warns that {n} pairs of monitors can't reach each other.",
@@ -115,7 +116,7 @@ phrases! {
     StripOutageNow = "map updates blocked",
     WaitLease = "until the lease timeout",
     WaitVote = "waiting for {mons}'s vote",
-    WaitVotes = "waiting for the votes of {mons}",
+    WaitVotes = "waiting for votes from {mons}",
     WaitElection = "waiting for the election to end",
     WaitAnswer = "waiting for {mons} to reply",
     WaitProbe = "waiting to probe again",
@@ -160,7 +161,7 @@ phrases! {
     DidLatency = "{who} set the latency to {mons}",
     DidLatencyOf = "{who} set the latency of {from}–{to} to {mons}",
     DidExit = "{who} told {mons} to leave the quorum",
-    DidEnter = "{who} told {mons} to enter the quorum",
+    DidEnter = "{who} told {mons} to rejoin the quorum",
     DidTerminate = "{who} shut down {mons}",
     DidKillHost = "{who} crashed the host of {mons}",
     DidCommit = "{who} requested {count}",
@@ -187,7 +188,7 @@ phrases! {
 
     // What can't be expected of a run, or stop it.
     ExpectNever = "to expect that `{name}` is never true, use `never` instead of `false`",
-    StopLonger = "a run can stop only when this duration reaches a limit; write `{name} >= 10s`",
+    StopLonger = "a run can stop only when this duration reaches a threshold; for example, write `{name} >= 10s`",
 
     // What became of a message, in the log.
     LostPeerDown = "receiver down",
@@ -226,7 +227,7 @@ phrases! {
     AnswerAllowed = "{mon} is the leader because it has the lowest rank among the monitors allowed to lead.",
     AnswerInQuorum = "{mon} is the leader because it has the lowest rank in its quorum: {why}.",
     AnswerConnected = "{mon} is the leader because a majority voted for it. Monitors prefer the candidate with the \
-        best connection score, and the lowest rank breaks a tie.",
+        best connection score; ties go to the lowest rank.",
     AnswerDown = "{mon} is down",
     AnswerPaused = "{mon} is paused",
     AnswerExited = "{mon} was told to leave the quorum",
@@ -254,8 +255,8 @@ phrases! {
     NoneVote = "a quorum needs {need} of the {all} monitors, and the cluster has only {n} taking part in elections",
     NoneReach = "the monitors that can reach each other do not form a majority ({need} of {all})",
     NoneMissed = "{mon} is unavailable, and its peons will not notice until the lease timeout fires at {at} s",
-    NoneMissedLease = "{mon} is unavailable. Its last lease is valid only until {expiry} s, but the peons will not \
-        react until the lease timeout fires at {at} s",
+    NoneMissedLease = "{mon} is unavailable. The last lease that it granted is valid only until {expiry} s, but the \
+        peons will not react until the lease timeout fires at {at} s",
     NoneLost = "{mon} has lost contact with {mons} and has not noticed yet",
     NoneFollow = "{mon} is still waiting for every member of its quorum to follow it",
     NoneWaits = "{mon} has enough votes but will wait for {mons} until {at} s",
@@ -263,9 +264,9 @@ phrases! {
     NoneProbing = "the monitors are still probing for each other",
 
     // The forecast after an action.
-    AheadMissed = "The others will notice the loss of {mon} in {wait}, and {next} will become the leader {later} \
-        later.",
-    AheadNoticed = "The monitors will notice in {wait}, and {next} will be re-elected {later} later.",
+    AheadMissed = "The other monitors will detect the loss of {mon} in {wait}, and {next} will become the leader \
+        {later} after that.",
+    AheadNoticed = "The monitors will notice in {wait}, and {next} will be re-elected {later} after that.",
     AheadLeads = "{next} will become the leader in {wait}.",
     AheadAgain = "There will be an election, and {next} will be re-elected in {wait}.",
     AheadSame = "Nothing changes for now: {next} remains the leader.",
@@ -283,7 +284,7 @@ phrases! {
     WhyPeerDown = "{peer} was not running when the message was sent.",
     WhyEndDied = "The sender or the receiver died while the message was in flight.",
     WhySessionDropped = "The session was closed because a rank had changed.",
-    WhyLostByChance = "The message was dropped by random loss on the network.",
+    WhyLostByChance = "The message was dropped because of random network loss.",
     WhyLostToCut = "The link was cut, and there was no session to queue the message for resending.",
     WhyStaleSession = "The message was sent before {peer} restarted, so the new process will not receive it.",
     WhyTakenAway = "The message was dropped manually.",
@@ -320,15 +321,15 @@ phrases! {
     WhyStop = "Stop here next time",
     WhyStopTitle = "Stop the next time {mon} takes branch {id}",
     WhyFollow = "Follow the latest event",
-    WhyPrevious = "Previous event of {mon}",
-    WhyNext = "Next event of {mon}",
+    WhyPrevious = "Previous event on {mon}",
+    WhyNext = "Next event on {mon}",
     ManualTitle = "How the election works",
     ManualLoading = "Loading the explanation…",
-    ManualUnavailable = "The explanation could not be loaded. Check your connection, then open this dialog again.",
+    ManualUnavailable = "The explanation could not be loaded. Check your connection, then reopen this dialog.",
     ManualExample = "Open an example of this step",
     ReferenceTitle = "Every branch, by procedure",
-    ReferenceHint = "Each decision that a monitor makes, and the Ceph function that makes it. The Log and Why panels \
-        refer to these IDs.",
+    ReferenceHint = "This reference lists each decision that a monitor makes and the Ceph function that implements it. \
+        The Log and Why panels refer to these IDs.",
     TabsLabel = "Panels",
     InspectTitle = "Inspect",
     WhatIfTitle = "What if",
@@ -363,21 +364,21 @@ phrases! {
     InspectWire = "In flight",
     InspectQuiet = "No messages in flight.",
     InspectScores = "Scores",
-    InspectScoresNote = "each row is one monitor's scores for its peers",
+    InspectScoresNote = "each row shows one monitor's scores for its peers",
     InspectScore = "rank {from} reports {score} for rank {to}",
     InspectScoreDead = "rank {from} reports {score} for rank {to} and considers it dead",
     InspectTotal = "current total",
     InspectFrozen = "this round",
-    InspectDown = "{mon} is not running. Its state on disk is kept; its state in memory is lost.",
+    InspectDown = "{mon} is not running. Its on-disk state is preserved, but its in-memory state is lost.",
     InspectChanged = "changed",
     WhatIfHead = "What if I lose a monitor?",
     WhatIfSettles = "Waiting for the cluster to settle …",
     WhatIfHopeless = "In its current state, this cluster cannot reach a stable quorum.",
     WhatIfNoSpare = "There is no monitor to spare: losing {=strong}one more{/} can break the quorum.",
     WhatIfSpareOne = "You can lose {=strong}one more{/} monitor and keep a quorum. Losing {=strong}two{/} can break \
-        it.",
+        the quorum.",
     WhatIfSpare = "You can lose {=strong}{spare} more{/} monitors and keep a quorum. Losing {=strong}{fatal}{/} can \
-        break it.",
+        break the quorum.",
     WhatIfProgress = " {n} of {all} simulated",
     WhatIfLose = "If I lose",
     WhatIfLeads = "new leader",
@@ -393,9 +394,9 @@ phrases! {
     WhatIfRun = "Losing {mons}",
     WhatIfPairs = "Pairs",
     WhatIfLeft = "{n} left",
-    WhatIfNote = "Each run starts from the current moment, waits for the cluster to settle, and then loses the \
-        monitor. Later scripted actions are skipped. The tick marks the median of three runs at different points in \
-        the lease cycle. The bar shows their range on a scale from 0 to 20 s.",
+    WhatIfNote = "Each run starts from the current moment, and the monitor fails once the cluster has settled. Later \
+        scripted actions are skipped. The tick marks the median of three runs, each with the failure at a different \
+        point in the lease cycle. The bar shows their range on a scale from 0 to 20 s.",
     FieldAbsent = "absent",
     FieldOdd = "odd: election in progress",
     FieldEven = "even: election finished",
@@ -408,13 +409,13 @@ phrases! {
 
     // What is wrong when a property is broken.
     BrokenEpochMonotone = "its epoch decreased",
-    BrokenParity = "its epoch is odd when it should be even, or the reverse",
+    BrokenParity = "its epoch is odd when it should be even, or vice versa",
     BrokenMajority = "its quorum differs from the set of monitors that acked it, or is not a majority",
     BrokenAcksOfTheRound = "it counted a vote that was not cast in this round",
     BrokenOneVote = "it voted for a monitor that it was not allowed to vote for",
     BrokenOneLeaderFollowed = "it is following a second leader in this epoch",
     BrokenOneLeaderActive = "a second leader is active in this epoch",
-    BrokenOneVictory = "a second victory was declared in this epoch, although all monitors can reach each other",
+    BrokenOneVictory = "a second victory was declared in this epoch, even though all monitors can reach each other",
     BrokenRankOrder = "this monitor is not allowed to lead",
     BrokenCommitted = "a committed value was not accepted by the whole quorum, or has changed",
     BrokenProposalNumbers = "its proposal number belongs to another monitor, or has decreased",

@@ -7,12 +7,12 @@ phrases! {
 
     // The start screen.
     CaseStartTitle = "What is wrong with your cluster?",
-    CaseStartIntro = "Find the symptom and run its command. Replace NAME with the monitor's name.",
+    CaseStartIntro = "Find your symptom and run the command shown. Replace NAME with the monitor's name.",
     SymptomHangs = "`ceph -s` hangs",
     SymptomHangsHow = "There may be no quorum. Run this command on every monitor host. It works without a quorum, and \
         any error messages are useful too.",
     SymptomOut = "One monitor is out of quorum",
-    SymptomOutHow = "Save the cluster status. Then save the monitor's log on its host.",
+    SymptomOutHow = "Save the cluster status. Then, on that monitor's host, save its log.",
     SymptomElections = "Repeated elections",
     SymptomElectionsHow = "Save the log on every monitor host. Complete log files give better results and can be any \
         size.",
@@ -21,7 +21,7 @@ phrases! {
     CaseStartPaste = "Paste the output, or drop files anywhere on the page",
     CasePlaceholder = "Status output, monitor logs or a monscope scenario",
     CaseDiagnose = "Diagnose",
-    CasePrivacy = "Logs, .gz and .tar.gz are accepted. Nothing leaves your browser.",
+    CasePrivacy = "You can use logs and .gz or .tar.gz files. No data leaves your browser.",
     CaseMethod = "Commands for",
 
     // Reading.
@@ -33,13 +33,14 @@ phrases! {
     CaseStopped = "Reading was stopped, so the report covers only part of the input.",
     CaseIncomplete = "Some of the input was skipped or only partly read.",
     CaseRefused = "The input could not be read.",
-    CaseUnreadable = "Cannot read {file}. If it is a folder, drop the files in it. If it has changed, open it again.",
+    CaseUnreadable = "Cannot read {file}. If it is a folder, drop the files that it contains instead. If the file has \
+        changed, open it again.",
     CaseOneScenario = "You selected {count} files, but only the first scenario was opened.",
     CaseNoWorker = "The diagnosis engine failed to load or run. Check your connection and try again, or use `monscope \
         why`.",
     CaseNoServer = "Cannot fetch the files. Check that `monscope` is still running.",
-    CaseUnsaved = "This evidence will be lost if you reload the page: it exceeds 2 MB, or the browser does not allow \
-        storage.",
+    CaseUnsaved = "This evidence will be lost if you reload the page. Either it exceeds 2 MB, or your browser has \
+        blocked storage.",
     CaseLost = "The evidence was too large to keep when the page was reloaded. Open the files again.",
 
     // The evidence of a case.
@@ -51,7 +52,8 @@ phrases! {
     CaseStarted = "This is a new case.",
     CaseMerge = "Add the previous case's evidence",
     CaseEvidence = "Evidence",
-    CaseEvidenceHint = "Output that you paste or drop is added to this case. For another cluster, start a new case.",
+    CaseEvidenceHint = "Output that you paste or drop is added to this case. To diagnose another cluster, start a new \
+        case.",
     CaseOwnEvidence = "Diagnose your own cluster",
     CaseOwnEvidenceHint = "Paste or drop status output or logs to start a new case.",
     CaseRemove = "Remove",
@@ -73,7 +75,7 @@ phrases! {
     CaseCopyMarkdown = "Copy as Markdown",
     CaseCopyFailed = "Cannot copy",
     CaseAnonymize = "Anonymize",
-    CaseAnonymizeTip = "Replace names, addresses and fsids on screen and when copying or printing",
+    CaseAnonymizeTip = "Replace names, addresses and fsids on screen and in copied or printed reports",
     CasePrint = "Print",
     CaseMixed = "Some of the evidence is from another cluster and was not diagnosed. Start a new case for it.",
     CaseNew = "New case",
@@ -85,9 +87,9 @@ phrases! {
     CaseSimulateFix = "Simulate this fix",
     CaseSimulateLogs = "Simulate a run like this",
     CaseLabelled = "{label}: {text}",
-    CaseAssumesFixed = "Assumes that the monitor is down, and that the cause has been fixed.",
+    CaseAssumesFixed = "This simulation assumes that the monitor is down and that the cause has been fixed.",
     CaseCluster = "A model of your cluster",
-    CaseClusterResult = "Try your own faults and fixes in the sandbox.",
+    CaseClusterResult = "Inject faults and test fixes in the sandbox.",
     CaseLikeLogs = "A run like your logs",
     CaseLikeLogsResult = "This run follows the timing of your logs. Use it to test fixes.",
     CaseSimulation = "Simulation of your cluster",
