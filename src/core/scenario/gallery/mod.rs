@@ -99,7 +99,7 @@ gallery! {
     FirstSteps {
         "cold-start" at 90 then "leader-dies" "no-majority": "Five monitors find each other and elect a leader.",
         "leader-dies" at 30_000 then "peon-dies" "leader-cut-off":
-            "The other monitors time out and elect a new leader.",
+            "The other monitors detect the failure and elect a new leader.",
         "peon-dies" at 35_000 then "quorum-exit-enter" "joining":
             "Four of five are still up, yet map updates are blocked.",
         "lone-monitor" at 1_000 then "cold-start" "joining": "It needs only its own vote to become the leader.",
@@ -132,16 +132,16 @@ gallery! {
         "remove" at 25_000 then "joining" "disallowed-leader": "The leader commits its own removal from the monmap.",
         "quorum-exit-enter" at 20_000 then "leader-dies" "latecomer":
             "What the quorum exit and quorum enter commands do.",
-        "latecomer" at 20_050 then "old-proposal" "sync": "The quorum holds an election so that it can rejoin.",
+        "latecomer" at 20_050 then "old-proposal" "sync": "The quorum holds an election to let it back in.",
         "too-old" at 15_000 then "latecomer" "strategy-mismatch":
             "The cluster rejects a monitor that runs an older release.",
     }
     Strategies {
         "broken-link-connectivity" at 45_000 then "two-sites" "broken-link":
             "How the connectivity strategy handles a broken link.",
-        "disallowed-leader" at 5_000 then "two-sites" "remove": "How the disallow strategy skips the lowest rank.",
+        "disallowed-leader" at 5_000 then "two-sites" "remove": "How the disallow strategy skips a monitor.",
         "two-sites" at 60_000 then "even-split" "broken-link-connectivity":
-            "A third site decides which of the two keeps the quorum.",
+            "A third site decides which data center keeps quorum.",
         "strategy-mismatch" at 50_000 then "broken-link-connectivity" "too-old":
             "The others ignore a monitor that has an outdated monmap.",
     }
