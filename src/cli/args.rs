@@ -28,7 +28,7 @@ Examples:
   monscope run leader-dies --format text     Simulate a scenario in the terminal
   monscope picture leader-dies -o out.svg    Save a scenario as an SVG image
 
-See `monscope help COMMAND` for the options of a command.";
+Run `monscope help COMMAND` to see a command's options.";
 
 #[derive(Parser)]
 #[command(name = "monscope", version, about = ABOUT, after_help = EXAMPLES)]

@@ -48,7 +48,7 @@ pub(crate) struct Args {
     /// Draw an animation
     #[arg(long, help_heading = "Animations and slides")]
     pub(super) moving: bool,
-    /// Write one slide for each step to this folder
+    /// Write one slide per step to this folder
     #[arg(long, value_name = "FOLDER", help_heading = "Animations and slides")]
     #[arg(value_hint = ValueHint::DirPath)]
     pub(super) steps: Option<PathBuf>,

@@ -17,16 +17,16 @@ phrases! {
     SummaryLost = "No quorum: {needed} of {size} monitors are required.",
     SummaryTally = "Not running: {down}. Running but out of quorum: {outside}.",
     SummaryMinority = "No quorum: only {count} of {size} monitors responded, and a quorum requires {needed}.",
-    SummaryStartAny = "If they are down, start {mons}; any one of them is enough.",
-    SummaryStartSome = "If they are down, start any {count} of {mons}.",
+    SummaryStartAny = "If the missing monitors are down, start {mons}; any one of them is enough.",
+    SummaryStartSome = "If the missing monitors are down, start any {count} of {mons}.",
     SummaryEnded = "Earlier quorum, which may no longer exist: {quorum}.",
     SummaryCount = "{count} of {size} ({members})",
     SummaryLeads = "{leader} as leader, with {peons}",
     SummaryLeadsAlone = "{leader} as leader, with no peons",
     DiagnosisUnsaid = "The input does not show the quorum.",
-    DiagnosisNoSpare = "If one more monitor fails, the cluster loses quorum.",
-    DiagnosisSpareOne = "The cluster tolerates the loss of one monitor.",
-    DiagnosisSpare = "The cluster tolerates the loss of {spare} monitors.",
+    DiagnosisNoSpare = "If one more monitor fails, the cluster will lose quorum.",
+    DiagnosisSpareOne = "The cluster can tolerate the loss of one monitor.",
+    DiagnosisSpare = "The cluster can tolerate the loss of {spare} monitors.",
 
     // Parts of a report.
     ReportError = "error",
@@ -74,15 +74,15 @@ phrases! {
     StatusUnknown = "unknown (not queried)",
 
     // What was assumed, or could not be read.
-    NoteLeaderAssumed = "The input does not name the leader. With the default election strategy (`classic`), it would \
-        be {mon}.",
+    NoteLeaderAssumed = "The input does not name the leader. With the default election strategy (`classic`), the \
+        leader would be {mon}.",
     NoteLogsEnd = "The findings describe the cluster at the end of the logs ({time}).",
     NoteStatusIsNewer = "The logs end at {time}. The status output has no timestamp, so it is assumed to be current.",
     NoteJournal = "If Ceph was installed from packages, the journal contains only errors. Elections are logged in \
         /var/log/ceph/ceph-mon.NAME.log.",
     NoteOtherCluster = "The input also shows a quorum of {mons} with a different fsid. Diagnose each cluster \
         separately.",
-    NoteUnrelated = "The output of {mons} was ignored, because its monmap has a different fsid and different members. \
+    NoteUnrelated = "The output from {mons} was ignored because its monmap has a different fsid and different members. \
         Diagnose each cluster separately.",
     InputTruncated = "the compressed file is truncated, so only the first part was read",
     InputDamaged = "the compressed file is corrupt, so the data read from it may be wrong",
@@ -90,14 +90,15 @@ phrases! {
 
     // Predictions.
     DiagnosisCure = "Simulated: starting {mons} restores the quorum in {range}, with {mon} as leader. Real monitors \
-        can take 30 s.",
+        can take up to 30 s.",
     DiagnosisNoCure = "Simulated: starting {mons} does not restore the quorum.",
     PredictedRestart = "Simulated: restarting {mon} blocks map updates for {range}.",
     DiagnosisRestart = "Simulated: a restart blocks map updates for {restart}. If the monitor stays down, they are \
         blocked for {stop}.",
-    DiagnosisRestartFatal = "If this monitor stops, the cluster has no quorum until it is running again.",
-    DiagnosisOneHost = "{mons} are on the same host, {place}. If that host fails, the cluster loses quorum.",
-    DiagnosisOneSite = "{mons} are at the same site, {place}. If that site fails, the cluster loses quorum.",
+    DiagnosisRestartFatal = "If this monitor stops, the cluster will have no quorum until the monitor is running \
+        again.",
+    DiagnosisOneHost = "{mons} are on the same host, {place}. If that host fails, the cluster will lose quorum.",
+    DiagnosisOneSite = "{mons} are at the same site, {place}. If that site fails, the cluster will lose quorum.",
     DiagnosisOrder = "If you need to restart all monitors, restart them one at a time in this order: {mons}.",
 
     // The titles of the guides in docs/troubleshooting.md.
@@ -115,7 +116,8 @@ phrases! {
     DiagnosisStop = "Stop {mons}",
     DiagnosisWatch = "Watch {mons}",
     DiagnosisShow = "Show me",
-    DiagnosisSimulated = "The diagram and the tabs show a simulation, which has to guess which monitors are running.",
+    DiagnosisSimulated = "The diagram and the tabs show a simulation, based on a guess about which monitors are \
+        running.",
     DiagnosisWhoIsOut = "Monitors out of quorum",
     DiagnosisCosts = "Impact of a restart",
     DiagnosisInstalled = "installed with",

@@ -120,7 +120,7 @@ phrases! {
     DocLength = "a duration",
     DocPeriod = "an interval",
     DocPeriodLeast = "an interval of at least 1 ms",
-    DocWait = "a waiting time",
+    DocWait = "a wait time",
     DocActor = "a valid value for `by`",
     DocCommand = "a supported Ceph command",
     DocMonmapEpoch = "a monmap epoch",
@@ -136,9 +136,9 @@ phrases! {
     DocNoSuchAnswer = "this is not one of the answers to the preceding question",
 
     // Warnings about valid scenarios that may not do what the author intends.
-    RemarkDown = "The script never starts {mons}. If a script boots any monitor by name, only the monitors that it \
-        names are started. Use `at 0s boot` to start them all.",
-    RemarkUnheeded = "The `classic` strategy ignores disallowed leaders, so {mons} can still be elected.",
+    RemarkDown = "The script never starts {mons}. If a script boots any monitor by name, only the named monitors are \
+        started. Use `at 0s boot` to start them all.",
+    RemarkUnheeded = "The `classic` strategy ignores the list of disallowed leaders, so {mons} can still be elected.",
     RemarkNoSites = "mon.{mon} is a tiebreaker, but the cluster does not have two sites for it to choose between. \
         Assign monitors to sites with lines such as `mon 0 location dc1`.",
     RemarkIdle = "{option} has no effect on the simulation.",
@@ -172,7 +172,7 @@ phrases! {
     DocLongName = "`{name}` is longer than {most} characters",
     DocNumberAsName = "a monitor name cannot be a number; if the name consists of digits, prefix it with `mon.`",
     DocMonAsLocation = "`{name}` cannot be used as a location, because it would be interpreted as a monitor",
-    DocNumberAsLocation = "a location name that is not a number",
+    DocNumberAsLocation = "a non-numeric location name",
     DocTwoNamed = "two monitors are named `{name}`",
     DocTwoRanked = "two monitors have rank {rank}",
     DocSameAddress = "mon.{one} and mon.{other} have the same address",
@@ -192,7 +192,7 @@ phrases! {
 
     // Actions.
     DocAction = "an action",
-    DocWay = "a failure mode of this action",
+    DocWay = "a failure mode for this action",
     DocCommits = "a number of commits",
     DocKind = "a message type",
     DocSomeKind = "at least one message type",

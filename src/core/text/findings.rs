@@ -6,15 +6,15 @@ phrases! {
     // Health checks.
     DiskCritical = "{mons} is almost out of disk space",
     DiskCriticalPlural = "{mons} are almost out of disk space",
-    DiskCriticalLikely = "The file system that holds the monitor's store has 5% or less free space. Do not restart \
-        the monitor: it would refuse to start.",
+    DiskCriticalLikely = "The file system that holds the monitor's store has 5% or less free space. Do not restart the \
+        monitor: it will refuse to start.",
     DiskLow = "{mons} is low on disk space",
     DiskLowPlural = "{mons} are low on disk space",
     DiskLowLikely = "The file system that holds the monitor's store is filling up; this warning is not about the OSDs. \
         A monitor refuses to start with 5% or less free space.",
     DiskLowThreshold = "Free space is above the default threshold of 30%, so check the `mon_data_avail_warn` option.",
-    StoreLarge = "the store of {mons} is using a lot of disk space",
-    StoreLargePlural = "the stores of {mons} are using a lot of disk space",
+    StoreLarge = "the store on {mons} is using a lot of disk space",
+    StoreLargePlural = "the stores on {mons} are using a lot of disk space",
     StoreLargeLikely = "Either the monitors are keeping old maps because some placement groups are not clean, or the \
         store needs compaction.",
     Netsplit = "the network link between {mons} is broken",
@@ -22,7 +22,7 @@ phrases! {
 
     // Clocks.
     Skew = "the clock on {mons} is {offset} relative to the leader",
-    SkewLikely = "Time synchronization (NTP) has failed on its host, or on the leader's.",
+    SkewLikely = "Time synchronization (NTP) has failed on this monitor's host or on the leader's.",
     SkewUnknown = "skewed",
     SkewBy = "off by {span}",
     SkewAhead = "{span} ahead",
@@ -31,28 +31,27 @@ phrases! {
     SkewBetweenLikely = "Time synchronization (NTP) has failed on one of the two hosts.",
     LeaderSkew = "the clock on the leader, {mons}, is probably {offset}",
     LeaderSkewUnnamed = "the leader's clock is probably {offset}",
-    LeaderSkewLikely = "Ceph measures skew against the leader. Several peons differ from it, so suspect NTP on \
-        the leader's host.",
-    ExpiredLeases = "leases from {peer} have already expired when they reach {mons}, because of clock skew or a slow \
-        leader",
+    LeaderSkewLikely = "Ceph measures skew relative to the leader. Several peons show skew, so suspect NTP on the \
+        leader's host.",
+    ExpiredLeases = "leases from {peer} expire before they reach {mons}, because of clock skew or a slow leader",
     ExpiredLeasesLikely = "Commands sent to that peon can hang, even though it is in the quorum.",
 
     // Failures at startup.
     Removed = "{mons} was removed from the monmap, and has exited",
     RemovedLikely = "It was removed with `ceph mon remove` or by a deployment tool. It cannot rejoin with its old \
         store.",
-    NotAMember = "{mons} is not running, but is not in the monmap either",
-    NotAMemberLikely = "It was removed, has not been added yet, or the service has the wrong name. It does not count \
-        toward the quorum.",
+    NotAMember = "{mons} is not running and is not in the monmap",
+    NotAMemberLikely = "The monitor was removed or has not been added yet, or the service name is wrong. It does not \
+        count toward the quorum.",
     DiskFull = "{mons} cannot run because its disk is full",
     DiskFullLikely = "A monitor needs more than 5% free space on the file system that holds its store.",
     StoreLocked = "{mons} cannot start because another process has locked its store",
     StoreForbidden = "{mons} cannot open its store: permission denied",
-    StoreForbiddenLikely = "A tool that was run as root has left files that the daemon's user cannot access, or \
-        SELinux denies access.",
+    StoreForbiddenLikely = "A tool that was run as root left files that the daemon's user cannot access, or SELinux is \
+        denying access.",
     StoreCorrupt = "{mons} cannot run because its store is corrupt",
     StoreCorruptLikely = "A power failure, a full disk or a failing disk has damaged the database.",
-    StoreMissing = "{mons} cannot open its store because it is missing",
+    StoreMissing = "{mons} cannot open its store: the store is missing",
     StoreMissingLikely = "The store was deleted or never created, or its volume is not mounted.",
     StoreUnreadable = "{mons} cannot open its store",
     StoreUnreadableLikely = "The store is missing, corrupt or inaccessible. The preceding log line usually gives the \
@@ -62,7 +61,7 @@ phrases! {
         started.",
     AddressInUse = "{mons} cannot bind to its address: another process is using the port",
     BindFailed = "{mons} cannot bind to its address",
-    BindFailedLikely = "The host does not have the address in the monmap, or another process is using the port.",
+    BindFailedLikely = "The host does not have the address listed in the monmap, or another process is using the port.",
     NoAddress = "{mons} cannot find an address to listen on: check `public_addr` and `public_network`",
     BadMonHost = "{mons} cannot start because it cannot resolve an address in `mon_host`",
     UpgradeTooFar = "{mons} cannot start because its store is from a release that is too old",
@@ -87,14 +86,14 @@ phrases! {
         journal.",
     Hung = "{mons} did not respond, and may be hung",
     HungPlural = "{mons} did not respond, and may be hung",
-    HungLikely = "The process is paused, or is blocked on disk I/O. If it had stopped, the command would have returned \
-        an error.",
+    HungLikely = "The process is paused or blocked on disk I/O. If it had exited, the command would have returned an \
+        error.",
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
     Absent = "{mons} is out of quorum: it may be down, hung or unreachable",
     AbsentPlural = "{mons} are out of quorum: they may be down, hung or unreachable",
     AbsentLastSeen = "It was still {state} at {time}.",
     Unresponsive = "{mons} is not responding to pings from {peer}: it may be down, hung or unreachable",
-    AbsentUnnamed = "the quorum is missing {count} of the monitors, but the input does not say which",
+    AbsentUnnamed = "the quorum is missing {count} of the monitors, but the input does not show which",
     Isolated = "{mons} could not reach {peers}, which may be down, hung or cut off by the network",
     IsolatedElecting = "{mons} could not finish an election with {peers}, which may be down, hung or cut off by the \
         network",
@@ -106,15 +105,15 @@ phrases! {
     ClientDeniedLikely = "The client's keyring is wrong. This does not indicate a problem with the monitors.",
 
     // Monitors that are not accepted.
-    WrongFsid = "{mons} has a different fsid from the monitors that it contacts",
+    WrongFsid = "{mons} has a different fsid from the monitors that it is contacting",
     WrongFsidSuspected = "{mons} is out of quorum, and may have a different fsid",
     WrongFsidLikely = "A monitor store was created for another cluster, or with the wrong `ceph.conf`. Restarting the \
         monitor will not help.",
     OwnCluster = "{mons} is running, but as the leader of a separate one-monitor cluster",
     OwnClusterSuspected = "{mons} is out of quorum and, unless its output is outdated, is the leader of a separate \
         one-monitor cluster",
-    OwnClusterLikely = "Its store was created without the cluster's monmap. Clients that reach it see a separate, \
-        usually empty, cluster.",
+    OwnClusterLikely = "Its store was created without the cluster's monmap. Clients that connect to it see a separate \
+        cluster, which is usually empty.",
     WrongKey = "{mons} is running but cannot authenticate with the other monitors",
     WrongKeySuspected = "{mons} is out of quorum, and may be unable to authenticate with the other monitors",
     WrongKeyLikely = "Its `mon.` key differs from that of the other monitors. A less common cause is incompatible \
@@ -136,10 +135,10 @@ phrases! {
     // The network.
     BrokenLink = "{mons} are running but cannot reach each other: the link between them is broken",
     BrokenLinkSuspected = "the link between {mons} may be broken",
-    BrokenLinkLikely = "A firewall, routing or MTU problem affects only this pair. The other monitors can reach both \
-        of them, which causes repeated elections.",
+    BrokenLinkLikely = "A firewall, routing or MTU problem affects only this pair. The other monitors can still reach \
+        both of them, so the broken link causes repeated elections.",
     EarlierBrokenLink = "the link between {mons} was broken earlier",
-    Mtu = "{mons} reached the other monitors but cannot finish an election: possibly an MTU mismatch",
+    Mtu = "{mons} reached the other monitors but cannot finish an election, possibly because of an MTU mismatch",
     MtuLikely = "Small packets are getting through but large ones are not, or the network failed just after the \
         monitor started.",
     LeftElection = "{mons} is running but is not participating in elections, possibly because of `quorum exit`",
@@ -148,18 +147,18 @@ phrases! {
     StaleMonmap = "{mons} is out of quorum and has an outdated monmap: epoch {own} instead of {newest}",
     StaleMonmapLikely = "It has not reached the other monitors since the monmap changed, and may not know their \
         current addresses.",
-    Partition = "{mons} is running but probably cannot reach the quorum because of a network partition or an MTU \
-        mismatch",
-    PartitionPlural = "{mons} are running but probably cannot reach the quorum because of a network partition or an \
-        MTU mismatch",
+    Partition = "{mons} is running, but a network partition or an MTU mismatch is probably keeping it out of the \
+        quorum",
+    PartitionPlural = "{mons} are running, but a network partition or an MTU mismatch is probably keeping them out of \
+        the quorum",
     PartitionLikely = "Election messages are not getting through.",
     Unreachable = "{mons} is running but probably cannot reach the quorum because of {causes}",
     UnreachablePlural = "{mons} are running but probably cannot reach the quorum because of {causes}",
     UnreachableCauses = "a blocked port or a network fault",
     UnreachableOrKeyCauses = "a blocked port, a network fault or a wrong key",
     UnreachableLikely = "A firewall is blocking port 3300 or 6789, or the network is down.",
-    UnreachableOrKey = "A firewall is blocking port 3300 or 6789, or the network is down. A wrong `mon.` key has the \
-        same symptoms, but causes errors in the log.",
+    UnreachableOrKey = "A firewall is blocking port 3300 or 6789, or the network is down. A wrong `mon.` key causes \
+        the same symptoms, but also leaves errors in the log.",
     NoLeader = "{mons} are running but have not elected a leader",
     NoLeaderLikely = "An election normally takes a few seconds. If it takes longer, a link is broken, the network is \
         dropping large packets (MTU), or a monitor is slow.",
@@ -182,10 +181,10 @@ phrases! {
     InterruptionKilled = "Its process ended with no log message, as happens when it is killed or the host loses power.",
     InterruptionHung = "Its process hung, and resumed without a restart.",
     InterruptionCutOff = "It was running, but could not reach a majority of the monitors.",
-    OtherErrors = "{mons} logged errors that have since stopped or that concern another daemon",
+    OtherErrors = "{mons} logged errors that are no longer occurring or that concern another daemon",
     OtherFsid = "{mons} ignored a monitor that has a different fsid",
     OtherKey = "authentication failed between {mons} and another daemon or client",
     Unrecognized = "{mons} logged errors that monscope does not recognize",
-    Maintenance = "{mons} was stopped cleanly and has rejoined, which is not a fault",
-    MaintenancePlural = "{mons} were stopped cleanly and have rejoined, which is not a fault",
+    Maintenance = "{mons} was stopped cleanly and has rejoined; this is not a fault",
+    MaintenancePlural = "{mons} were stopped cleanly and have rejoined; this is not a fault",
 }

@@ -4,8 +4,8 @@ use super::Phrase;
 
 phrases! {
     // The summary. The page shows the strong part as a heading.
-    LogsNone = "{=strong}No elections in these logs.{/} This does not show whether there is a quorum. If Ceph was \
-        installed from packages and this is the systemd journal, use /var/log/ceph/ceph-mon.NAME.log instead.",
+    LogsNone = "{=strong}No elections in these logs.{/} This alone does not show whether there is a quorum. If Ceph \
+        was installed from packages and this is the systemd journal, use /var/log/ceph/ceph-mon.NAME.log instead.",
     LogsNoElection = "No elections in these logs.",
     LogsNoneLost = "{=strong}No elections in these logs.{/} {outage} A monitor that cannot reach a majority does not \
         call elections.",
@@ -14,7 +14,7 @@ phrases! {
     LogsOneElection = "1 election",
     LogsSomeElections = "{count} elections",
     LogsOutage = "Map updates were blocked for {span} in total.",
-    LogsOutageAndBefore = "Map updates were blocked for {span} during this period, and for about {before} before it.",
+    LogsOutageAndBefore = "Map updates were blocked for {span} during this period, and for about {before} beforehand.",
     LogsNoOutage = "The logs show no outage.",
     LogsOutageUnknown = "The logs do not show how long map updates were blocked.",
     LogsNoQuorumSince = "These logs show no quorum since {at}.",
@@ -45,10 +45,10 @@ phrases! {
         {when}.",
     LogsOtherCluster = "{mons} received probes with a different fsid {when}. Monitors with different fsids cannot \
         form a quorum together.",
-    LogsOutside = "{mons} was running {when}, but was out of quorum: it was still probing for the other monitors.",
+    LogsOutside = "{mons} was running but out of quorum {when}: it was still probing for the other monitors.",
     LogsOutOfMemory = "The kernel killed {mons} {when} because its host ran out of memory.",
     LogsLateLease = "Leases from {mons} had already expired when they arrived {when}. Either the leader was slow, or \
-        there is clock skew between it and a peon.",
+        there was clock skew between it and a peon.",
     LogsComesAndGoes = "{mons} left and rejoined the quorum {count} times {when}. The logs do not show why.",
     LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum: the acks arrived too \
         late or not at all.",
@@ -57,12 +57,12 @@ phrases! {
     LogsStop = "{mons} stopped {when}. The logs contain no shutdown or crash message.",
     LogsCrash = "{mons} crashed {when}.",
     LogsDiskFull = "{mons} shut down {when} because its disk was full.",
-    LogsShutdown = "{mons} was told to shut down {when}.",
+    LogsShutdown = "{mons} received a shutdown request {when}.",
     LogsFreeze = "{mons} hung {when}, and later resumed without a restart.",
     LogsLost = "{mons} stopped responding {when}. The logs do not show whether the process, its host or the network \
         failed.",
-    LogsSlowStore = "The lease timeout fired on all peons of {mons} {when}, during a write, although the leader was \
-        still running. This points to a slow store on the leader, not to a fault in a peon.",
+    LogsSlowStore = "The lease timeout fired on all peons of {mons} {when}, while the leader was still running and a \
+        write was in progress. This points to a slow store on the leader, not to a fault in a peon.",
     LogsClockSkew = "Ceph reported clock skew on {mons} {when}.",
     LogsClockAhead = "The clock on {mons} is {span} ahead of {other}.",
     LogsClockBehind = "The clock on {mons} is {span} behind {other}.",
@@ -74,7 +74,7 @@ phrases! {
     LogsQuorumExit = "{mons} received `quorum exit` {when}.",
     LogsQuorumEnter = "{mons} received `quorum enter` {when}.",
     LogsMonmap = "The monmap was changed with `{command}` {when}.",
-    LogsMonmapRequested = "The command `{command}` was received {when}. These logs do not show that the monmap \
+    LogsMonmapRequested = "The command `{command}` was received {when}, but these logs do not confirm that the monmap \
         changed.",
     LogsJoined = "{mons} joined the monmap {when}.",
     LogsRemoved = "{mons} was removed from the monmap {when}.",
@@ -97,12 +97,12 @@ phrases! {
         Lines read: {lines}.",
     LogsNoZone = "Some timestamps have no time zone, so {zone} is assumed.",
     LogsNoYear = "Some timestamps have no year, so {year} is assumed.",
-    LogsSummerTime = "The timestamps go back one hour at {at}, when daylight saving time ended. Times before that are \
-        shown one hour earlier than in the logs.",
-    LogsZoneAhead = "The timestamps of {mons} are {span} ahead of the other logs, which suggests a different time \
-        zone. They were adjusted to match.",
-    LogsZoneBehind = "The timestamps of {mons} are {span} behind the other logs, which suggests a different time zone. \
-        They were adjusted to match.",
+    LogsSummerTime = "The timestamps jump back one hour at {at}, when daylight saving time ended. Times before that \
+        point are shown one hour earlier than in the logs.",
+    LogsZoneAhead = "The timestamps from {mons} are {span} ahead of those in the other logs, which suggests a \
+        different time zone. They were adjusted to match.",
+    LogsZoneBehind = "The timestamps from {mons} are {span} behind those in the other logs, which suggests a different \
+        time zone. They were adjusted to match.",
     LogsNoClock = "The logs do not show the clock offset between {mons} and the other monitors, so events may be out \
         of order.",
     LogsLikeThis = "Simulation based on your logs ({mons} monitors)",

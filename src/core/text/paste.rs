@@ -13,8 +13,8 @@ phrases! {
     GivenLong = "this file exceeds the size limit of 64 MB",
     GivenPicture = "this is an image, not text",
     GivenPacked = "this is an archive or a compressed file, which must be extracted first",
-    GivenDocument = "this is an office document, so its contents must be copied out as plain text",
-    GivenPdf = "this is a PDF file, so its contents must be copied out as plain text",
+    GivenDocument = "this is an office document, so its contents must be copied as plain text",
+    GivenPdf = "this is a PDF file, so its contents must be copied as plain text",
     GivenMonmap = "this is a binary monmap, which must be converted to text with `monmaptool --print`",
     GivenBinary = "this is a binary file, not text",
 
@@ -32,20 +32,20 @@ phrases! {
     GivenOneMon = "this output describes only mon.{name}",
     GivenEmptyMap = "the monmap of mon.{name} is empty, so this output does not describe the cluster",
     GivenNotYet = "this output shows which monitors have not joined the quorum, but not why",
-    GivenCorosync = "this output shows the quorum of the Proxmox cluster (Corosync), not of the Ceph monitors",
-    GivenWritten = "this output shows only that `monmaptool` wrote a monmap, not its contents (see `monmaptool \
-        --print`)",
+    GivenCorosync = "this output shows the Proxmox cluster's quorum (Corosync), not the Ceph monitors' quorum",
+    GivenWritten = "this output shows that `monmaptool` wrote a monmap, but not what the monmap contains (see \
+        `monmaptool --print`)",
     GivenHosts = "this output describes hosts and their services, not the quorum",
     GivenSummary = "this is a summary that does not include the monmap",
     GivenProcess = "this output describes a single process, not the cluster",
     GivenConf = "this is a configuration file, which does not show which monitors are running",
     GivenLog = "this is one monitor's log, which mentions only some of the other monitors",
-    GivenNothing = "the input is not a scenario, and not Ceph output that describes monitors",
+    GivenNothing = "the input is neither a scenario nor Ceph output that describes monitors",
 
     // What was assumed or ignored. These are complete sentences.
     GivenFrom = "Imported from the output of {command}.",
     GivenLed = "In your cluster, the leader is {led}, based on connection scores that are not in the output. In the \
-        simulation, it is {leads}.",
+        simulation, the leader is {leads}.",
     GivenUnplaced = "Monitors that have never joined have no address yet, so the simulation uses placeholder \
         addresses.",
     GivenHidden = "Addresses that could not be parsed were replaced with placeholders.",
@@ -53,8 +53,8 @@ phrases! {
     GivenQuorum = "Any quorum in the simulation is assumed, not observed.",
     GivenPastQuorum = "A log shows only past quorums. To see the elections in it, use `monscope run --log`.",
     GivenClusters = "The input describes {count} clusters; only the first is used.",
-    GivenHalves = "The monitors form two groups that report no contact with each other: ({some}) and ({others}). Test \
-        the network between them.",
+    GivenHalves = "The monitors are split into two groups that report no contact with each other: ({some}) and \
+        ({others}). Test the network between them.",
     GivenRanks = "The input does not show ranks, so they were assigned in address order.",
     GivenLeftOut = "The output that starts near line {line} is malformed and was ignored.",
     GivenAnswers = "{count} monitors responded: {states}.",

@@ -8,12 +8,12 @@ phrases! {
     StepReadLog = "On {host}, read the monitor's own log:",
     StepAsk = "On {host}, query the monitor's state:",
     StepAskAgain = "On {host}, check the service:",
-    StepAskEach = "Query each monitor on its own host, then diagnose all the output together. This works without a \
-        quorum:",
+    StepAskEach = "Query each monitor on its own host, then run the diagnosis on the combined output. This works \
+        without a quorum:",
     StepAskPeers = "Also query the other monitors, each on its own host. An error means that the monitor is down, and \
         no response means that it is hung:",
     StepTriage = "Run this on {host}. An error means that the monitor is down, and no response means that it is hung. \
-        If it responds, its peers cannot reach it:",
+        If it responds, it is running but its peers cannot reach it:",
     StepWhoIsDown = "List the monitors that are out of quorum:",
     StepHung = "On {host}, check the process state. `T` means paused, and `D` means blocked on I/O:",
     StepHealth = "Show the details of the health check:",
@@ -24,9 +24,10 @@ phrases! {
     StepOwner = "On {host}, check who owns the store:",
     StepSecondProcess = "On {host}, look for a monitor or tool that is already running:",
     StepClock = "Show the measured skew, and check NTP on {host}:",
-    StepAddresses = "On {host}, list its addresses:",
+    StepAddresses = "On {host}, list the network addresses:",
     StepListener = "On {host}, find the process that is listening on port 3300 or 6789:",
-    StepPublicAddress = "On {host}, list its addresses, and correct `public_addr` or `public_network` to match:",
+    StepPublicAddress = "On {host}, list the network addresses, and correct `public_addr` or `public_network` to \
+        match:",
     StepCompareAddress = "On {host}, compare the host's addresses with the monmap, and restore the address that the \
         monmap lists:",
     StepMonHost = "On {host}, check that every name in the `mon_host` setting of `ceph.conf` resolves.",
@@ -35,41 +36,43 @@ phrases! {
         monitor, and correct `ceph.conf`:",
     StepKeys = "On each monitor's host, compare the keyrings and the Ceph versions:",
     StepKeyErrors = "If the ports are open, look for authentication errors in the log on {host}:",
-    StepVersions = "On {host}, compare the monitor's Ceph version with the rest of the cluster:",
+    StepVersions = "On {host}, compare the monitor's Ceph version with that of the rest of the cluster:",
     StepPorts = "From another monitor's host, test the ports. Repeat in the other direction:",
-    StepPeerPorts = "If they are running, test their ports from this monitor's host, and check the firewalls:",
+    StepPeerPorts = "If the other monitors are running, test their ports from this monitor's host, and check the \
+        firewalls:",
     StepLink = "From the host of {first}, test the ports of {mon}. Repeat in the other direction:",
     StepMtu = "From another monitor's host, test with large packets. The second packet size is for an MTU of 9000:",
-    StepScores = "On {host}, look for pairs with `\"peer_alive\": false` (Pacific or later):",
-    StepNotParticipating = "On {host}, look for `not participating` in the log, which confirms `quorum exit`:",
+    StepScores = "On {host}, look for monitor pairs with `\"peer_alive\": false` (Pacific or later):",
+    StepNotParticipating = "On {host}, look for `not participating` in the log, which confirms that the monitor \
+        received `quorum exit`:",
     StepWait = "Wait, then check on {host} that the state has changed:",
-    StepOkToStop = "Check that it is safe to stop the monitor. Without a quorum, this command times out. If it \
-        refuses, do not stop any monitor:",
+    StepOkToStop = "Check that it is safe to stop the monitor. Without a quorum, this command times out. If it reports \
+        that stopping is unsafe, do not stop any monitor:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
-    StepKeepStore = "Check whether the other monitors have a quorum. If they do, add this output and diagnose again to \
-        get the commands that recreate the monitor. If they do not, do not delete anything:",
+    StepKeepStore = "Check whether the other monitors have a quorum. If they do, rerun the diagnosis with this output \
+        included to get the commands for recreating the monitor. If they do not, do not delete anything:",
 
     // These change the cluster.
     StepStart = "After fixing the cause, start the monitor on {host}. Rejoining takes 1 to 30 s:",
     StepStartIfDown = "Start a monitor on its host only if you have confirmed that it is down. Rejoining takes 1 to 30 \
         s:",
-    StepRestartHung = "If it stays hung, restart the monitor on {host}. Stopping can take 90 s:",
+    StepRestartHung = "If the monitor is still hung, restart it on {host}. Stopping it can take 90 s:",
     StepRestoreAddress = "Restore the address, then start the monitor. To keep the new address instead, see the \
         troubleshooting guide \"A monitor is out of quorum\":",
     StepRestoreOwner = "Change the store's owner back to the daemon's user, and start the monitor:",
-    StepRestoreKey = "If this is the only monitor whose key differs, replace its key on {host}. Do not continue after \
-        an error:",
-    StepRebuild = "On {host}, stop the monitor and recreate it from the quorum. Do not continue after an error:",
-    StepAddAgain = "If you still need this monitor, recreate it on {host}. Do not continue after an error:",
+    StepRestoreKey = "If this is the only monitor whose key differs, replace its key on {host}. Do not continue if a \
+        command fails:",
+    StepRebuild = "On {host}, stop the monitor and recreate it from the quorum. Do not continue if a command fails:",
+    StepAddAgain = "If you still need this monitor, recreate it on {host}. Do not continue if a command fails:",
     StepQuorumEnter = "On {host}, tell the monitor to rejoin the quorum:",
-    StepStopOneEnd = "If you cannot fix the link now and the remaining monitors form a majority, stop {mon} until it \
-        is fixed:",
+    StepStopOneEnd = "If you cannot fix the link now and the remaining monitors form a majority, stop {mon} until the \
+        link is fixed:",
     StepCompact = "When all placement groups are clean, compact one store at a time:",
 
     // These precede a step whose commands need an explanation.
     StepThenCephadm = "cephadm redeploys the monitor if the placement includes its host.",
     StepThenRook = "Rook's operator replaces a monitor that has been out of quorum for 10 minutes.",
-    StepNoCommand = "There is no tested command for this installation; follow its documentation.",
+    StepNoCommand = "There is no tested command for this installation method; follow its documentation.",
 
     // The restart plan.
     StepPlanCheck = "Before each restart, check that there are no monitor warnings and that it is safe to stop the \
