@@ -1,40 +1,58 @@
-//! The lessons of the course: each says what happens, whatever the seed, and asks before it tells.
+//! The course: every claim holds for any seed and any answer, every text is translated, and every task can be solved.
 
 use std::fs;
 use std::path::PathBuf;
 
-use monscope_core::Action;
-use monscope_core::lesson::{Command, Lesson, Phase, Progress, TaskStatus};
-use monscope_core::mon::{MonId, Span};
+use monscope_core::lesson::{Command, Lesson, Phase, Progress, TaskStatus, Verdict, answer_labels};
+use monscope_core::mon::{Span, Time};
 use monscope_core::player::{Breakpoint, Met, Player};
-use monscope_core::scenario::{Ask, Scenario, read};
+use monscope_core::scenario::{Ask, Scenario, When, read};
+use monscope_core::text::Lang;
+use monscope_site::localize_lesson;
 
-/// What stands in a lesson's folder in each language.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
 fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/course")
 }
 
-/// The lessons in their order, each in the languages that it has.
+fn script(name: &str) -> String {
+    fs::read_to_string(folder().join(name).join("lesson.txt")).expect("a lesson")
+}
+
+/// The lessons in order, each as the build writes it for every language.
 fn lessons() -> Vec<(String, Vec<Scenario>)> {
     let names = fs::read_to_string(folder().join("lessons.txt")).expect("the list of lessons");
     let lesson = |name: &str| {
-        let files = LANGUAGES.map(|lang| folder().join(name).join(format!("lesson.{lang}.txt")));
-        let texts = files.iter().filter_map(|file| fs::read_to_string(file).ok());
+        let texts = LANGUAGES.map(|tag| localize_lesson(&script(name), tag).expect("a valid script"));
         let read = |text: String| read(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        (name.to_owned(), texts.map(read).collect())
+        (name.to_owned(), texts.map(read).into())
     };
     names.lines().map(lesson).collect()
 }
 
-/// What the author expects and doesn't come true.
 fn unmet(scenario: &Scenario) -> Vec<String> {
-    let last = scenario.expects.iter().map(|expect| expect.when.time()).max();
-    let mut player = Player::new(scenario.clone());
+    unmet_by(Player::new(scenario.clone()))
+}
+
+/// Plays to the last expectation, and returns those that failed.
+fn unmet_by(mut player: Player) -> Vec<String> {
+    let last = player.scenario().expects.iter().map(|expect| expect.when.time()).max();
     player.advance_to(last.expect("a lesson expects something") + Span(1));
     let unmet = player.score().rows().iter().filter(|(_, met)| *met != Met::Yes);
-    unmet.map(|(expect, _)| scenario.expect_line(expect)).collect()
+    unmet.map(|(expect, _)| player.scenario().expect_line(expect)).collect()
+}
+
+/// A run in which the learner gives this answer to every question, or the last answer if there are fewer.
+fn answering(scenario: &Scenario, answer: usize) -> Player {
+    let choice = |(index, ask): (usize, &Ask)| match scenario.is_task(index) {
+        true => String::new(),
+        false => answer.min(ask.answers.len() - 1).to_string(),
+    };
+    let bookmark: Vec<String> = scenario.asks.iter().enumerate().map(choice).collect();
+    let mut player = Player::new(scenario.clone());
+    Lesson::new(scenario).resume(&bookmark.join(","), &mut player);
+    player
 }
 
 #[test]
@@ -50,16 +68,48 @@ fn the_list_has_every_lesson() {
 }
 
 #[test]
-fn what_a_lesson_claims_holds_with_a_hundred_seeds() {
+fn every_claim_holds_for_a_hundred_seeds_and_every_answer() {
     let mut wrong = Vec::new();
     for (name, scenarios) in lessons() {
         let mut scenario = scenarios[0].clone();
+        let has_branches = script(&name).contains("\non ");
+        let answers = scenario.asks.iter().map(|ask| ask.answers.len()).max().filter(|_| has_branches).unwrap_or(1);
         for seed in 0..100 {
             scenario.seed = seed;
-            wrong.extend(unmet(&scenario).iter().map(|line| format!("{name} with seed {seed}: {line}")));
+            for answer in 0..answers {
+                let unmet = unmet_by(answering(&scenario, answer));
+                wrong.extend(unmet.iter().map(|line| format!("{name}, seed {seed}, answer {answer}: {line}")));
+            }
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn every_note_is_checked_at_its_own_frame() {
+    for (name, scenarios) in lessons() {
+        for note in &scenarios[0].notes {
+            let is_checked = scenarios[0].expects.iter().any(|expect| expect.when == When::At(note.at));
+            assert!(is_checked, "{name}: no `expect at` for “{}”", note.text);
+        }
+    }
+}
+
+#[test]
+fn the_run_plays_the_action_that_the_learner_chooses() {
+    let lessons = lessons();
+    let at = |lesson: usize, answer: usize, seconds: u64| {
+        let mut player = answering(&lessons[lesson - 1].1[0], answer);
+        player.advance_to(Time::from_ms(seconds * 1_000));
+        player
+    };
+    for stopped in 0..5 {
+        let player = at(9, stopped, 127);
+        let down = player.world().monitors().iter().filter(|mon| !player.world().process(mon.id).up);
+        assert_eq!(down.map(|mon| mon.id.index()).collect::<Vec<_>>(), [stopped]);
+    }
+    assert_eq!(at(12, 0, 119).world().leader(), None, "`ceph mon add` ends the quorum");
+    assert!(at(12, 1, 119).world().leader().is_some());
 }
 
 #[test]
@@ -97,29 +147,50 @@ fn each_question_is_answered_and_each_belief_spoken_to() {
     }
 }
 
-/// Whoever translates a lesson leaves its run as it is.
+/// Every text that a learner can see, with what its answers refer to.
+fn texts(scenario: &Scenario, lang: Lang) -> Vec<String> {
+    let mut texts = vec![scenario.title_in(lang).to_owned()];
+    texts.extend((0..scenario.notes.len()).map(|note| scenario.note_in(note, lang).to_owned()));
+    for (index, ask) in scenario.asks.iter().enumerate() {
+        texts.push(scenario.question_in(index, lang).to_owned());
+        texts
+            .extend((0..ask.answers.len()).filter_map(|answer| Some(scenario.because_in(index, answer, lang)?.into())));
+    }
+    texts
+}
+
 #[test]
-fn a_lesson_is_the_same_run_in_every_language() {
+fn each_built_file_shows_what_its_script_says_in_that_language() {
     for (name, scenarios) in lessons() {
-        let run = |scenario: &Scenario| {
-            let mut run = scenario.clone();
-            run.title.clear();
-            run.notes.iter_mut().for_each(|note| note.text.clear());
-            for (index, ask) in run.asks.iter_mut().enumerate() {
-                ask.question.clear();
-                let chosen = !scenario.is_task(index);
-                for answer in &mut ask.answers {
-                    answer.because = None;
-                    // Ranks and times are the same everywhere.
-                    let is_plain = answer.text.chars().all(|sign| sign.is_ascii_alphanumeric() || sign == '.');
-                    if chosen && !(is_plain && answer.text.contains(|sign: char| sign.is_ascii_digit())) {
-                        answer.text.clear();
-                    }
-                }
+        let script = read(&script(&name)).expect("a lesson");
+        for (built, lang) in scenarios.iter().zip([Lang::En, Lang::Zh]) {
+            assert_eq!(texts(built, Lang::En), texts(&script, lang), "{name}");
+            assert_eq!(
+                (&built.script, &built.expects, built.overlays),
+                (&script.script, &script.expects, script.overlays)
+            );
+            for ask in 0..script.asks.len() {
+                assert_eq!(answer_labels(built, ask, lang), answer_labels(&script, ask, lang), "{name}");
+                assert_eq!(Verdict::new(built, ask, None, lang), Verdict::new(&script, ask, None, lang), "{name}");
             }
-            run
-        };
-        assert!(scenarios.iter().all(|other| run(other) == run(&scenarios[0])), "{name}");
+            for answer in 0..5 {
+                assert_eq!(answering(built, answer).script(), answering(&script, answer).script(), "{name}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_text_is_translated() {
+    for (name, scenarios) in lessons() {
+        let chinese = &scenarios[1];
+        let choices = (0..chinese.asks.len()).filter(|ask| !chinese.is_task(*ask));
+        let labels = choices.flat_map(|ask| answer_labels(chinese, ask, Lang::Zh)).map(|label| label.text);
+        // Names and numbers need no translation.
+        let labels = labels.filter(|text| text.contains(' ') && !text.starts_with('`'));
+        for text in texts(chinese, Lang::Zh).into_iter().chain(labels) {
+            assert!(!text.is_ascii(), "{name}: {text}");
+        }
     }
 }
 
@@ -152,8 +223,8 @@ fn guesses_that_f725a9c_stored_still_count_in_both_languages() {
     }
 }
 
-/// Whether `action` solves a task within a minute.
-fn solves(scenario: &Scenario, id: &str, action: Action) -> bool {
+/// Carries out `steps` in a task until its goal is reached, and returns whether that counts as solved.
+fn solves(scenario: &Scenario, id: &str, steps: &str) -> bool {
     let ask = (0..scenario.asks.len()).find(|ask| scenario.question_id(*ask) == Some(id)).expect("a task");
     let (mut lesson, mut player) = (Lesson::new(scenario), Player::new(scenario.clone()));
     let start = scenario.asks[ask].at;
@@ -161,28 +232,33 @@ fn solves(scenario: &Scenario, id: &str, action: Action) -> bool {
     lesson.handle(Command::StartTask(ask), &mut player, false).expect("all questions are closed");
     lesson.attach(&mut player);
     player.seek(start);
-    player.apply(action).expect("a valid action");
-    while player.stopped().is_none() && player.now() < start + Span::from_secs(60) {
+    for step in steps.split("; ") {
+        let (delay, action) = step.strip_prefix('+').and_then(|step| step.split_once("s ")).unwrap_or(("0", step));
+        player.advance_to(player.now() + Span::from_secs(delay.parse().expect("whole seconds")));
+        let parsed = read(&format!("{}at 9000s {action}", scenario.to_text())).expect("an action");
+        player.apply(parsed.script.last().expect("the action").action.clone()).expect("a valid action");
+    }
+    while player.stopped().is_none() && player.now() < start + Span::from_secs(90) {
         player.go_on();
     }
-    assert!(player.stopped().is_some(), "{id}: the goal is reached, by fair means or not");
+    assert!(player.stopped().is_some(), "{id}: `{steps}` must reach the goal");
     lesson.sync(&mut player);
     lesson.phase(&player) == Phase::Task(ask, TaskStatus::Solved)
 }
 
 #[test]
-fn tasks_enforce_the_constraints_that_they_state() {
-    let (kill, pause) = (|mon| Action::Kill(vec![MonId(mon)]), |mon| Action::Pause(vec![MonId(mon)]));
-    let lessons = lessons();
-    for (lesson, id, allowed, not_allowed) in [
-        (2, "single-kill", kill(0), pause(0)),
-        (3, "lead-without-kill", pause(0), kill(0)),
-        (8, "pause-peon", pause(4), pause(3)),
-        (12, "end-quorum-without-kill", Action::QuorumExit(MonId(0)), kill(0)),
-        (12, "drop-without-kill", pause(3), kill(3)),
-    ] {
-        let scenario = &lessons[lesson - 1].1[0];
-        assert!(solves(scenario, id, allowed), "{id}");
-        assert!(!solves(scenario, id, not_allowed), "{id}");
+fn every_task_can_be_solved_and_enforces_its_constraints() {
+    for (name, scenarios) in lessons() {
+        let scenario = &scenarios[0];
+        for (ask, lines) in script(&name).split("\nask ").skip(1).enumerate() {
+            let Some(id) = scenario.question_id(ask).filter(|_| scenario.is_task(ask)) else { continue };
+            let prefix = format!("{name} {id} ");
+            let known = include_str!("task_solutions.txt").lines().filter_map(|line| line.strip_prefix(&prefix));
+            let (forbidden, allowed): (Vec<&str>, Vec<&str>) = known.partition(|steps| steps.starts_with('!'));
+            assert!(!allowed.is_empty() && allowed.iter().all(|steps| solves(scenario, id, steps)), "{prefix}");
+            let has_rules = ["\nforbid ", "\nonly ", "\nlimit ", "\nrequire "].iter().any(|rule| lines.contains(rule));
+            assert_eq!(has_rules, !forbidden.is_empty(), "{prefix}: a task with rules needs a counterexample");
+            assert!(!forbidden.iter().any(|steps| solves(scenario, id, &steps[1..])), "{prefix}");
+        }
     }
 }

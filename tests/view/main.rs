@@ -10,6 +10,7 @@ mod layout;
 mod log;
 mod menus;
 mod outage;
+mod overlays;
 mod sentences;
 mod source;
 mod still;
