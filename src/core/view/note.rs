@@ -38,6 +38,10 @@ fn split_words<'a>(text: &'a str, names: &[&str], found: &mut Vec<Piece<'a>>) {
     while at < text.len() {
         let length = text[at..].find(|letter| !is_word(letter));
         let word = &text[at..at + length.unwrap_or(text.len() - at)];
+        // "lease timeout" is a term of its own.
+        let next_word = text[at + word.len()..].strip_prefix(' ').and_then(|rest| rest.split(|c| !is_word(c)).next());
+        let pair = next_word.map(|next| &text[at..at + word.len() + 1 + next.len()]);
+        let word = pair.filter(|pair| Term::of(pair.trim_end_matches('.')).is_some()).unwrap_or(word);
         if let Some((piece, taken)) = known(word, names, found) {
             if begin < at {
                 found.push(Piece::Text(&text[begin..at]));
@@ -108,6 +112,12 @@ mod tests {
             Piece::Term(_, word) => ('?', word),
         };
         pieces(text, &["a", "a.b", "c"]).into_iter().map(kind).collect()
+    }
+
+    #[test]
+    fn a_term_of_two_words_takes_precedence() {
+        let expected = [('?', "Lease timeout"), (' ', ", then a "), ('?', "lease"), (' ', " and the lease timeout.")];
+        assert_eq!(kinds("Lease timeout, then a lease and the lease timeout."), expected);
     }
 
     #[test]
