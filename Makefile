@@ -3,7 +3,7 @@
 .NOTPARALLEL:
 .PHONY: help run serve test setup build dist release try examples fmt lint doc test-core test-long test-wasm \
 	test-sphinx test-released test-page test-page-long test-browsers test-ceph examples-all branches bench \
-	bench-page bench-smoke shots clean
+	bench-page bench-smoke shots book figures links clean
 
 # Every recipe that needs tools starts with this: one place says which they are.
 env := . .ci/env &&
@@ -33,10 +33,10 @@ serve: ## install missing tools, then serve the page with live reload at http://
 	@echo 'The page will be at http://127.0.0.1:8080/ once it is built; Ctrl-C ends it.'
 	@$(env) trunk serve
 
-test: setup lint doc test-core test-wasm build test-page ## install missing tools, run linters and fast tests
+test: setup lint links doc test-core test-wasm build test-page ## install missing tools, run linters and fast tests
 	@echo 'All tests passed.'
 
-test-long: setup examples release try test-sphinx test-released test-page-long test-browsers bench-smoke
+test-long: setup examples book release try test-sphinx test-released test-page-long test-browsers bench-smoke
 test-long: ## run the slow tests: released versions, other browsers, exhaustive checks
 	$(env) cargo test --locked --lib -- --ignored
 	$(env) cargo test --locked $(optimised_tests) --test core -- --ignored --skip find_a_branch
@@ -50,7 +50,17 @@ build: ## build the page into dist/
 dist: build tests/e2e/node_modules/.complete ## build the files for embedding monscope in other sites
 	.ci/dist
 
-release: dist ## build all release files into one folder, with checksums
+book: dist ## build docs/ as an mdBook into target/book, and check its links
+	.ci/book/build
+	.ci/links book
+
+figures: ## redraw the images in docs/election
+	$(env) UPDATE=1 cargo test --locked --package monscope-cli --test cli election::the_figures
+
+links: ## check the links and anchors of the Markdown files
+	.ci/links markdown
+
+release: dist book ## build all release files into one folder, with checksums
 	.ci/release
 
 try: ## install and test the packages from `make release` in an empty folder
@@ -96,7 +106,7 @@ test-released: tests/e2e/node_modules/.complete ## test compatibility with relea
 test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in Chromium; needs `make build`
 	$(env) $(page_tests) $(quick_page)
 
-test-page-long: tests/e2e/node_modules/.complete ## run the remaining end-to-end tests; needs `make examples`
+test-page-long: tests/e2e/node_modules/.complete ## run the remaining end-to-end tests; needs `make examples book`
 	$(env) $(page_tests) $(long_page)
 
 test-browsers: tests/e2e/node_modules/.complete ## test the page in Chromium, Firefox and WebKit; needs `make build`

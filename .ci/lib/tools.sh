@@ -55,7 +55,7 @@ ensure_tools() {
   [ "$purpose" = serve ] || esbuild_ready ||
     npm_tool esbuild "$ESBUILD_VERSION" "it makes scripts and style sheets smaller"
   [ "$purpose" = serve ] || mdbook_ready || conda_tool mdbook "$MDBOOK_VERSION" ||
-    cargo_tool mdbook "$MDBOOK_VERSION" "the tests build a book with it" mdbook --no-default-features
+    cargo_tool mdbook "$MDBOOK_VERSION" "it builds the manual" mdbook --no-default-features
   [ "$purpose" = serve ] || sphinx_ready || sphinx
 }
 
@@ -109,7 +109,7 @@ npm_tool() {
 sphinx() {
   local made
   made=$(new_folder sphinx)
-  say "installing Sphinx $SPHINX_VERSION, mypy and ruff from PyPI: the tests build documentation and check Python"
+  say "installing Sphinx $SPHINX_VERSION, mypy, ruff and lychee from PyPI: they build the docs, check Python and links"
   long sphinx-venv python3 -m venv "$made" || die "no Python environment could be made."
   long sphinx "$made/bin/python" -m pip install --disable-pip-version-check --requirement .ci/sphinx.txt ||
     die "Sphinx could not be installed."

@@ -13,6 +13,7 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 /** Where requests below a prefix are answered from. */
 const FOLDERS = {
   "/docs/monscope/": path.resolve(here, "../../dist"),
+  "/docs/book/": path.resolve(here, "../../target/book"),
   "/fixtures/": path.join(here, "fixtures"),
   "/embed/": path.resolve(here, "../../target/embed"),
 };
@@ -62,7 +63,7 @@ async function answer(request, response) {
     return;
   }
   response.writeHead(200, {
-    "content-security-policy": pathname.startsWith("/embed/") ? POLICY_OF_TOOLS : POLICY,
+    "content-security-policy": /^\/(embed|docs\/book)\//.test(pathname) ? POLICY_OF_TOOLS : POLICY,
     "content-type": TYPES[path.extname(file)] ?? "application/octet-stream",
     "cache-control": "no-store",
   });

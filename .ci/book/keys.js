@@ -1,0 +1,4 @@
+// mdBook changes chapters on the arrow keys. Inside a cluster, those keys belong to the cluster.
+for (const cluster of document.querySelectorAll("mon-scope")) {
+  cluster.addEventListener("keydown", (event) => event.stopPropagation());
+}

@@ -1,0 +1,87 @@
+// The manual, as `make book` built it, served below a base path.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { describe, test } from "node:test";
+import { harness } from "./harness.mjs";
+
+const withPage = harness();
+
+const docs = new URL("../../docs/", import.meta.url);
+const read = (name) => readFileSync(new URL(name, docs), "utf8");
+const chapters = [...read("SUMMARY.md").matchAll(/\]\((.+)\.md\)/g)].map(([, name]) => name);
+
+const open = (page, chapter) => page.page.goto(`${page.origin}/docs/book/${chapter}.html`);
+
+/** The note of each scenario on the election page, in order. Its text begins with the id of a branch. */
+const notes = [...read("election.md").matchAll(/\]\((election\/[\w-]+\.txt)\)$/gm)].map(([, file]) => {
+  const [, seconds, en, zh] = /^note ([\d.]+)s "(.+)"\nin zh "(.+)"$/m.exec(read(file));
+  return { file, at_ms: Math.round(Number(seconds) * 1000), branch: en.split(":")[0], text: { en, zh } };
+});
+
+/** Scrolls to an element and waits until its cluster has started. */
+async function start(page, element) {
+  await element.scrollIntoViewIfNeeded();
+  await page.page.waitForFunction((host) => host.cluster, await element.elementHandle());
+}
+
+const timeOf = (element) => element.evaluate((host) => host.cluster.snapshot().at_ms);
+const expectationsOf = (element) => element.evaluate((host) => host.cluster.scenario().expect);
+
+describe("the book", () => {
+  test("every page of docs/ is a chapter, except the pointers to renamed pages", () => {
+    const pages = readdirSync(docs).filter((name) => name.endsWith(".md") && name !== "SUMMARY.md");
+    const full = pages.filter((name) => read(name).includes("\n## ") || read(name).includes("\n|"));
+    assert.deepEqual(full.map((name) => name.replace(/\.md$/, "")).sort(), chapters.toSorted());
+  });
+
+  test("every chapter fits a phone, and requests nothing from other hosts", () =>
+    withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
+      for (const chapter of chapters) {
+        await open(page, chapter);
+        assert.equal(await page.overhang(), 0, chapter);
+      }
+      page.assertNoComplaints();
+    }));
+
+  for (const [lang, chapter, play] of [["en", "election", "Play"], ["zh", "election.zh", "播放"]]) {
+    test(`each figure of ${chapter}.md is a cluster that is paused just after its branch`, () =>
+      withPage({}, async (page) => {
+        await open(page, chapter);
+        const elements = await page.page.locator("mon-scope").all();
+        assert.equal(elements.length, read(`${chapter}.md`).split("\n## ").length - 1);
+        for (const [index, { file, at_ms, branch, text }] of notes.entries()) {
+          const element = elements[index];
+          await start(page, element);
+          await element.getByText(text[lang]).first().waitFor();
+          await element.getByRole("button", { name: play, exact: true }).waitFor();
+          await page.frames();
+          assert.equal(await timeOf(element), at_ms, file);
+          // The CLI's tests check that this expectation holds.
+          const due = (await expectationsOf(element)).find(({ by_ms }) => by_ms === at_ms);
+          assert.equal(due?.branch.id, branch, file);
+        }
+        page.assertNoComplaints();
+      }));
+  }
+
+  test("a figure plays, and its arrow keys do not change the chapter", () =>
+    withPage({}, async (page) => {
+      await open(page, "election");
+      const element = page.page.locator("mon-scope").first();
+      await start(page, element);
+      const play = element.getByRole("button", { name: "Play", exact: true });
+      await play.press("ArrowRight");
+      await play.click();
+      await page.until(async () => (await timeOf(element)) > notes[0].at_ms + 200, "time advances");
+      assert.match(page.page.url(), /election\.html$/);
+      page.assertNoComplaints();
+    }));
+
+  test("without JavaScript, a figure is an image in the language of the page", () =>
+    withPage({ javaScriptEnabled: false }, async (page) => {
+      await open(page, "election.zh");
+      const image = page.page.locator("mon-scope img").first();
+      await image.waitFor();
+      assert.match(await image.getAttribute("src"), /\.zh\.svg$/);
+    }));
+});
