@@ -6,6 +6,7 @@ use monscope_core::player::{Met, Player};
 use monscope_core::scenario::{self, Action};
 use monscope_core::sim::{Event, EventKind};
 use monscope_core::text::Lang;
+use monscope_core::view::inspect::{self, ceph_output};
 use monscope_core::view::{log, menu, why};
 
 const LEADER: u8 = 0;
@@ -280,4 +281,30 @@ fn the_cluster_recovers_from_any_sequence_of_jumps() {
         assert!(player.world().monitors().iter().all(|m| m.state != State::Down), "{seed}");
         assert_eq!(player.world().monitor(MonId(0)).quorum.len(), 3, "{seed}");
     }
+}
+
+#[test]
+fn inspect_shows_the_clock_the_lease_and_the_warning() {
+    let mut player = play("edition modern\nat 0s clock 2 +8s\nat 20s kill 1\nat 60s kill 2", 10);
+    let health = |player: &Player| {
+        let lines = ceph_output::print(player, MonId(0), ceph_output::Command::HealthDetail).expect("it is running");
+        lines.into_iter().map(|line| line.text).collect::<Vec<_>>()
+    };
+    assert_eq!(
+        health(&player),
+        [
+            "HEALTH_WARN clock skew detected on mon.c",
+            "[WRN] MON_CLOCK_SKEW: clock skew detected on mon.c",
+            "    mon.c clock skew 8s > max 0.05s"
+        ]
+    );
+    let memory = inspect::inspect(&player, MonId(2), None, Lang::En).memory;
+    let field = |name| memory.iter().find(|field| field.name == name).expect("a field");
+    assert_eq!(field("clock").value, "8 s ahead");
+    assert_eq!(field("lease_expire").note, "expired by its own clock");
+    player.advance_to(at(50));
+    assert_eq!(health(&player)[0], "HEALTH_WARN clock skew detected on mon.c; 1/3 mons down, quorum a,c");
+    player.advance_to(at(90));
+    assert!(health(&player)[0].contains("timed out"));
+    assert_eq!(health(&play("", 10)), ["HEALTH_OK"]);
 }

@@ -37,6 +37,7 @@ named! {
         ],
         Founding => &["mon_initial_members", "mon_force_quorum_join"],
         Sites => &["mon_stretch_recovery_min_wait", "mon_stretch_cluster_recovery_ratio"],
+        Clocks => &["mon_clock_drift_allowed", "mon_timecheck_interval", "mon_timecheck_skew_interval"],
         Idle => &[],
     }
 }

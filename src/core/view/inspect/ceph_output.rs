@@ -10,22 +10,33 @@ use super::fields::name;
 use crate::mon::message::Features;
 use crate::mon::monmap::{Addr, Member, MonMap, NameSet, Protocols};
 use crate::mon::release::feature::{FEATURES, RELEASES, Release};
-use crate::mon::{Edition, MonId, Monitor, RankSet, State};
+use crate::mon::{Edition, MonId, Monitor, Rank, RankSet, Span, State};
 use crate::player::Player;
 use crate::scenario::syntax::value::{Field, Number, Value};
+use crate::sim::world::Skew;
 use crate::view::wording::template::push_fixed;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
     MonStatus,
     QuorumStatus,
+    /// `ceph health detail`, with only the checks `MON_CLOCK_SKEW` and `MON_DOWN`.
+    HealthDetail,
 }
 
 impl Command {
+    pub const ALL: [Self; 3] = [Self::MonStatus, Self::QuorumStatus, Self::HealthDetail];
+
+    /// The words that precede [`Self::name`] on the command line, for a monitor such as `mon.a`.
+    pub fn prefix(self, mon: &str) -> String {
+        if self == Self::HealthDetail { String::from("ceph") } else { ["ceph daemon ", mon].concat() }
+    }
+
     pub const fn name(self) -> &'static str {
         match self {
             Self::MonStatus => "mon_status",
             Self::QuorumStatus => "quorum_status",
+            Self::HealthDetail => "health detail",
         }
     }
 }
@@ -55,6 +66,7 @@ pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printe
     let answer = Value::from(match command {
         Command::MonStatus => printer.mon_status(),
         Command::QuorumStatus => printer.quorum_status(),
+        Command::HealthDetail => return Some(printer.health_detail()),
     });
     let mut text = Vec::new();
     let format = PrettyFormatter::with_indent(b"    ");
@@ -72,6 +84,12 @@ const BITS: [(Release, [&str; 2]); 2] = [
     (Release::LUMINOUS, ["153140804152475648", "4611087853745930235"]),
     (Release::PACIFIC, ["2449958747317026820", "4540138314316775423"]),
 ];
+
+struct HealthCheck {
+    code: &'static str,
+    summary: String,
+    details: Vec<String>,
+}
 
 struct Printer<'a> {
     player: &'a Player,
@@ -190,6 +208,54 @@ impl<'a> Printer<'a> {
         }
         status.push(self.monmap(&m.monmap));
         status
+    }
+
+    fn health_detail(&self) -> Vec<Printed> {
+        let plain = |text: String| Printed { text, strong: false };
+        if !self.m.state.in_quorum() {
+            return vec![plain("[errno 110] RADOS timed out (error connecting to the cluster)".into())];
+        }
+        let checks: Vec<HealthCheck> = [self.clock_skew(), self.mons_down()].into_iter().flatten().collect();
+        let summaries: Vec<&str> = checks.iter().map(|check| check.summary.as_str()).collect();
+        let status =
+            if checks.is_empty() { "HEALTH_OK".into() } else { ["HEALTH_WARN ", &summaries.join("; ")].concat() };
+        let mut lines = vec![Printed { text: status, strong: true }];
+        for HealthCheck { code, summary, details } in checks {
+            let is_old = self.release < Release::OCTOPUS;
+            lines.push(plain(if is_old { format!("{code} {summary}") } else { format!("[WRN] {code}: {summary}") }));
+            lines.extend(details.iter().map(|detail| plain(["    ", detail].concat())));
+        }
+        lines
+    }
+
+    /// Ceph also prints the latency of each measurement, which is not simulated.
+    fn clock_skew(&self) -> Option<HealthCheck> {
+        let skews = self.player.world().clock_warning();
+        let seconds = |span: Span| Number::millionths(span.0);
+        let mon = |skew: &Skew| ["mon.", name(self.player, skew.mon)].concat();
+        let limit = seconds(self.m.options.mon_clock_drift_allowed);
+        let detail = |skew: &Skew| format!("{} clock skew {}s > max {limit}s", mon(skew), seconds(skew.amount));
+        (!skews.is_empty()).then(|| HealthCheck {
+            code: "MON_CLOCK_SKEW",
+            summary: ["clock skew detected on ", &skews.iter().map(mon).collect::<Vec<_>>().join(", ")].concat(),
+            details: skews.iter().map(detail).collect(),
+        })
+    }
+
+    fn mons_down(&self) -> Option<HealthCheck> {
+        let (mut quorum, mut details) = (Vec::new(), Vec::new());
+        for (rank, member) in (0..).zip(&self.m.monmap.members) {
+            let name = name(self.player, MonId(member.name.0));
+            if self.m.quorum.contains(Rank(rank)) {
+                quorum.push(name);
+                continue;
+            }
+            let is_old = self.release < Release::NAUTILUS;
+            let addr = if is_old { self.addr(member.addr, Protocols::V1) } else { self.peer(member.addr) };
+            details.push(format!("mon.{name} (rank {rank}) addr {addr} is down (out of quorum)"));
+        }
+        let summary = format!("{}/{} mons down, quorum {}", details.len(), self.m.monmap.len(), quorum.join(","));
+        (!details.is_empty()).then_some(HealthCheck { code: "MON_DOWN", summary, details })
     }
 
     fn quorum(&self) -> Field {

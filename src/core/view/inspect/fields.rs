@@ -3,7 +3,7 @@
 use crate::mon::elector::AnyElector;
 use crate::mon::monmap::MonMap;
 use crate::mon::paxos::Phase;
-use crate::mon::{MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
+use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::scenario::{By, Scripted};
 use crate::sim::Event;
@@ -289,9 +289,17 @@ impl FieldWriter<'_> {
         self.ranks("acked_lease", paxos.acked_lease);
         let lease = match paxos.lease_expire {
             Time::ZERO => self.phrase(Phrase::FieldNoLease),
-            end => Phrase::FieldUntil.with("at", thousandths(end.0)).text(self.names.lang),
+            end => {
+                let end = self.m.lease_end().unwrap_or(end);
+                Phrase::FieldUntil.with("at", thousandths(end.0)).text(self.names.lang)
+            }
         };
-        self.in_memory("lease_expire", lease);
+        let is_expired = self.m.lease_state(self.names.player.now()) == Some(LeaseState::Expired);
+        let note = if is_expired { self.phrase(Phrase::FieldLeaseExpired) } else { String::new() };
+        self.say(Home::Memory, "lease_expire", lease, note);
+        if self.m.clock != ClockOffset::ZERO {
+            self.in_memory("clock", self.names.lang.clock_offset(self.m.clock));
+        }
     }
 }
 

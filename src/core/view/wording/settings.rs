@@ -64,6 +64,7 @@ const fn group(group: Group) -> Phrase {
         Group::Sync => Phrase::SetGroupSync,
         Group::Founding => Phrase::SetGroupFounding,
         Group::Sites => Phrase::SetGroupSites,
+        Group::Clocks => Phrase::SetGroupClocks,
         Group::Idle => Phrase::SetGroupIdle,
     }
 }
@@ -128,10 +129,10 @@ fn option(name: &str) -> Phrase {
         "mon_stretch_cluster_recovery_ratio" => Phrase::SetDoesMonStretchClusterRecoveryRatio,
         "mon_election_default_strategy" => Phrase::SetDoesMonElectionDefaultStrategy,
         "mon_compact_on_bootstrap" => Phrase::SetDoesMonCompactOnBootstrap,
-        "mon_clock_drift_allowed" => Phrase::SetDoesMonClockDriftAllowed,
-        "mon_clock_drift_warn_backoff" => Phrase::SetDoesMonClockDriftWarnBackoff,
-        "mon_timecheck_interval" => Phrase::SetDoesMonTimecheckInterval,
-        "mon_timecheck_skew_interval" => Phrase::SetDoesMonTimecheckSkewInterval,
+        "mon_clock_drift_allowed" => Phrase::SetDoesAllowedSkew,
+        "mon_clock_drift_warn_backoff" => Phrase::SetDoesSkewLogBackoff,
+        "mon_timecheck_interval" => Phrase::SetDoesTimecheck,
+        "mon_timecheck_skew_interval" => Phrase::SetDoesTimecheckWithSkew,
         "paxos_propose_interval" => Phrase::SetDoesPaxosProposeInterval,
         "paxos_min_wait" => Phrase::SetDoesPaxosMinWait,
         _ => Phrase::SetNothing,
