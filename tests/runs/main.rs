@@ -5,6 +5,7 @@ mod clock_skew;
 mod long;
 mod program;
 mod properties;
+mod releases;
 mod settings;
 mod simulator;
 mod sites;

@@ -299,6 +299,12 @@ impl Scenario {
         Self { monitors: (0..n).map(MonSpec::nth).collect(), monmap_epoch: 1, ..Self::default() }
     }
 
+    /// `min_mon_release` or its default: the oldest release if every monitor names one, but at least the edition's.
+    pub(crate) fn effective_min_release(&self) -> Release {
+        let oldest = self.monitors.iter().map(|mon| mon.release).min().flatten();
+        self.min_release.unwrap_or(oldest.unwrap_or_default().max(self.edition.release()))
+    }
+
     pub fn cluster(&self) -> Cluster {
         let names = |mons: &[MonId]| mons.iter().map(|mon| Name(mon.0)).collect();
         Cluster {
@@ -310,7 +316,7 @@ impl Scenario {
                 disallowed: names(&self.disallowed),
                 tiebreaker: self.tiebreaker.map(|mon| Name(mon.0)),
                 marked_down: names(&self.marked_down),
-                min_release: self.min_release.unwrap_or(self.edition.release()),
+                min_release: self.effective_min_release(),
                 removed: RankSet::EMPTY,
             },
             edition: self.edition,

@@ -16,6 +16,7 @@ impl Scenario {
         said.extend(self.never_started(&timeline));
         said.extend(self.unheeded(&timeline));
         said.extend(self.without_sites());
+        said.extend(self.too_new());
         self.idle(&mut said);
         let hidden = self.notes.windows(2).filter(|two| two[0].at == two[1].at);
         said.extend(hidden.map(|two| Phrase::RemarkNotes.with("time", two[0].at.to_string())));
@@ -61,6 +62,14 @@ impl Scenario {
         let first = sites.next();
         let is_stretched = first.is_some_and(|first| sites.any(|site| site != first));
         (!is_stretched).then(|| Phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str()))
+    }
+
+    /// Monitors that cannot start because `min_mon_release` was left at its default.
+    fn too_new(&self) -> Option<Said> {
+        let oldest = self.min_release.is_none().then(|| self.effective_min_release())?;
+        let exits =
+            |id: MonId| self.monitors[id.index()].release.is_some_and(|own| !self.edition.can_use_map_of(own, oldest));
+        Some(Phrase::RemarkTooNew.with("mons", self.named(exits)?).with("release", oldest.name()))
     }
 
     /// Options that change nothing here, or not in this edition or cluster.

@@ -84,6 +84,9 @@ impl Release {
     /// The first that keeps the strategy of a stretch cluster.
     pub const SQUID: Self = Self(19);
 
+    /// The first whose connection tracker takes its rank from the monmap after a removal (since 20.2.4).
+    pub const TENTACLE: Self = Self(20);
+
     /// How many releases behind its own a monitor can still start from.
     const UPGRADES_ACROSS: u8 = 2;
 

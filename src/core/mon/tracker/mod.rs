@@ -257,6 +257,15 @@ impl ConnectionTracker {
         if held.rank == now { Ok(held.increase_version()) } else { Err(Branch::C3) }
     }
 
+    /// Like [`Self::notify_rank_removed`] since Ceph 20.2.4, which takes the rank from the monmap and asserts nothing.
+    pub(crate) fn adopt_rank_after_removal(&mut self, gone: Rank, now: Rank) -> bool {
+        let held = Arc::make_mut(&mut self.0);
+        held.own_report().remove_rank(gone);
+        held.peer_reports.remove_rank(gone);
+        held.set_rank(Some(now));
+        held.increase_version()
+    }
+
     // -- what is stored and sent (D5)
 
     /// What the receiver of this tracker decodes: its own report is the one under its rank, an empty one if there was

@@ -9,7 +9,7 @@ use crate::mon::elector::{ElectorEffect, Out, assert_that};
 use crate::mon::message::Ping;
 use crate::mon::release::feature::PINGING;
 use crate::mon::tracker::{ConnectionTracker, Merge, Real};
-use crate::mon::{Branch, MonMap, Options, Rank, RankSet, Span, Time};
+use crate::mon::{Branch, MonMap, Options, Rank, RankSet, Release, Span, Time};
 
 /// The shortest time between two looks at a peer: a tiny option would let nothing else happen.
 const INTERVAL_MIN: Span = Span::from_ms(10);
@@ -342,13 +342,21 @@ impl Owner {
     /// Ranks leave, the highest first. (C3)
     fn remove_ranks(&mut self, watch: &Watch, ranks: RankSet, now: Option<Rank>, out: &mut Out<'_>) {
         let Some(now) = now else { return };
+        let (asserts, before) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
         for gone in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
             // My own seat went and I have another one: the next bootstrap sees to that.
-            if self.logic.peer_tracker.rank == Some(gone) {
+            let own = if asserts { self.logic.peer_tracker.rank } else { before };
+            if own == Some(gone) {
                 continue;
             }
             out.path.take2(Branch::C3, gone, now);
-            match self.logic.peer_tracker.notify_rank_removed(gone, Some(now)) {
+            let tracker = &mut self.logic.peer_tracker;
+            let removed = if asserts {
+                tracker.notify_rank_removed(gone, Some(now))
+            } else {
+                Ok(tracker.adopt_rank_after_removal(gone, now))
+            };
+            match removed {
                 Ok(store) => {
                     if store {
                         self.store_scores(out);

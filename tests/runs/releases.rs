@@ -1,0 +1,52 @@
+//! Behavior that depends on a monitor's release.
+
+use monscope_core::mon::{Branch, MonId, State, Time};
+use monscope_core::player::Player;
+use monscope_core::scenario;
+use monscope_core::sim::EventKind;
+use monscope_core::text::Lang;
+
+fn play(lines: &str, seconds: u64) -> Player {
+    let mut player = Player::new(scenario::read(&format!("edition modern\n{lines}\n")).expect("a valid scenario"));
+    player.advance_to(Time::from_ms(seconds * 1_000));
+    player
+}
+
+#[test]
+fn min_mon_release_defaults_to_the_oldest_release_if_all_are_named() {
+    let player = play("monitors 3\nmon a release squid\nmon b release tentacle\nmon c release squid", 10);
+    assert_eq!(player.world().monitor(MonId(0)).quorum.len(), 3);
+    assert_eq!(player.world().monitor(MonId(0)).monmap.rules.min_release.name(), "squid");
+    assert!(player.scenario().remarks().is_empty());
+}
+
+#[test]
+fn a_monitor_that_is_too_new_for_the_default_gets_a_warning() {
+    let player = play("monitors 3\nmon a release squid", 10);
+    assert_eq!(player.world().monitor(MonId(0)).state, State::Down);
+    let remarks: Vec<String> = player.scenario().remarks().iter().map(|said| said.text(Lang::En)).collect();
+    assert!(matches!(&remarks[..], [only] if only.starts_with("mon.a will exit at startup")), "{remarks:?}");
+    assert!(play("monitors 3\nmon a release reef", 0).scenario().remarks().is_empty());
+}
+
+/// A monitor that missed one of two removals miscounts its rank, which fails an assertion before 20.2.4.
+#[test]
+fn tentacle_takes_its_rank_from_the_monmap() {
+    let aborts = |release: &str| {
+        let run = |seed| {
+            let lines = format!(
+                "min_mon_release {release}\nlatency 20ms..60ms\nmonitors 7\nseed {seed}\n\
+                 at 20s partition 0 1 2 3 4 | 5 6\nat 60s remove 0\nat 90s remove 1\nat 120s heal"
+            );
+            let player = play(&lines, 150);
+            assert_eq!(player.world().violations(), [], "{lines}");
+            let aborts = player.events().iter().filter(|event| event.kind == EventKind::Abort);
+            let count = aborts.inspect(|event| assert_eq!(event.branch(), Some(Branch::C3))).count();
+            assert!(count > 0 || player.world().monitor(MonId(2)).quorum.len() == 5, "{lines}");
+            count
+        };
+        (0..12).map(run).sum::<usize>()
+    };
+    assert!(aborts("squid") > 0);
+    assert_eq!(aborts("tentacle"), 0);
+}
