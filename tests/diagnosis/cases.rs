@@ -12,7 +12,7 @@ fn text(report: &Report) -> String {
 #[test]
 fn each_case_gets_its_cause_and_next_step() {
     let cases: [(&str, &[&str], &[&str]); 14] = [
-        ("clock_skew f", &["time-sync-status", "NTP", "kubectl -n rook-ceph"], &[]),
+        ("clock_skew f", &["time-sync-status", "NTP", "kubectl -n rook-ceph", "14-clock-skew"], &[]),
         ("disk_low dock1,dock2,dock3", &["df -h /var/snap/microceph", "not the OSDs"], &["systemctl"]),
         ("own_cluster fig", &["systemctl stop ceph-mon@fig", "--mkfs -i fig"], &["not running"]),
         (

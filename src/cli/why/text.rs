@@ -76,6 +76,9 @@ fn write_finding(out: &mut Report, finding: &Finding, lang: Lang) {
         text.into_iter().for_each(|text| row(out, lang.say(label), PLAIN, text));
     }
     write_steps(out, lang.say(Phrase::ReportNext), &finding.next);
+    if let Some(more) = &finding.learn_more {
+        row(out, lang.say(Phrase::ReportSeeAlso), PLAIN, &more.text(lang));
+    }
 }
 
 fn write_steps(out: &mut Report, label: &str, steps: &[NextStep]) {

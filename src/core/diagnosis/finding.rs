@@ -33,6 +33,8 @@ pub struct Finding {
     pub evidence: Vec<Quote>,
     /// Read-only steps come first.
     pub next: Vec<NextStep>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub learn_more: Option<LearnMore>,
     /// Whether it explains why its monitors are out of quorum.
     #[serde(skip)]
     pub(crate) is_explanation: bool,
@@ -55,6 +57,24 @@ impl Finding {
             Some(likely) => Phrase::ReportWithLikely.with("title", title).with("likely", likely).text(lang),
             None => title.text(lang),
         }
+    }
+}
+
+/// The story and the lesson that explain a finding's cause.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct LearnMore {
+    /// The id of a built-in scenario.
+    pub story: String,
+    /// The name of a folder of the built-in course. It starts with the lesson's number.
+    pub lesson: String,
+}
+
+impl LearnMore {
+    /// How to find both from the command line.
+    pub fn text(&self, lang: Lang) -> String {
+        let number = self.lesson.split('-').next().unwrap_or_default().trim_start_matches('0');
+        Phrase::ReportSeeStory.with("story", self.story.as_str()).with("number", number).text(lang)
     }
 }
 
@@ -135,6 +155,7 @@ impl Writer<'_> {
             when: self.occurrence(detection),
             evidence: self.quotes(&detection.evidence),
             next: self.steps(rule.steps, &detection.monitors, &detection.peers),
+            learn_more: rule.learn_more.map(|(story, lesson)| LearnMore { story: story.into(), lesson: lesson.into() }),
             is_explanation: rule.role == Role::Explanation,
         }
     }

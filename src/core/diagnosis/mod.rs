@@ -16,7 +16,7 @@ mod timeline;
 mod verdict;
 pub(crate) mod wording;
 
-pub use finding::{Finding, NextStep, Occurrence, Quote};
+pub use finding::{Finding, LearnMore, NextStep, Occurrence, Quote};
 pub use prediction::Prediction;
 pub use quorum::QuorumState;
 pub use report::{MonitorStatus, Options, Report, RestartPlan, causes, collection_steps, diagnose};

@@ -43,4 +43,8 @@ phrases! {
     SetDoesTimecheck = "How often the leader compares the clocks.",
     SetDoesTimecheckWithSkew = "First interval after clock skew is found.",
     SetDoesSkewLogBackoff = "Limits log messages about clock skew.",
+    ReportSeeAlso = "see also",
+    ReportSeeStory = "Run `monscope {story}` to watch a simulation. Lesson {number} of the course explains it.",
+    CaseWatchStory = "Watch the story",
+    CaseTakeLesson = "Take the lesson",
 }

@@ -1,6 +1,7 @@
 //! One finding or event: what happened, how that is known, and what to do.
 
-use monscope_core::diagnosis::{Confidence, Quote, Severity};
+use monscope_core::diagnosis::{Confidence, LearnMore, Quote, Severity};
+use monscope_core::lesson::LessonPath;
 use monscope_core::view::Known;
 use monscope_core::view::case::Entry;
 use monscope_core::view::wording::{Lang, Phrase};
@@ -8,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::parts::steps;
-use crate::page::browser::into_sight;
+use crate::page::browser::{into_sight, scripts};
 use crate::page::stage::svg::known_mark;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
@@ -54,8 +55,28 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
             }
             { quotes(&entry.evidence, lang) }
             { steps(&entry.next) }
+            { entry.learn_more.as_ref().and_then(|more| learn_more(more, lang)).unwrap_or_default() }
         </li>
     }
+}
+
+/// The links open in a new tab, so that the report stays open. `None` if a bundler has renamed the page's files.
+fn learn_more(more: &LearnMore, lang: Lang) -> Option<Html> {
+    const FILE: &str = "monscope.sheet.txt";
+    let address = scripts::address(FILE);
+    let (folder, tag) = (address.strip_suffix(FILE)?, lang.tag());
+    let lesson = LessonPath { course: "course/".to_owned(), name: more.lesson.clone(), language: tag.to_owned() };
+    let link = |name: &str, value: &str, words: Phrase| {
+        let href = format!("{folder}index.html#{name}={value}&lang={tag}");
+        html! { <a {href} target="_blank" rel="noopener">{ lang.say(words) }</a> }
+    };
+    Some(html! {
+        <p>
+            { link("scenario", &more.story, Phrase::CaseWatchStory) }
+            { " · " }
+            { link("src", &lesson.url(), Phrase::CaseTakeLesson) }
+        </p>
+    })
 }
 
 /// The summary previews the first line.

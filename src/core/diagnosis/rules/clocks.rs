@@ -16,19 +16,25 @@ const SIMILAR_FRACTION: f64 = 0.25;
 /// Warnings about single messages repeat within minutes while the skew lasts.
 const MAX_WARNING_AGE_US: i64 = 10 * 60 * 1_000_000;
 
+const STORY: &str = "clock-skew";
+const LESSON: &str = "14-clock-skew";
+
 pub(super) const CAUSES: &[&str] = &["leader_clock_skew", "clock_skew", "expired_leases"];
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new("leader_clock_skew", Phrase::LeaderSkew, Detect::Cluster(leader), &[CLOCK])
         .likely(Phrase::LeaderSkewLikely)
+        .learn_more(STORY, LESSON)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new("clock_skew", Phrase::Skew, Detect::Cluster(peons), &[CLOCK])
         .likely(Phrase::SkewLikely)
+        .learn_more(STORY, LESSON)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new("expired_leases", Phrase::ExpiredLeases, Detect::Cluster(expired_leases), &[CLOCK, LOAD])
         .likely(Phrase::ExpiredLeasesLikely)
+        .learn_more(STORY, LESSON)
         .severity(Warning)
         .role(super::Role::Remark),
 ];

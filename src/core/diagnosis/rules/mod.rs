@@ -88,6 +88,8 @@ pub(super) struct Rule {
     pub plural: Option<Phrase>,
     pub likely: Option<Phrase>,
     pub steps: &'static [Step],
+    /// The ids of the story and the lesson that explain the cause.
+    pub learn_more: Option<(&'static str, &'static str)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -118,11 +120,16 @@ impl Rule {
             plural: None,
             likely: None,
             steps,
+            learn_more: None,
         }
     }
 
     const fn likely(self, likely: Phrase) -> Self {
         Self { likely: Some(likely), ..self }
+    }
+
+    const fn learn_more(self, story: &'static str, lesson: &'static str) -> Self {
+        Self { learn_more: Some((story, lesson)), ..self }
     }
 
     const fn plural(self, plural: Phrase) -> Self {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::diagnosis::{
-    Confidence, Finding, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity, markdown,
+    Confidence, Finding, LearnMore, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity, markdown,
 };
 use crate::input::logs::{self, Line, Run};
 use crate::mon::Time;
@@ -50,6 +50,7 @@ pub struct Entry {
     at_us: Option<u64>,
     pub evidence: Vec<Quote>,
     pub next: Vec<NextStep>,
+    pub learn_more: Option<LearnMore>,
 }
 
 impl Entry {
@@ -127,6 +128,7 @@ impl CaseReport {
             at_us: context.time(moment(incident)),
             evidence: incident.lines.iter().take(MAX_QUOTES_PER_EVENT).map(|line| context.quote(*line)).collect(),
             next: worded.next.clone(),
+            learn_more: None,
         });
         self.events = events.collect();
         if incidents.len() > MAX_EVENTS {
@@ -158,6 +160,7 @@ impl Context<'_> {
             at_us: finding.when.as_ref().and_then(|when| self.time(when.span.from)),
             evidence: finding.evidence.clone(),
             next: finding.next.clone(),
+            learn_more: finding.learn_more.clone(),
         }
     }
 
