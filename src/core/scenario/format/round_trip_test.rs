@@ -380,6 +380,7 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                 expects: told.1,
                 asks: told.2,
                 lesson: LessonSpec::default(),
+                overlays: Default::default(),
                 loops: told.3,
                 origin: setting.3,
                 import_remarks: Vec::new(),
