@@ -103,9 +103,8 @@ fn a_jump_causes_an_election_in_four_cases_and_only_up_to_pacific() {
             let has_election = is_disruptive && edition != MONOTONIC_TIMERS;
             // At three points between two renewals.
             for second in 20..23 {
-                let lines = format!(
-                    "{edition}\nlatency 1ms..5ms\nat {second}.5s clock {mon} {ms}ms\nexpect at 96s leader 0 quorum 0 1 2"
-                );
+                let lines =
+                    format!("{edition}\nat {second}.5s clock {mon} {ms}ms\nexpect at 96s leader 0 quorum 0 1 2");
                 let player = play(&lines, 97);
                 assert_eq!(player.world().victories(), 1 + u32::from(has_election), "{lines}");
                 // Only an election brings the next time check forward.

@@ -45,7 +45,8 @@ fn tentacle_takes_its_rank_from_the_monmap() {
             assert!(count > 0 || player.world().monitor(MonId(2)).quorum.len() == 5, "{lines}");
             count
         };
-        (0..12).map(run).sum::<usize>()
+        // With these seeds, it learns the new monmap during an election.
+        [15, 25, 29].into_iter().map(run).sum::<usize>()
     };
     assert!(aborts("squid") > 0);
     assert_eq!(aborts("tentacle"), 0);

@@ -243,7 +243,12 @@ fn check_values(why: &Why, name: &str) {
         }
     }
     let stories: Vec<&str> = told.iter().map(|it| Lang::En.branch(*it).story).collect();
-    holds(&stories.join(" "), &why.story.text());
+    // A sentence about clocks may follow those of the branches.
+    let (template, story) = (stories.join(" "), why.story.text());
+    let has_clock_sentence = story.contains("clock") && fits(format!("{template} {{clocks}}").trim_start(), &story);
+    if !has_clock_sentence {
+        holds(&template, &story);
+    }
 }
 
 /// Is that this template with all its values? What stands in brackets may be missing as a whole.
