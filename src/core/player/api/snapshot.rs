@@ -186,7 +186,7 @@ pub struct EventView {
     pub quorum: Vec<u8>,
     /// For a time check: the monitors that `MON_CLOCK_SKEW` now names.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub skewed: Option<Vec<u8>>,
+    pub skewed: Option<Box<[u8]>>,
     pub branch: Option<&'static str>,
     pub path: Vec<&'static str>,
     pub cause: Option<u32>,
