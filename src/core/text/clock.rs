@@ -39,10 +39,6 @@ phrases! {
     RemarkTooNew = "{mons} will exit at startup: a monitor can be at most two releases newer than `min_mon_release`, \
         which is {release}. Set `min_mon_release` to a newer release.",
     SetGroupClocks = "Clocks",
-    SetDoesAllowedSkew = "Largest clock skew that raises no warning.",
-    SetDoesTimecheck = "How often the leader compares the clocks.",
-    SetDoesTimecheckWithSkew = "First interval after clock skew is found.",
-    SetDoesSkewLogBackoff = "Limits log messages about clock skew.",
     ReportSeeAlso = "see also",
     ReportSeeStory = "Run `monscope {story}` to watch a simulation. Lesson {number} of the course explains it.",
     CaseWatchStory = "Watch the story",

@@ -24,4 +24,13 @@ phrases! {
     ScoreOfLink = "{link}, connection score {score}",
     OverlayInName = ", {detail}",
     ClockOffsetLabel = "clock {=fault}{offset}{/}",
+
+    // For narrow labels.
+    ClockOffsetTerse = "{=fault}{offset}{/}",
+    LeaseValidTerse = "{=tone}valid{/}",
+    LeaseExpiredTerse = "{=fault}expired{/}",
+    LeaseTimedOutTerse = "{=fault}timed out{/}",
+    PaxosCommittedTerse = "{=strong}v{version}{/}",
+    PaxosAcceptedTerse = " {=tone}+v{version}{/}",
+    ScoreTotalTerse = "Σ {=strong}{score}{/}",
 }

@@ -45,6 +45,12 @@ pub fn address(file: &str) -> String {
     KIT.with_borrow(|kit| kit.as_ref().map(|kit| kit.address(file))).unwrap_or_default()
 }
 
+/// The URL of the folder with the page's own files. `None` if a bundler has renamed them.
+pub fn site_folder() -> Option<String> {
+    const FILE: &str = "monscope.sheet.txt";
+    address(FILE).strip_suffix(FILE).map(str::to_owned)
+}
+
 /// Who paints on a canvas: `Painter` of `painter.js`; with `at_hand`, on this thread.
 pub fn painter<T: JsCast>(canvas: &HtmlCanvasElement, at_hand: bool) -> Option<T> {
     KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, at_hand)?.unchecked_into()))

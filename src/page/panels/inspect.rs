@@ -308,9 +308,8 @@ fn ceph(
     chosen: &UseStateHandle<Option<Command>>,
     copied: &UseStateHandle<bool>,
 ) -> Html {
-    const COMMANDS: [Command; 2] = [Command::MonStatus, Command::QuorumStatus];
     let lang = page.lang;
-    let command = chosen.unwrap_or(COMMANDS[0]);
+    let command = chosen.unwrap_or(Command::ALL[0]);
     let Some(lines) = page.run.look(|player| print(player, mon, command)) else {
         return html! { <p class="say">{ Phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
     };
@@ -323,11 +322,11 @@ fn ceph(
         let (chosen, copied) = (chosen.setter(), copied.setter());
         Callback::from(move |place: usize| {
             copied.set(false);
-            chosen.set(COMMANDS.get(place).copied());
+            chosen.set(Command::ALL.get(place).copied());
         })
     };
-    let place = COMMANDS.iter().position(|known| *known == command);
-    let names = COMMANDS.map(|command| command.name().to_owned());
+    let place = Command::ALL.iter().position(|known| *known == command);
+    let names = Command::ALL.map(|command| command.name().to_owned());
     let line = |line: &Printed| {
         let (indent, text) = line.text.split_at(line.text.len() - line.text.trim_start().len());
         if line.strong {
@@ -340,7 +339,7 @@ fn ceph(
     html! {
         <>
             <div class="prompt">
-                <code>{ "$ ceph daemon " }{ &view.name }{ " " }</code>
+                <code>{ "$ " }{ command.prefix(&view.name) }{ " " }</code>
                 { select("", lang.say(Phrase::CephCommand), names, place.unwrap_or(0), choose) }
                 <button type="button" onclick={copy}>{ lang.say(words) }</button>
             </div>

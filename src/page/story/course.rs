@@ -7,7 +7,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Url, window};
 use yew::prelude::*;
 
-use crate::page::browser::{fetch_text, scripts};
+use crate::page::browser::fetch_text;
+use crate::page::browser::scripts::site_folder;
 use crate::page::state::PageHandle;
 use crate::page::widgets::use_loaded;
 
@@ -42,12 +43,6 @@ pub(super) fn lesson_title(path: &LessonPath, scenario: Option<&Scenario>, lang:
 
 pub(super) fn current(page: &PageHandle) -> Option<LessonPath> {
     LessonPath::parse(&page.run.src()?)
-}
-
-/// The URL of the page's own files. `None` if a bundler has renamed them, and left out the course.
-fn site_folder() -> Option<String> {
-    const FILE: &str = "monscope.sheet.txt";
-    scripts::address(FILE).strip_suffix(FILE).map(str::to_owned)
 }
 
 fn absolute(url: &str) -> Option<String> {

@@ -52,7 +52,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         });
     }
     let revision = page.run.revision();
-    let names = use_memo((revision.loads, revision.sources, page.selected), |_| names(&page));
+    let existing = page.run.scene().monitors.iter().filter(|mon| mon.exists()).count();
+    let names = use_memo((revision.loads, revision.sources, page.selected, existing), |_| names(&page));
     // While a question is open, moving in time could reveal its answer.
     let is_locked = page.run.question_open();
     html! {
@@ -85,7 +86,7 @@ fn names(page: &PageHandle) -> Html {
     let monitors = scene.monitors.iter().filter(|_| scene.monitors.len() <= MAX_LABELLED_LANES);
     let item = |mon: &MonScene| {
         let class = (page.selected == Some(mon.id)).then_some("sel");
-        html! { <li {class}>{ name(mon.id, &mon.name) }</li> }
+        html! { <li {class}>{ mon.exists().then(|| name(mon.id, &mon.name)) }</li> }
     };
     monitors.map(item).collect()
 }

@@ -62,9 +62,7 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
 
 /// The links open in a new tab, so that the report stays open. `None` if a bundler has renamed the page's files.
 fn learn_more(more: &LearnMore, lang: Lang) -> Option<Html> {
-    const FILE: &str = "monscope.sheet.txt";
-    let address = scripts::address(FILE);
-    let (folder, tag) = (address.strip_suffix(FILE)?, lang.tag());
+    let (folder, tag) = (scripts::site_folder()?, lang.tag());
     let lesson = LessonPath { course: "course/".to_owned(), name: more.lesson.clone(), language: tag.to_owned() };
     let link = |name: &str, value: &str, words: Phrase| {
         let href = format!("{folder}index.html#{name}={value}&lang={tag}");

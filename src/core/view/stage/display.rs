@@ -2,7 +2,7 @@
 //! every frame is [`Moving`].
 
 use super::in_motion::Moving;
-use super::label::{Around, Ballot, Detail, Label, label, state_word};
+use super::label::{Around, Ballot, Detail, Label, label, label_for_question, state_word};
 use super::layout::{Layout, OUTLINE, Place, Spot};
 use super::overlay_drawing::{footer, label_lines, link_score, score_text};
 use super::scene::{MonScene, Scene};
@@ -126,6 +126,16 @@ impl StagePicture {
             links: draw.links(),
             follows: follows.chain(draw.link_scores()).flatten().collect(),
             discs: draw.discs(),
+        }
+    }
+
+    /// Removes the details that would give away the answer to an open question.
+    pub fn conceal_for_question(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
+        let around = Around { scene, usual_epoch: usual_epoch(scene), lang };
+        for disc in &mut self.discs {
+            let Some(mon) = scene.mon(disc.id) else { continue };
+            disc.label = label_for_question(mon, layout.detail, around);
+            disc.words = label_shapes(&disc.label, disc.place, layout.detail);
         }
     }
 

@@ -1,6 +1,7 @@
 //! What is said beside a disc: as much of it as there is room for.
 
-use super::overlay_drawing::label_lines;
+use super::overlay::MonitorOverlay;
+use super::overlay_drawing::{is_roomy, label_lines};
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, Rank, Span};
 use crate::scenario::StateName;
@@ -126,7 +127,17 @@ impl Around<'_> {
 }
 
 pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
-    let mut label = base_label(mon, detail, around);
+    with_overlays(base_label(mon, detail, around), mon, detail, around)
+}
+
+/// Only the name, the state and the overlays: timers and votes would give away the answer to an open question.
+pub(super) fn label_for_question(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
+    let mut label = Label::default();
+    base_label(mon, detail, around).lines.into_iter().take(2).for_each(|line| label.add(line.name, line.line));
+    with_overlays(label, mon, detail, around)
+}
+
+fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
     if detail <= Detail::Name {
         label_lines(mon, detail, around).into_iter().for_each(|line| label.add(false, line));
     }
@@ -155,7 +166,8 @@ fn base_label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
         // There is no room for state and epoch side by side.
         let acked = Some(waits_for(mon, detail, around)).filter(|line| !line.is_empty() && is_voter(mon));
         label.add(false, acked.unwrap_or_else(|| state_alone(mon, detail, lang)));
-        if shows_epoch(mon) {
+        // An overlay takes the place of the epoch.
+        if shows_epoch(mon) && (is_roomy(around) || mon.overlay == MonitorOverlay::default()) {
             label.add(false, Phrase::TinyEpoch.with("epoch", u64::from(mon.epoch.unwrap_or_default())).line(lang));
         }
     } else {

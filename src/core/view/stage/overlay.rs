@@ -81,7 +81,7 @@ impl MonitorOverlay {
     #[must_use]
     pub fn widest(self) -> Self {
         Self {
-            paxos: self.paxos.map(|_| PaxosVersions { committed: 888, accepted: Some(888) }),
+            paxos: self.paxos.map(|_| PaxosVersions { committed: 88, accepted: Some(88) }),
             lease: self.lease.map(|_| LeaseStatus::TimedOut),
             score: self.score.map(|_| 88_888),
             clock_offset_ms: self.clock_offset_ms.map(|_| 88_800),

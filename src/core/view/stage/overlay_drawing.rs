@@ -18,10 +18,17 @@ const FONT_SIZE: f32 = 12.0;
 /// The padding at each side, and half the height.
 const FOOTER_PADDING: Point = (8.0, 11.0);
 
+/// Whether the ring leaves room for full overlay texts even on a phone.
+pub(super) fn is_roomy(around: Around<'_>) -> bool {
+    around.all() <= 3
+}
+
 /// The lines that the overlays add to a monitor's label.
 pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) -> Vec<Line> {
     let (overlay, lang) = (mon.overlay, around.lang);
     let is_up = mon.state != Some(StateName::Down);
+    let is_terse = detail >= Detail::Tiny && !is_roomy(around);
+    let either = |full: Phrase, terse: Phrase| if is_terse { terse } else { full };
     let mut lines = Vec::new();
     if let Some(offset) = overlay.clock_offset_ms.filter(|offset| *offset != 0) {
         let sign = if offset < 0 { "−" } else { "+" };
@@ -29,27 +36,38 @@ pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) ->
             millis @ ..1_000 => Phrase::Millis.with("n", millis).text(lang),
             millis => lang.span_whole(Span::from_ms(millis)),
         };
-        lines.push(Phrase::ClockOffsetLabel.with("offset", [sign, &size].concat()).line(lang));
+        lines.push(
+            either(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse)
+                .with("offset", [sign, &size].concat())
+                .line(lang),
+        );
     }
     if let Some(lease) = overlay.lease.filter(|_| is_up) {
         let said = match lease.at(around.scene.now) {
             LeaseStatus::Valid(Some(until)) if detail == Detail::Full => {
                 Phrase::LeaseValidFor.with("left", lang.span_left(until.since(around.scene.now)))
             }
-            LeaseStatus::Valid(_) => Phrase::LeaseValid.into(),
-            LeaseStatus::Expired => Phrase::LeaseExpired.into(),
-            LeaseStatus::TimedOut => Phrase::LeaseTimedOut.into(),
+            LeaseStatus::Valid(_) => either(Phrase::LeaseValid, Phrase::LeaseValidTerse).into(),
+            LeaseStatus::Expired => either(Phrase::LeaseExpired, Phrase::LeaseExpiredTerse).into(),
+            LeaseStatus::TimedOut => either(Phrase::LeaseTimedOut, Phrase::LeaseTimedOutTerse).into(),
             LeaseStatus::None => Phrase::LeaseNone.into(),
         };
         lines.push(said.toned_line(Tone::Peon, lang));
     }
     if let Some(paxos) = overlay.paxos {
-        lines.push(Phrase::PaxosCommitted.with("version", paxos.committed).line(lang));
-        let accepted = paxos.accepted.map(|version| Phrase::PaxosAccepted.with("version", version));
-        lines.extend(accepted.map(|said| said.toned_line(Tone::Electing, lang)));
+        let line = |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
+        let mut committed = line(either(Phrase::PaxosCommitted, Phrase::PaxosCommittedTerse), paxos.committed);
+        let accepted =
+            paxos.accepted.map(|version| line(either(Phrase::PaxosAccepted, Phrase::PaxosAcceptedTerse), version));
+        if is_terse {
+            committed.append(&accepted.unwrap_or_default());
+            lines.push(committed);
+        } else {
+            lines.extend([committed].into_iter().chain(accepted));
+        }
     }
     if let Some(score) = overlay.score.filter(|_| is_up) {
-        lines.push(Phrase::ScoreTotal.with("score", score_text(score)).line(lang));
+        lines.push(either(Phrase::ScoreTotal, Phrase::ScoreTotalTerse).with("score", score_text(score)).line(lang));
     }
     lines
 }

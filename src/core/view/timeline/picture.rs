@@ -266,7 +266,8 @@ impl Strip<'_> {
             out.push(Shape::filled_box(ground, [left, 0.0, GUTTER, room.height]));
         }
         let look = Type::new("ink-2", 12.0).anchor(Anchor::End);
-        let names = self.facts.names.iter().zip(0..);
+        let exists = |id| !self.facts.created_later.contains(&MonId(id)) || !self.facts.lane(MonId(id)).is_empty();
+        let names = self.facts.names.iter().zip(0..).filter(|(_, id)| exists(*id));
         for (name, id) in names.filter(|_| h.pitch >= NAMED_FROM) {
             let name = Phrase::Mon.with("mon", name).line(self.lang);
             out.push(Shape::text(name, (-8.0, h.lane(MonId(id)) + 4.0), look));

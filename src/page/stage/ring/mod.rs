@@ -273,7 +273,10 @@ impl Inner {
             &at_now
         };
         let provenance = self.run.source(|source| source.provenance());
-        let picture = StagePicture::with_provenance(scene, &provenance, &layout, state.lang);
+        let mut picture = StagePicture::with_provenance(scene, &provenance, &layout, state.lang);
+        if self.run.question_open() {
+            picture.conceal_for_question(scene, &layout, state.lang);
+        }
         let is_recorded = self.run.is_recorded();
         let size = (layout.width, layout.height);
         let mut under = self.under.borrow_mut();
