@@ -17,7 +17,7 @@ test("a monitor may be named, and one that isn't there is said", () =>
     }
     assert.equal(new Set(shown).size, 1);
     await page.open("?scenario=leader-dies&autoplay=0&mon=z");
-    await page.region.getByRole("alert").filter({ hasText: "`z` is not a monitor of this cluster" }).waitFor();
+    await page.region.getByRole("alert").filter({ hasText: "`z` is not a monitor in this cluster" }).waitFor();
     page.assertNoComplaints();
   }));
 

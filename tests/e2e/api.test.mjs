@@ -159,7 +159,7 @@ test("a freed cluster says so", async () => {
     window.start.free();
     return window.refusal(() => window.start.step());
   });
-  assert.match(gone.message, /^this cluster is gone/);
+  assert.match(gone.message, /^this cluster no longer exists/);
 });
 
 test("without init() it says what to do", () =>

@@ -66,7 +66,7 @@ test("quorum exit leaves a monitor outside, quorum enter brings it back", () =>
     await page.button("Quorum exit").click();
     await page.monitor("d").click();
     await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c e" }));
-    await page.expectVisible(page.verdictLines.filter({ hasText: "mon.d is outside it" }));
+    await page.expectVisible(page.verdictLines.filter({ hasText: "mon.d is out of quorum" }));
     await page.monitor("d").click();
     await page.expectVisible(page.verdictLines.filter({ hasText: "Quorum a b c d e" }));
     page.assertNoComplaints();

@@ -15,7 +15,7 @@ const SIZES = [
 test("on a telephone, the longest title of a next lesson has room", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open("?src=course/11-the-best-heard/lesson.en.txt&t=141000&autoplay=0");
-    await page.region.getByRole("button", { name: "Next: Changing the list" }).waitFor();
+    await page.region.getByRole("button", { name: "Next: Adding and removing monitors" }).waitFor();
     assert.equal(await page.overhang(), 0);
     page.assertNoComplaints();
   }));
@@ -24,11 +24,25 @@ test("an answer is told soon, however long its run takes", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?src=course/09-one-broken-cable/lesson.en.txt&t=50000");
     const { story, button } = lessonOf(page);
-    await button("elections without end").click();
+    await button("repeated elections").click();
     await story.getByRole("button", { name: "Skip ahead" }).waitFor();
     await page.page.clock.fastForward(25_000);
-    await story.getByText("Correct: elections without end.").waitFor();
+    await story.getByText("Correct: repeated elections.").waitFor();
     assert.equal(await page.now(), 125_000);
+    page.assertNoComplaints();
+  }));
+
+test("Show me starts at the question's replay time", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?src=course/03-the-leader-dies/lesson.en.txt&t=12000");
+    const { button } = lessonOf(page);
+    await button("in 0 to 2 s").click();
+    await button("Skip ahead").click();
+    await page.expectVisible(button("Show me"));
+    assert.equal(await page.now(), 19_300);
+    await button("Show me").click();
+    assert.equal(await page.now(), 17_500, "the lesson says `replay 17.5s`; its question is at 12 s");
+    await page.until(async () => (await page.now()) === 19_300, "the replay stops at the note");
     page.assertNoComplaints();
   }));
 
@@ -46,24 +60,24 @@ test("in front of a class, hands go up before the answer is revealed", () =>
   withPage({ viewport: { width: 1920, height: 1080 } }, async (page) => {
     await page.open(`${LESSON}&present=1`);
     const { story, button } = lessonOf(page);
-    await story.getByText("mon.a leads five monitors.").waitFor();
+    await story.getByText("mon.a leads a quorum of five.").waitFor();
     await page.page.keyboard.press("PageDown");
-    await story.getByText("Hands up for each answer!").waitFor();
+    await story.getByText("Ask for a show of hands for each answer.").waitFor();
     await button("Reveal").click();
     await story.getByText("Answer: in 7 to 10 s.").waitFor();
     await story.getByText("in 20 to 30 s: A lease").waitFor();
     await page.page.keyboard.press("PageDown");
     await button("Reveal").click();
     await story.getByText(/mon\.c, .*mon\.d, .*mon\.e:/).waitFor();
-    assert.equal(await story.getByText("is alive, and has a lower").count(), 1);
+    assert.equal(await story.getByText("is running and has a lower").count(), 1);
   }));
 
 test("the last slide of a presentation leads to the next lesson", () =>
   withPage({}, async (page) => {
     await page.open(`${LESSON}&present=1&t=81000&autoplay=0`);
-    await lessonOf(page).button("Next: The waiting room").waitFor();
+    await lessonOf(page).button("Next: The probing state").waitFor();
     await page.page.keyboard.press("PageDown");
-    await lessonOf(page).heading("When will it call an election?").waitFor();
+    await lessonOf(page).heading("When will mon.a call an election?").waitFor();
   }));
 
 test("what is to be tried is checked by its condition", () =>
@@ -126,12 +140,12 @@ test("guesses are kept across languages, and can be forgotten", () =>
     await button("All lessons").click();
     const list = page.region.getByRole("region", { name: "Lessons" });
     await list.getByText("1 of 1 correct on the first try").waitFor();
-    await page.button("Forget my progress").click();
+    await page.button("Reset my progress").click();
     await list.getByText("correct on the first try").waitFor({ state: "detached" });
-    const first = list.getByRole("link", { name: "Who leads?" });
+    const first = list.getByRole("link", { name: "Electing a leader" });
     assert.match(await first.getAttribute("href"), /#src=course\/01-who-leads\/lesson\.en\.txt&lang=en$/);
     await first.click();
-    await heading("What will the two do first?").waitFor();
+    await heading("What will mon.b and mon.c do first?").waitFor();
   }));
 
 for (const [name, prepare] of Object.entries({
@@ -146,7 +160,7 @@ for (const [name, prepare] of Object.entries({
       await button("in 7 to 10 s").click();
       await story.getByText("Correct: in 7 to 10 s.").waitFor();
       await button("All lessons").click();
-      await page.region.getByRole("link", { name: "Who leads?" }).waitFor();
+      await page.region.getByRole("link", { name: "Electing a leader" }).waitFor();
       page.assertNoComplaints();
     }));
 }
@@ -158,8 +172,8 @@ test("the list says why it cannot be loaded, and tries again", () =>
     await page.mode("Learn").click();
     await page.region.getByRole("alert").getByText("Could not load course/lessons.txt: 503").waitFor();
     await page.button("Try again").click();
-    await page.region.getByRole("link", { name: "Who leads?" }).click();
-    await lessonOf(page).heading("What will the two do first?").waitFor();
+    await page.region.getByRole("link", { name: "Electing a leader" }).click();
+    await lessonOf(page).heading("What will mon.b and mon.c do first?").waitFor();
   }));
 
 test("an element without the bar has room for all answers, and a way back from the list", async () => {
@@ -187,7 +201,7 @@ ask 5s "Which one?" "stop a" "stop c"*\nin zh "停哪一个？"\nlabel "stop a" 
 because "stop a" "It was the leader."\nin zh "它是 leader。"
 on "stop a" at 6s kill 0\non "stop c" at 6s kill 2\nnote 8s "Done."`;
     await page.open(`?lang=zh&speed=100&s=${encodeURIComponent(text)}`);
-    const story = page.page.getByRole("region", { name: "讲解" });
+    const story = page.page.getByRole("region", { name: "故事" });
     for (const shown of ["测验", "背景。", "停哪一个？"]) await story.getByText(shown).waitFor();
     await story.getByRole("button", { name: "停止 a" }).click();
     await story.getByText("它是 leader").waitFor();

@@ -73,7 +73,7 @@ test("a link can go into a public ticket: one press takes all names out", () =>
     const again = await page.page.context().newPage();
     await again.goto(await link.inputValue());
     const there = again.getByRole("region", { name: "Monitor cluster" });
-    await there.getByRole("heading", { name: /^No quorum: only 2 of 5 monitors were heard from/ }).waitFor();
+    await there.getByRole("heading", { name: /^No quorum: only 2 of 5 monitors responded/ }).waitFor();
     assert.equal(await there.getByText("acme").count(), 0);
     page.assertNoComplaints();
   }));
@@ -96,7 +96,7 @@ test("a log says who called elections and why, and a run like it stands on the s
 test("the view of a firewalled monitor does not lead to monmap surgery", () =>
   withPage({}, async (page) => {
     const diagnosis = await diagnose(page, await pasted("advice/firewalled.json"));
-    assert.doesNotMatch(await diagnosis.innerText(), /lost for good|isn't running/);
+    assert.doesNotMatch(await diagnosis.innerText(), /permanently lost|is not running/);
     assert.doesNotMatch(await diagnosis.textContent(), /inject-monmap/);
     await diagnosis.getByText("mon.c could not reach mon.a and mon.b, which may be down, hung or cut off").waitFor();
     await page.expectMonitor("a", "unknown");
@@ -129,8 +129,8 @@ test("several status files are diagnosed together, and an empty one counts", () 
     await page.open("?autoplay=0");
     await openLogs(page, await recorded("frozen", /\.txt\.gz$/));
     const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
-    await diagnosis.getByRole("heading", { name: "Quorum: 2 of 3 (mon.b leads, with mon.c)." }).waitFor();
-    await diagnosis.getByText("mon.a did not answer, and is possibly hung.").waitFor();
+    await diagnosis.getByRole("heading", { name: "Quorum: 2 of 3 (mon.b as leader, with mon.c)." }).waitFor();
+    await diagnosis.getByText("mon.a did not respond, and may be hung.").waitFor();
     page.assertNoComplaints();
   }));
 
@@ -139,7 +139,7 @@ test("status output and logs are diagnosed together", () =>
     await page.open("?autoplay=0");
     const logs = await openLogs(page, await recorded("wrong-key", /\.gz$/));
     await logs.getByText("mon.c is running but cannot authenticate with the other monitors.").waitFor();
-    await logs.getByText("Quorum: 2 of 3 (mon.a leads, with mon.b).").waitFor();
+    await logs.getByText("Quorum: 2 of 3 (mon.a as leader, with mon.b).").waitFor();
     page.assertNoComplaints();
   }));
 
@@ -147,8 +147,8 @@ test("a health check is shown, and a cluster with a full disk gets no restart pl
   withPage({}, async (page) => {
     const status = "health: HEALTH_ERR\nmon c is very low on available space\nmon: 3 daemons, quorum a,b,c (age 5m)";
     const diagnosis = await diagnose(page, status);
-    await diagnosis.getByText("The disk of mon.c is almost full.").waitFor();
-    assert.doesNotMatch(await diagnosis.textContent(), /To restart all/);
+    await diagnosis.getByText("mon.c is almost out of disk space.").waitFor();
+    assert.doesNotMatch(await diagnosis.textContent(), /to restart all/i);
     page.assertNoComplaints();
   }));
 
@@ -207,7 +207,7 @@ test("if the engine cannot be fetched, the text stays and a second try works", (
 test("the case and its anonymity survive a change of language", () =>
   withPage({}, async (page) => {
     await diagnose(page, monStat("0,1 a,b").replaceAll("c=", "acme="));
-    await page.button("Anonymise").click();
+    await page.button("Anonymize").click();
     await page.region.getByText("中文").click();
     const report = page.page.getByRole("region", { name: "诊断" });
     await report.getByRole("button", { name: "匿名化", pressed: true }).waitFor();

@@ -42,7 +42,7 @@ for (const colorScheme of ["light", "dark"]) {
   test(`the picture is a file of its own in the colours of the page (${colorScheme})`, () =>
     withPage({ colorScheme }, async (page) => {
       await page.open("?scenario=leader-dies&t=25482&autoplay=0");
-      const { name, bytes } = await save(page, "Picture (SVG)");
+      const { name, bytes } = await save(page, "Image (SVG)");
       assert.equal(name, "leader-dies-25.482s.svg");
       const text = bytes.toString();
       const svg = await parse(page, text);
@@ -63,7 +63,7 @@ test("a hostile title stays text, in the picture and in the file's name", () =>
   withPage({}, async (page) => {
     const title = `<script>alert(1)</script> &amp; ]]> <b onclick=x> ../x\u202egpj`;
     await page.open(address(`title ${title}\nmonitors 3\n`, "&t=1000"));
-    const { name, bytes } = await save(page, "Picture (SVG)");
+    const { name, bytes } = await save(page, "Image (SVG)");
     assert.match(name, /^script-alert-1-script-amp-b-onclick-x-x-gpj-1\.000s\.svg$/);
     const svg = await parse(page, bytes.toString());
     assert.equal(svg.wrong, "");
@@ -75,8 +75,8 @@ test("a hostile title stays text, in the picture and in the file's name", () =>
 test("the PNG is the same picture, twice as fine", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&t=19420&autoplay=0");
-    const svg = (await save(page, "Picture (SVG)")).bytes;
-    const png = await save(page, "Picture (PNG)");
+    const svg = (await save(page, "Image (SVG)")).bytes;
+    const png = await save(page, "Image (PNG)");
     assert.equal(png.name, "leader-dies-19.420s.png");
     const { size } = await parse(page, svg.toString());
     // Any other page may load what this one saved.
@@ -115,7 +115,7 @@ test("the PNG is the same picture, twice as fine", () =>
 test("a picture that moves is a file of its own, for light pages and dark ones", () =>
   withPage({}, async (page) => {
     await page.open("?scenario=leader-dies&autoplay=0");
-    const { name, bytes } = await save(page, "Moving picture of the run (SVG)");
+    const { name, bytes } = await save(page, "Animation of the run (SVG)");
     assert.equal(name, "leader-dies.svg");
     const text = bytes.toString();
     // The page's own policy would complain of its style.
@@ -127,7 +127,7 @@ test("a picture that moves is a file of its own, for light pages and dark ones",
       assert.ok(svg.texts.some((text) => text.includes(said)), said);
     }
     assert.ok(text.includes("rgb(251, 250, 247)") && text.includes("rgb(16, 20, 27)"), "both papers");
-    await page.region.getByText("Drawing …").waitFor({ state: "detached" });
+    await page.region.getByText("Rendering …").waitFor({ state: "detached" });
     page.assertNoComplaints();
   }));
 
@@ -138,7 +138,7 @@ for (const [run, search, count] of [
   test(`slides of ${run}`, () =>
     withPage({}, async (page) => {
       await page.open(search);
-      const { name, bytes } = await save(page, "One picture for each step (ZIP)");
+      const { name, bytes } = await save(page, "One image per step (ZIP)");
       assert.match(name, /^(leader-dies|mine)\.zip$/);
       const folder = await mkdtemp(path.join(tmpdir(), "monscope-"));
       try {

@@ -12,7 +12,7 @@ test("the gallery opens at once, and then gets its pictures", () =>
     const stories = (await page.gallery()).getByRole("link");
     const pictures = stories.locator("svg circle:first-of-type");
     const count = await stories.count();
-    assert.ok(count >= 30, `${count}`);
+    assert.ok(count >= 31, `${count}`);
     await page.until(async () => (await pictures.count()) === count, "each story has its picture");
     page.assertNoComplaints();
   }));
@@ -32,7 +32,7 @@ test("typing searches the stories and their notes, and Enter opens the first", (
     await stories.and(page.region.locator(":focus")).waitFor();
     await keyboard.press("ArrowUp");
     await keyboard.type(" nonsense");
-    await page.region.getByText("No story mentions this.").waitFor();
+    await page.region.getByText("No stories match your search.").waitFor();
     for (let i = 0; i < " nonsense".length; i += 1) await keyboard.press("Backspace");
     await keyboard.press("Enter");
     await story(page, /^A wrong MTU/).waitFor();
@@ -75,7 +75,7 @@ for (const viewport of [
       assert.ok(await inside(last));
       assert.ok(await inside(gallery.getByRole("searchbox")), "the search stays in view");
       await last.click();
-      await story(page, "A timer outlives its election").waitFor();
+      await story(page, "A leftover timer triggers an election").waitFor();
       page.assertNoComplaints();
     }));
 }

@@ -109,7 +109,8 @@ test("a tool tip says more than a key", () =>
     await at(page);
     await page.button("Stop when …").click();
     const tips = await page.region.locator("[title]").evaluateAll((all) => all.map((control) => control.title));
-    assert.ok(tips.includes("Kill (K): Click a monitor to kill it, or to restart one that is down."), tips.join("\n"));
+    const killTip = "Kill (K): Click a running monitor to kill it, or a stopped one to restart it.";
+    assert.ok(tips.includes(killTip), tips.join("\n"));
     assert.deepEqual(tips.filter((tip) => tip.length < 4), []);
     page.assertNoComplaints();
   }));
@@ -128,7 +129,7 @@ test("a link is cut one way, slowed and healed from its menu", () =>
     }
     await item("Cut c → b").click();
     await undo("cut c → b").waitFor();
-    await page.region.getByRole("button", { name: "Link b – c, cut towards b" }).waitFor();
+    await page.region.getByRole("button", { name: "Link b – c, cut toward b" }).waitFor();
     await open();
     await item("Heal").click();
     await undo("heal b–c").waitFor();

@@ -92,7 +92,7 @@ test("what is closed gives the focus back to who had it", () =>
     await monitor.press("Enter");
     await page.region.getByRole("menuitem").first().press("Escape");
     await back("mon.b");
-    const help = page.region.getByRole("dialog", { name: "Keys" });
+    const help = page.region.getByRole("dialog", { name: "Keyboard shortcuts" });
     await monitor.press("?");
     await help.press("Escape");
     await back("mon.b");
@@ -110,7 +110,7 @@ test("a dialog reopens right after Escape, before the browser's close event arri
     await page.region.evaluate((region) => {
       region.getRootNode().addEventListener("close", (event) => event.stopPropagation(), { capture: true });
     });
-    const help = page.region.getByRole("dialog", { name: "Keys" });
+    const help = page.region.getByRole("dialog", { name: "Keyboard shortcuts" });
     await page.monitor("b").press("?");
     await help.press("Escape");
     await help.waitFor({ state: "hidden" });
@@ -124,7 +124,7 @@ test("keys, panels and dialogs work when rendering is deferred", () =>
     for (const name of ["a", "b"]) await page.monitor(name).press("k");
     for (const name of ["a", "b"]) await page.expectMonitor(name, "down");
     for (const name of ["Inspect", "Log", "Why"]) await (await page.panel(name)).waitFor();
-    const help = page.region.getByRole("dialog", { name: "Keys" });
+    const help = page.region.getByRole("dialog", { name: "Keyboard shortcuts" });
     await page.monitor("c").press("?");
     await help.press("Escape");
     await help.waitFor({ state: "hidden" });
@@ -156,8 +156,8 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
     await page.region.press("+");
     await page.region.press("+");
     await page.region.press("Space");
-    await hear("An election begins, called by mon.");
-    await hear("mon.b leads in epoch 6. Quorum b c d e. mon.a is outside it.");
+    await hear("called an election in epoch");
+    await hear("mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.");
     const lines = await said();
     assert.ok(lines.length <= 8, lines.join("\n"));
     assert.equal(new Set(lines).size, lines.length);

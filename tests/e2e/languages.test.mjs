@@ -17,7 +17,7 @@ test("the address asks for Chinese, and all around the cluster is", () =>
     await region.getByRole("heading", { level: 1, name: "mon.b 是 epoch 6 的 leader" }).waitFor();
     for (const name of ["杀掉", "分享", "播放"]) await region.getByRole("button", { name }).first().waitFor();
     await region.getByRole("tab", { name: "为什么" }).click();
-    await region.getByRole("tabpanel").filter({ hasText: "因为在存活的 monitor 中它的" }).waitFor();
+    await region.getByRole("tabpanel").filter({ hasText: "因为在运行中的 monitor 里它的" }).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -45,13 +45,13 @@ test("what is wrong with a document is said in Chinese", () =>
   withPage({ locale: "zh-CN" }, async (page) => {
     await page.page.goto(`${page.origin}/docs/monscope/#autoplay=0&s=${encodeURIComponent("monitors 3\nat 5s kil 0")}`);
     const region = chinese(page);
-    await region.getByRole("alert").filter({ hasText: "你是不是想写 `kill`？" }).waitFor();
+    await region.getByRole("alert").filter({ hasText: "是否想写 `kill`？" }).waitFor();
     // What people paste is read by another wasm.
     await region.getByRole("link", { name: "故障排查" }).click();
     await region.getByRole("textbox", { name: "文档" }).fill("Dear list, what is wrong?");
     await region.getByRole("button", { name: "诊断", exact: true }).click();
     const alert = region.getByRole("alert").filter({ hasText: "无法读取输入。" });
-    await alert.filter({ hasText: /quorum_status|你是不是|不是/ }).waitFor();
+    await alert.filter({ hasText: /quorum_status|是否想写|不是/ }).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -138,17 +138,17 @@ test("a film that stands for a Chinese cluster moves, and says nothing in Englis
 const TEXTS = {
   en: {
     region: "Monitor cluster", leads: "mon.b leads in epoch 6", why: "Why", typo: "did you mean `kill`?",
-    branch: "Reads its election epoch from the disk.", reference: "in the reference", steps: "Every step",
-    export: "Share", animation: "Moving picture of the run (SVG)", title: "The leader dies", open: "Open a file",
-    diagnosis: "Diagnosis", guide: "Too few monitors are left", advice: "A quorum needs more than half of those in",
+    branch: "reads its election epoch from its store.", reference: "in the reference", steps: "Every step",
+    export: "Share", animation: "Animation of the run (SVG)", title: "The leader dies", open: "Open a file",
+    diagnosis: "Diagnosis", guide: "No quorum", advice: "A quorum needs more than half of the monitors listed in",
     summary: /5 elections in 65 s\./, recorded: /^mon\.c leads/, question: "Just show me",
     failure: "monscope could not start:", copy: "Copy",
   },
   zh: {
-    region: "monitor 集群", leads: "mon.b 是 epoch 6 的 leader", why: "为什么", typo: "你是不是想写 `kill`？",
+    region: "monitor 集群", leads: "mon.b 是 epoch 6 的 leader", why: "为什么", typo: "是否想写 `kill`？",
     branch: "从磁盘读出选举 epoch。", reference: "在参考中查看", steps: "所有步骤",
     export: "分享", animation: "运行过程的动画（SVG）", title: "leader 宕机", open: "打开文件",
-    diagnosis: "诊断", guide: "存活的 monitor 太少", advice: "先查清每个失联的 monitor",
+    diagnosis: "诊断", guide: "没有 quorum", advice: "先查清每个失联的 monitor",
     summary: /65 [^。]*选举。/, recorded: /^mon\.c 是/, question: "直接看结果",
     failure: "monscope 无法启动：", copy: "复制",
   },

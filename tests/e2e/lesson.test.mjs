@@ -29,20 +29,20 @@ for (const viewport of [
         const [box, frame] = [await control.boundingBox(), await page.region.boundingBox()];
         return [box.x - frame.x, box.y - frame.y];
       };
-      await story.getByText("Lesson 3 of 13").waitFor();
+      await story.getByText("Lesson 3 of 15").waitFor();
       const first = await corner(goOn);
       await goOn.click();
       await heading("When do the others notice?").waitFor();
       await assertHidden(page, 12_000);
       await button("in 0 to 2 s").click();
       await story.getByText("You chose: in 0 to 2 s. Correct answer: in 7 to 10 s.").waitFor();
-      await story.getByText("Their connections to it close").waitFor();
+      await story.getByText("Their connections to mon.a close").waitFor();
       assert.deepEqual(await corner(goOn), first);
       await button("Show me").click();
       await page.until(async () => (await page.now()) === 19_300, "its instant is played once more");
 
       await goOn.click();
-      await heading("Who will lead?").waitFor();
+      await heading("Which one will win?").waitFor();
       await assertHidden(page, 19_340);
       // The monitor itself is an answer.
       await page.monitor("b").click();
@@ -51,14 +51,14 @@ for (const viewport of [
 
       await goOn.click();
       await button("Just show me").click();
-      await story.getByText("Answer: an election, mon.a wins.").waitFor();
+      await story.getByText("Answer: an election, which mon.a wins.").waitFor();
       await goOn.click();
       await story.getByText("Key point").waitFor();
-      const next = button("Next: The waiting room");
+      const next = button("Next: The probing state");
       assert.deepEqual(await corner(next), first);
       assert.equal(await page.overhang(), 0);
       await next.click();
-      await story.getByText("Lesson 4 of 13").waitFor();
+      await story.getByText("Lesson 4 of 15").waitFor();
       page.assertNoComplaints();
     }));
 }
@@ -83,7 +83,7 @@ test("a lesson is taken by keyboard, and the focus follows its steps", () =>
     assert.ok(await button("Step 5 of 8").isDisabled(), "no dot leads past an open question");
     await button("All lessons").press("Enter");
     await expectFocus(page.region.getByRole("heading", { name: "Lessons" }));
-    await page.region.getByRole("link", { name: "Count the seats" }).press("Enter");
+    await page.region.getByRole("link", { name: "Quorum and the monmap" }).press("Enter");
     await expectFocus(goOn);
   }));
 
@@ -91,7 +91,7 @@ test("a task is solved only by actions that it allows", () =>
   withPage({}, async (page) => {
     await page.open(`${LESSON}&t=81000&autoplay=0`);
     const { story, button } = lessonOf(page);
-    await button(/^Let mon.b lead without killing/).click();
+    await button(/^Make mon.b the leader without killing/).click();
     await story.getByText("The run stops when the task is solved.").waitFor();
     await (await page.tool("Kill")).click();
     await page.monitor("a").click();

@@ -50,7 +50,7 @@ test("two elements keep their own logs", () =>
     }
     await left.getByRole("button", { name: "Show me" }).first().click();
     await left.getByRole("button", { name: "Event log" }).click();
-    await left.getByText("mon.b won epoch 14").first().waitFor();
+    await left.getByText("mon.b won the election in epoch 14").first().waitFor();
     await right.getByRole("button", { name: /^mon\.oak0,/ }).waitFor();
     assert.doesNotMatch(await left.getByRole("region", { name: "Monitor cluster" }).innerHTML(), /oak/);
     assert.equal(await page.page.evaluate(() => sessionStorage.getItem("monscope-case")), null);
@@ -102,9 +102,9 @@ test("a long log reports its progress, and can be stopped", () =>
     await view.getByText("Reading was stopped, so the report covers only part of the input.").waitFor();
     const lines = Number(/(\d+) lines/.exec(await view.getByText("Read: mon.a.log.").innerText())[1]);
     assert.ok(lines > 0 && lines < 90_000, `${lines} lines were read`);
-    await view.getByText("This evidence cannot be kept across a reload").waitFor();
+    await view.getByText("This evidence will be lost if you reload the page").waitFor();
     await page.page.reload();
-    await page.region.getByRole("alert").filter({ hasText: "too large to keep across the reload" }).waitFor();
+    await page.region.getByRole("alert").filter({ hasText: "too large to keep when the page was reloaded" }).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -114,6 +114,6 @@ test("a log without monitors is refused with the place of the right one", () =>
     const osd = "2026-11-23T03:24:05.374524+0000 7fa7457fa6c0  0 osd.3 1234 crush map has features 288514051259\n";
     const buffer = Buffer.from(osd.repeat(2_000));
     await openLogs(page, [{ name: "ceph-osd.3.log", mimeType: "text/plain", buffer }]);
-    await page.region.getByText("This log has no lines about monitors").waitFor();
+    await page.region.getByText("This log contains no monitor messages").waitFor();
     page.assertNoComplaints();
   }));

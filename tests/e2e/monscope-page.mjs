@@ -250,7 +250,7 @@ export class MonscopePage {
   /** What takes minutes of virtual time passes in a moment: highest speed, never slowed down. */
   async hurry() {
     await this.region.getByRole("slider", { name: "Speed" }).press("End");
-    await this.region.getByRole("checkbox", { name: "slow down while messages fly" }).uncheck();
+    await this.region.getByRole("checkbox", { name: "slow down for messages" }).uncheck();
   }
 
   

@@ -122,7 +122,7 @@ test("a task goes on after a reload", () =>
   withPage({}, async (page) => {
     await page.open(`${LESSON}&t=81000&autoplay=0`);
     const { story, button } = lessonOf(page);
-    await button(/^Let mon.b lead without killing/).click();
+    await button(/^Make mon.b the leader without killing/).click();
     await button("Back to the lesson").waitFor();
     await reload(page);
     await story.getByText("The run stops when the task is solved.").waitFor();

@@ -119,7 +119,7 @@ const LACKS = [
   },
   {
     name: "WebAssembly",
-    says: "monscope needs WebAssembly, which this browser doesn't have or has switched off.",
+    says: "monscope needs WebAssembly, which is unavailable or disabled in this browser.",
     take: (page) => page.page.addInitScript(() => delete window.WebAssembly),
   },
   {
@@ -145,7 +145,7 @@ for (const { name, says, take } of LACKS) {
       await alert.waitFor();
       assert.equal(await alert.textContent(), says);
       await page.page.getByText("title The leader dies").waitFor();
-      assert.equal(await page.page.getByText("A cluster of Ceph monitors").count(), 0, "nobody waits any more");
+      assert.equal(await page.page.getByText("Watch a cluster of Ceph monitors").count(), 0, "nobody waits any more");
       const { left } = await alert.boundingBox().then(({ x }) => ({ left: x }));
       assert.equal(left, 16, "it has its style");
     }));

@@ -79,7 +79,7 @@ test("when the wasm can't be had, the element says so and dispatches monscope-er
     await alert.waitFor();
     assert.match(await alert.textContent(), /^monscope could not start: ./);
     assert.equal((await page.page.evaluate(() => window.failure)).message, await alert.textContent());
-    assert.equal(await page.page.getByText("A cluster of Ceph monitors").count(), 0, "nothing shows through it");
+    assert.equal(await page.page.getByText("Watch a cluster of Ceph monitors").count(), 0, "nothing shows through it");
     const failure = page.page.locator("mon-scope .failure");
     assert.equal(await failure.evaluate((element) => getComputedStyle(element).padding), "16px", "it has its style");
   }));

@@ -18,7 +18,7 @@ for (const landscape of [false, true]) {
       await page.page.emulateMedia({ media: "print" });
       await page.page.evaluate(() => dispatchEvent(new Event("beforeprint")));
       const sheet = page.region.locator(".sheet");
-      for (const words of ["The leader dies", "mon.b has four of five", "7.3 s: until the lease timeout"]) {
+      for (const words of ["The leader dies", "mon.b has four of the five", "7.3 s: until the lease timeout"]) {
         await sheet.getByText(words).locator("visible=true").first().waitFor();
       }
       assert.equal(await page.region.getByRole("toolbar").count(), 0, "nothing that can be pressed");
@@ -39,7 +39,7 @@ test("clusters that nobody has scrolled to are on the paper, too", () =>
     await paper.emulateMedia({ media: "print" });
     await paper.evaluate(() => dispatchEvent(new Event("beforeprint")));
     await paper.getByRole("heading", { name: "A minority is cut off" }).waitFor();
-    await paper.getByRole("paragraph").filter({ hasText: "These two miss their leases" }).waitFor();
+    await paper.getByRole("paragraph").filter({ hasText: "The lease timeout has fired on mon.d and mon.e" }).waitFor();
     await paper.getByText("leader", { exact: true }).locator("visible=true").first().waitFor();
     await paper.getByRole("heading", { name: "My own" }).waitFor();
     await paper.getByText("monitors 3").waitFor();

@@ -84,7 +84,7 @@ test("it opens a scenario file, shares it without the token, and rereads it on r
 
 test("it opens a lesson", () =>
   withServer([inRepository("www/course/01-who-leads/lesson.en.txt")], async (page) => {
-    await page.region.getByText("What will the two do first?").first().waitFor();
+    await page.region.getByText("What will mon.b and mon.c do first?").first().waitFor();
     page.assertNoComplaints();
   }));
 
@@ -139,7 +139,7 @@ test("run and picture take a name, a file or standard input, and tell by their s
     [["rnu"], /named `rnu`/],
     [["run", "no such file", "--until", "1s"], /no file or built-in scenario/],
     [["run", "-", "--until", "soon"], /'soon'/],
-    [["picture", "-"], /there is no text here/],
+    [["picture", "-"], /the input is empty/],
     [["embed"], /Usage/],
   ];
   for (const [words, why] of refused) {

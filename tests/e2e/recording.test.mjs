@@ -26,14 +26,14 @@ test("the transport and the timeline step through a recording, and leave the sim
     const { timeline, clock, position, end } = await openRecording(page);
     const simulated = await page.now();
     assert.deepEqual(
-      await page.region.getByRole("list", { name: "How it is known" }).getByRole("listitem").allTextContents(),
+      await page.region.getByRole("list", { name: "Source of information" }).getByRole("listitem").allTextContents(),
       ["observed", "inferred", "unknown"],
     );
     await page.button("Back to the start").click();
     await page.expectVerdict("mon.a leads (inferred)");
     assert.match(await clock.textContent(), /^03:2\d:\d\d\.\d$/);
 
-    await page.button("To the next election event").click();
+    await page.button("Go to the next election event").click();
     await page.expectVerdict("Map updates blocked");
     await page.region.press("n");
     await page.expectVerdict("mon.a leads in epoch");
@@ -85,8 +85,8 @@ test("a recorded monitor filters the event log, and opens no menu", () =>
     const { report, clock } = await openRecording(page);
     await report.getByRole("button", { name: "Event log" }).click();
     const rows = page.region.getByRole("list", { name: "Events in the logs" }).getByRole("listitem");
-    const victory = rows.filter({ hasText: "mon.b won epoch 14" });
-    await victory.getByText("Cause: mon.b called an election: the monmap had changed.").waitFor();
+    const victory = rows.filter({ hasText: "mon.b won the election in epoch 14" });
+    await victory.getByText("Cause: mon.b called an election: the monmap changed.").waitFor();
     await victory.getByText("1 line").click();
     await victory.getByText("win_election epoch 14").waitFor();
     await victory.getByRole("button").click();
@@ -96,7 +96,7 @@ test("a recorded monitor filters the event log, and opens no menu", () =>
 
     const all = await rows.count();
     await page.monitor("d").click();
-    await page.region.getByText("Only events of mon.d").waitFor();
+    await page.region.getByText("Showing only events for mon.d").waitFor();
     assert.equal(await page.monitor("d").getAttribute("aria-pressed"), "true");
     assert.ok((await rows.count()) < all);
     await page.monitor("d").click({ button: "right" });

@@ -141,7 +141,7 @@ test("every control has its room while it says more", () =>
       await check(`${width}: with something to take back`);
       await page.open("?scenario=leader-dies&seed=21&t=19300&autoplay=0");
       await page.region.press("Space");
-      await page.expectVisible(page.region.getByText(/^slowed 1 : /));
+      await page.expectVisible(page.region.getByText(/^slowed \d+×/));
       await check(`${width}: while time is slowed down`);
     }
   }));

@@ -52,7 +52,7 @@ test("Escape stops on the way and says where, and the run goes on from there", (
     await page.open(`?t=864000000&autoplay=0${hash(CLUSTER)}`);
     await page.region.getByRole("progressbar").filter({ hasText: "Going to 240 h 0 min" }).waitFor();
     await page.page.keyboard.press("Escape");
-    await page.region.getByText(/^Stopped at .*, on the way to 240 h 0 min\.$/).waitFor();
+    await page.region.getByText(/^Stopped at .*, before reaching 240 h 0 min\.$/).waitFor();
     assert.equal(await page.region.getByRole("progressbar").count(), 0);
     const stopped = await page.now();
     await page.frames();
@@ -132,16 +132,17 @@ test("a folder, a file that is too long, and several at once are named", async (
         File.prototype.text = () => window.reportViolation("it was read");
       });
       await dropFiles(page, [long]);
-      await page.region.getByRole("alert").getByText("longer than 1 MB").waitFor();
+      await page.region.getByRole("alert").getByText("exceeds the size limit of 1 MB").waitFor();
       page.assertNoComplaints();
     });
     await withPage({}, async (page) => {
       await page.open("?autoplay=0");
       await dropFiles(page, [folder]);
-      await page.region.getByRole("alert").getByText("If it is a folder, drop the files in it.").waitFor();
+      const advice = "If it is a folder, drop the files that it contains instead.";
+      await page.region.getByRole("alert").getByText(advice).waitFor();
       await dropFiles(page, [folder, one, two]);
       await page.monitor("g").waitFor();
-      await page.region.getByText(/^Of \d files, only the first scenario was opened/).waitFor();
+      await page.region.getByText(/^You selected \d files, but only the first scenario was opened/).waitFor();
       page.assertNoComplaints();
     });
   } finally {
@@ -157,7 +158,7 @@ test("the trace of a long run is written while the page goes on, or given up", (
     await page.page.evaluate(slowDownJobs);
     const choose = async () => {
       await page.button("Share").click();
-      await page.region.getByRole("menuitem", { name: "Trace up to now" }).click();
+      await page.region.getByRole("menuitem", { name: "Trace so far" }).click();
       await page.region.getByRole("progressbar").filter({ hasText: "Writing the trace" }).waitFor();
     };
     await choose();

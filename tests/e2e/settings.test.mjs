@@ -111,19 +111,19 @@ test("what was done by hand is done again, and what no longer fits is named", ()
     await field(page, "Monitors").fill("4");
     await start(page).click();
     await expectFacts(page, "4 monitors · luminous · classic · seed 1");
-    await page.region.getByRole("status").filter({ hasText: "Removed from the script" }).waitFor();
+    await page.region.getByRole("status").filter({ hasText: "were removed from the script" }).waitFor();
     await page.region.getByText("kill mon.e").first().waitFor();
     await panel(page).getByRole("button", { name: "Back to the previous run" }).click();
     await expectFacts(page, "5 monitors · luminous · classic · seed 1");
-    await page.region.getByRole("button", { name: "Another run, with seed 2" }).first().click();
-    await page.region.getByText("Your actions are repeated, each at its time.").waitFor();
+    await page.region.getByRole("button", { name: "Run again with seed 2" }).first().click();
+    await page.region.getByText("Your actions will be repeated at their original times.").waitFor();
     page.assertNoComplaints();
   }));
 
 test("another run is one press away", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&t=25482&autoplay=0");
-    await page.region.getByRole("button", { name: "Another run, with seed 43" }).click();
+    await page.region.getByRole("button", { name: "Run again with seed 43" }).click();
     await expectFacts(page, "5 monitors · luminous · classic · seed 43");
     await page.region.getByText("Each circle is a Ceph monitor.").first().waitFor();
     page.assertNoComplaints();
@@ -140,7 +140,7 @@ test("on a telephone the settings cover the stage until the run begins", () =>
     await expectFacts(page, "3 monitors · luminous · classic · seed 42");
     await page.monitor("c").waitFor();
     await page.pressInBar(/^Settings of this run/);
-    await panel(page).getByRole("button", { name: "Another run, with seed 43" }).tap();
+    await panel(page).getByRole("button", { name: "Run again with seed 43" }).tap();
     await expectFacts(page, "3 monitors · luminous · classic · seed 43");
     page.assertNoComplaints();
   }));

@@ -54,7 +54,7 @@ test("a shared link shows the same picture, with all that was done", () =>
 
     // Cut off on its way, it shows what is left, and says so.
     const part = await elsewhere(page, link.slice(0, -40));
-    await part.region.getByRole("alert").getByText("damaged or incomplete").waitFor();
+    await part.region.getByRole("alert").getByText("corrupt or incomplete").waitFor();
     await part.monitor("e").waitFor();
     await Promise.all([other.close(), part.close()]);
   }));

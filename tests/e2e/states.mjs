@@ -1,6 +1,7 @@
 // Everything that can stand on the page, each entered as a person enters it. What must hold everywhere (axe.test.mjs,
 // touch.test.mjs) goes through this list: a new panel, menu or window is one more entry.
 import { STATES as LESSON_STATES } from "./states/lesson.mjs";
+import { STATES as OVERLAY_STATES } from "./states/overlays.mjs";
 import { STATES as TIMELINE_STATES } from "./states/timeline.mjs";
 import { STATES as TROUBLESHOOT_STATES } from "./states/troubleshoot.mjs";
 
@@ -54,6 +55,7 @@ export const STATES = [
     enter: (page) => page.region.getByRole("alert").getByText("expected a whole number").waitFor(),
   },
   ...LESSON_STATES,
+  ...OVERLAY_STATES,
   ...TIMELINE_STATES,
   ...TROUBLESHOOT_STATES,
   {
@@ -103,7 +105,7 @@ export const STATES = [
     enter: async (page) => {
       await page.pressInBar(/^Settings of this run/);
       const panel = page.region.getByRole("region", { name: "Settings of this run" });
-      for (const group of ["Pings and scores", "Founding and joining", "No effect here"]) {
+      for (const group of ["Pings and scores", "Creating and joining", "Not simulated"]) {
         await panel.getByText(group).click();
       }
       await panel.getByRole("textbox", { name: "Loss" }).fill("2");
@@ -164,7 +166,7 @@ export const STATES = [
     part: ".time",
     enter: async (page) => {
       for (const key of ["[", "b", "h", "]"]) await page.region.press(key);
-      await page.button("Return to the run you left").waitFor();
+      await page.button("Return to the previous run").waitFor();
     },
   },
 ];

@@ -151,7 +151,7 @@ test("a word explains itself, and shows what it means", () =>
     const { story } = storyOf(page);
     await storyOf(page).step(2).click();
     await story.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
-    await story.getByRole("tooltip").getByText("counted from 0").waitFor();
+    await story.getByRole("tooltip").getByText("starting from 0").waitFor();
   }));
 
 test("presenting leaves ring and note, in large", () =>

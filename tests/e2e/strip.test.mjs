@@ -47,7 +47,7 @@ test("marks and events of interest are jumped to, both ways", () =>
     assert.ok((await clock()) > 24, "mon.b wins");
     await keys.press("b");
     assert.ok((await clock()) < 24);
-    await page.button("To the next election event").click();
+    await page.button("Go to the next election event").click();
     assert.ok((await clock()) > 24);
     page.assertNoComplaints();
   }));
@@ -188,7 +188,7 @@ test("acting in the past leaves the old run, which is offered back", () =>
     await keys.press("k");
     await page.expectMonitor("c", "down");
     assert.equal(await strip.getAttribute("aria-valuemax"), String(Math.floor(then * 1000)), "the future is open");
-    await page.button("Return to the run you left").click();
+    await page.button("Return to the previous run").click();
     assert.equal(await clock(), 30);
     await page.expectMonitor("c", "peon");
     page.assertNoComplaints();
@@ -273,7 +273,7 @@ for (const colorScheme of ["light", "dark"]) {
       await page.page.touchscreen.tap(box.x + box.width / 2, box.y + 1);
       assert.ok((await clock()) < 25);
       assert.equal(await strip.getAttribute("aria-valuemax"), "25000");
-      for (const name of ["Step one event back", "Step one event", "Play", "To the next election event"]) {
+      for (const name of ["Step back one event", "Step forward one event", "Play", "Go to the next election event"]) {
         const button = await page.button(name).boundingBox();
         assert.ok(button.width >= 44 && button.height >= 44, name);
         assert.ok(button.x >= 0 && button.x + button.width <= 360 && button.y + button.height <= 740, name);
@@ -291,10 +291,10 @@ test("a story folds the time controls behind one button, which keeps the focus",
     assert.equal(await transport.getByRole("slider").count(), 0);
     await toggle.press("Enter");
     await transport.getByRole("slider", { name: "Speed" }).waitFor();
-    await page.button("Step one event").waitFor();
+    await page.button("Step forward one event").waitFor();
     assert.equal(await toggle.getAttribute("aria-expanded"), "true");
     await page.page.keyboard.press("Enter");
-    await page.button("Step one event").waitFor({ state: "detached" });
+    await page.button("Step forward one event").waitFor({ state: "detached" });
     page.assertNoComplaints();
   }));
 

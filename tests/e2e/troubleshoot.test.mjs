@@ -55,7 +55,7 @@ test("several logs are one case: findings with their lines, the stage and the ev
     await page.expectMonitor("b", "down.*inferred");
 
     await page.monitor("b").press("Enter");
-    await report.getByText("mon.b won epoch 14 with mon.d and mon.e.").waitFor();
+    await report.getByText("mon.b won the election in epoch 14 and formed a quorum with mon.d and mon.e.").waitFor();
     const events = report.getByRole("button", { name: /\d\d:\d\d:\d\d$/ });
     const own = await events.count();
     await report.getByRole("button", { name: "All monitors" }).click();
@@ -72,13 +72,14 @@ test("text that is pasted on a story is diagnosed, with commands for the deploym
     await page.open("?autoplay=0");
     await paste(`> Hi all,\n> ceph mon stat says:\n> ${monStat("0,1 a,b")}\n> Any idea?`);
     const report = reportOf(page);
-    await report.getByRole("heading", { name: /^No quorum: only 2 of 5 monitors were heard from/ }).waitFor();
-    await report.getByText("If they are down, start mon.c, mon.d or mon.e: any one of them is enough.").waitFor();
+    await report.getByRole("heading", { name: /^No quorum: only 2 of 5 monitors responded/ }).waitFor();
+    const advice = "If the missing monitors are down, start mon.c, mon.d or mon.e; any one of them is enough.";
+    await report.getByText(advice).waitFor();
     await report.getByText("systemctl status ceph-mon@c").waitFor();
     await report.getByRole("combobox", { name: "Commands for" }).selectOption("cephadm");
     await report.getByText("systemctl status ceph-FSID@mon.c").waitFor();
-    await report.getByText("Too few monitors are left", { exact: true }).click();
-    await report.getByText("A quorum needs more than half of those in").waitFor();
+    await report.getByText("No quorum", { exact: true }).click();
+    await report.getByText("A quorum needs more than half of the monitors listed in").waitFor();
     await paste("HEALTH_WARN mon a is low on available space");
     await report.getByText("Read: paste 1 and paste 2.").waitFor();
     page.assertNoComplaints();
@@ -110,7 +111,7 @@ test("evidence is added to the case, bad input changes nothing, and a reload kee
     await report.getByText("The evidence was added to this case.").waitFor();
 
     await submit(page, "hello");
-    await page.region.getByRole("alert").filter({ hasText: "neither a scenario nor Ceph's output" }).waitFor();
+    await page.region.getByRole("alert").filter({ hasText: "neither a scenario nor Ceph output" }).waitFor();
     assert.equal(await report.getByRole("textbox", { name: "Document" }).inputValue(), "hello");
     assert.equal(await report.getByRole("button", { name: /^Remove/ }).count(), 2);
 
@@ -138,7 +139,7 @@ test("Anonymise applies to the screen, the copy and the print", () =>
       return page.page.evaluate(() => navigator.clipboard.readText());
     };
     assert.match(await copy(), /^\*\*Quorum: 3 of 5 \(mon\.acme-a/);
-    await page.button("Anonymise").click();
+    await page.button("Anonymize").click();
     await report.getByRole("heading", { name: /^Quorum: 3 of 5 \(mon\.a\b/ }).waitFor();
     await page.monitor("e").waitFor();
     const secret = /acme|172\.30\.9\./;
@@ -158,12 +159,12 @@ test("Anonymise applies to the screen, the copy and the print", () =>
 test("a case that was closed can be reopened, as anonymous as it was", () =>
   withPage({}, async (page) => {
     const report = await openLogs(page);
-    await page.button("Anonymise").click();
+    await page.button("Anonymize").click();
     await page.button("New case").click();
     await report.waitFor({ state: "detached" });
     await page.button("Reopen the previous case").click();
     await report.getByRole("heading", { name: "Findings" }).waitFor();
-    assert.equal(await page.button("Anonymise").getAttribute("aria-pressed"), "true");
+    assert.equal(await page.button("Anonymize").getAttribute("aria-pressed"), "true");
     page.assertNoComplaints();
   }));
 

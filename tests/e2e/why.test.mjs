@@ -36,19 +36,20 @@ test("Why says who leads and why, what happened last, because of what, and every
     const why = panel(page, "Why");
     await why.getByRole("heading", { name: "mon.e got victory 6 from mon.b" }).waitFor();
     const answer = await why.locator(".answer").innerText();
-    assert.match(answer, /mon\.b leads because it has the lowest rank of those alive\./);
-    assert.match(await why.locator(".say").innerText(), /mon\.b has won epoch 6, and mon\.e follows\./);
+    assert.match(answer, /mon\.b is the leader because it has the lowest rank among the running monitors\./);
+    const outcome = await why.locator(".say").innerText();
+    assert.match(outcome, /mon\.b has won the election, and mon\.e becomes its peon in epoch 6\./);
     assert.equal(await why.getByText("Elector::handle_victory").count(), 0, "the tests come only when asked for");
     const said = await rows(page, "HANDLE-VICTORY");
     await why.getByText("Elector::handle_victory").waitFor();
     assert.equal(said.length, 8);
-    assert.match(said[0], /1\s+sender's rank 1 < mine 4\s+yes/);
-    assert.match(said[3], /message epoch 6 ≠ mine 5 \+ 1\s+no/);
-    assert.match(said[4], /it is the epoch after mine\s+yes\s+→ take epoch 6\s+HVIC-5/);
+    assert.match(said[0], /1\s+sender's rank 1 < my rank 4\s+yes/);
+    assert.match(said[3], /message epoch 6 ≠ my epoch 5 \+ 1\s+no/);
+    assert.match(said[4], /message epoch = my epoch \+ 1\s+yes\s+→ adopt epoch 6\s+HVIC-5/);
     await why.getByText("electing → peon").waitFor();
     await why.getByRole("button", { name: /the scenario killed mon\.a/ }).waitFor();
     await why.getByRole("button", { name: /^rank: A monitor's position/ }).focus();
-    await why.getByRole("tooltip").filter({ hasText: "counted from 0" }).waitFor();
+    await why.getByRole("tooltip").filter({ hasText: "starting from 0" }).waitFor();
     page.assertNoComplaints();
   }));
 
@@ -59,12 +60,15 @@ test("what somebody does is told with what will come of it", () =>
     await page.page.keyboard.press("k");
     const why = panel(page, "Why");
     await why.getByRole("heading", { name: "you killed mon.a" }).waitFor();
-    const said = /^The others will miss \d?mon\.a in 7\.4 s, and \d?mon\.b will lead 5\.1 s later\.$/;
+    const said = new RegExp(
+      String.raw`^The other monitors will detect the loss of \d?mon\.a in 7\.4 s, ` +
+        String.raw`and \d?mon\.b will become the leader 5\.1 s after that\.$`,
+    );
     assert.match((await why.locator(".answer").innerText()).replaceAll("\n", ""), said);
-    await why.getByRole("heading", { name: /What came of it\s*nothing yet/ }).waitFor();
+    await why.getByRole("heading", { name: /Effects\s*none yet/ }).waitFor();
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(25_000));
     await page.expectVerdict("mon.b leads");
-    assert.match(await why.locator(".answer").innerText(), /mon\.b leads because/);
+    assert.match(await why.locator(".answer").innerText(), /mon\.b is the leader because/);
     page.assertNoComplaints();
   }));
 
@@ -77,22 +81,22 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
     await tab(page, "Why").click();
     await panel(page, "Why").getByRole("heading", { name: "mon.c got propose 5 from mon.b" }).waitFor();
     const said = await rows(page, "HANDLE-PROPOSE");
-    assert.match(said.at(-2), /7a\s+acked nobody, or no lower one\s+yes/);
-    assert.match(said.at(-1), /7b\s+acked a lower one\s+–/);
-    await panel(page, "Why").getByRole("button", { name: /without a lease/ }).first().click();
-    await panel(page, "Why").getByRole("heading", { name: "mon.b: 10 s without a lease" }).waitFor();
+    assert.match(said.at(-2), /7a\s+I have not deferred to a rank below the sender's\s+yes/);
+    assert.match(said.at(-1), /7b\s+I have deferred to a lower rank\s+–/);
+    await panel(page, "Why").getByRole("button", { name: /no lease for/ }).first().click();
+    await panel(page, "Why").getByRole("heading", { name: "mon.b: no lease for 10 s" }).waitFor();
     assert.match(await clock(page).textContent(), /^19\.34/);
     const step = panel(page, "Why").getByRole("list", { name: "LEASE-TIMEOUT" }).getByRole("listitem");
-    assert.match(await step.innerText(), /no word from mon\.a: go back to probing\s+LEASE-TIMEOUT/);
+    assert.match(await step.innerText(), /no new lease from mon\.a: go back to probing\s+LEASE-TIMEOUT/);
     assert.ok((await step.boundingBox()).height < 36, "a decision of one step stands in one line");
     // What was known of the future is known still: the next event of this monitor is one step away.
-    await page.button("Next event of mon.b").click();
+    await page.button("Next event on mon.b").click();
     await panel(page, "Why").getByRole("heading", { name: "mon.b got probe reply from mon.c" }).waitFor();
-    await page.button("Previous event of mon.b").click();
+    await page.button("Previous event on mon.b").click();
     await page.button("Back to 19.5 s").click();
     await panel(page, "Why").getByRole("heading", { name: "mon.c got propose 5 from mon.b" }).waitFor();
     assert.match(await clock(page).textContent(), /^19\.46/);
-    await page.button("Follow what happens").click();
+    await page.button("Follow the latest event").click();
     page.assertNoComplaints();
   }));
 
@@ -101,10 +105,10 @@ test("an id leads to its entry in the reference, and back", () =>
     await page.open(LEADER_DIES);
     await panel(page, "Why").getByText("Every step").click();
     await panel(page, "Why").getByRole("button", { name: "HVIC-4 in the reference" }).click();
-    const reference = page.region.getByRole("dialog", { name: "Every branch, by procedure" });
+    const reference = page.region.getByRole("dialog", { name: "How the election works" });
     await reference.waitFor();
     const entry = reference.locator(".here");
-    assert.match(await entry.innerText(), /^HVIC-4\s+The epoch is not the one after its own/);
+    assert.match(await entry.innerText(), /^HVIC-4\s+The victory message is not for the next epoch/);
     assert.ok((await entry.boundingBox()).y < 860, "it stands in sight");
     const close = await reference.getByRole("button", { name: "Close" }).boundingBox();
     assert.ok(close.y > 0 && close.y < 100, "the way out stands in sight, too");
@@ -124,9 +128,9 @@ test("the log is filtered by kind, monitor and branch", () =>
     const log = panel(page, "Log");
     const count = async () => Number(/^(\d+)/.exec(await log.locator(".logtools .dim").innerText())[1]);
     const all = await count();
-    await log.getByRole("combobox", { name: "Kinds of lines" }).selectOption("actions");
+    await log.getByRole("combobox", { name: "Event types" }).selectOption("actions");
     assert.equal(await count(), 2);
-    await log.getByRole("combobox", { name: "Kinds of lines" }).selectOption("everything");
+    await log.getByRole("combobox", { name: "Event types" }).selectOption("everything");
     assert.ok((await count()) > all);
     await log.getByRole("combobox", { name: "Monitors" }).selectOption("mon.d");
     await log.getByRole("searchbox", { name: "branch" }).fill("propose-7");
@@ -181,7 +185,7 @@ test("Inspect shows what a monitor believes, and prints it as Ceph does", () =>
     await inspect.getByRole("combobox", { name: "Command" }).selectOption("quorum_status");
     assert.equal((await printed()).quorum_leader_name, "a");
     await inspect.getByRole("combobox", { name: "Monitor" }).selectOption("mon.a");
-    await inspect.getByText("mon.a is not running: there is no answer.").waitFor();
+    await inspect.getByText("mon.a is not running, so it cannot respond.").waitFor();
     page.assertNoComplaints();
   }));
 
@@ -213,7 +217,7 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
     const row = whatIf.getByRole("row", { name: /^mon\.a/ });
     await page.expectVisible(row.getByText("1 2 3"));
     assert.match(await row.innerText(), /mon\.a\s*leader\s+b\s+1 2 3\s+1\d\.\d s/);
-    const pair = whatIf.getByRole("button", { name: "Open the run without mon.b and mon.d: nobody leads, 2 left" });
+    const pair = whatIf.getByRole("button", { name: "Open the run without mon.b and mon.d: no leader, 2 left" });
     await page.expectVisible(pair);
     await tab(page, "Why").click();
     await page.monitor("d").click();
@@ -221,7 +225,7 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
     await page.expectVisible(whatIf.getByRole("row", { name: /^mon\.d/ }).and(page.region.locator(".here")));
 
     await page.hurry();
-    await row.getByRole("button", { name: /Open the run without mon\.a: mon\.b leads after/ }).click();
+    await row.getByRole("button", { name: /Open the run without mon\.a: mon\.b is the leader after/ }).click();
     await page.expectMonitor("a", "down");
     await page.expectVerdict("mon.b leads in epoch");
     await page.expectVisible(whatIf.getByText("There is no monitor to spare"));

@@ -99,7 +99,7 @@ const CASES = [
     enter: async (page) => {
       const report = await openLogs(page, await recorded("majority-killed", /^mon_status/));
       await report.getByText(/^Evidence \(/).first().click();
-      await report.getByText("Too few monitors are left").first().click();
+      await report.getByText("No quorum", { exact: true }).first().click();
     },
   },
   {
@@ -112,7 +112,7 @@ const CASES = [
     enter: async (page) => {
       const report = await openLogs(page);
       await report.getByRole("button", { name: "Event log" }).click();
-      await report.getByText("mon.b won epoch 14").first().waitFor();
+      await report.getByText("mon.b won the election in epoch 14").first().waitFor();
     },
   },
   {
