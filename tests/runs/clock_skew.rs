@@ -307,3 +307,12 @@ fn inspect_shows_the_clock_the_lease_and_the_warning() {
     assert!(health(&player)[0].contains("timed out"));
     assert_eq!(health(&play("", 10)), ["HEALTH_OK"]);
 }
+
+#[test]
+fn a_command_that_waited_for_the_election_is_held_whichever_clock_is_wrong() {
+    for clocks in ["at 0s clock 0 -8s", "at 0s clock 1 +8s\nat 0s clock 2 +8s"] {
+        play(&format!("{clocks}\nat 0s boot\nat 0s commit 1 mon 2\nexpect at 50s never last_committed 0 >= 2"), 51);
+    }
+    let same_offset = "at 0s clock 0 +8s\nat 0s clock 1 +8s\nat 0s clock 2 +8s\nat 0s boot\nat 0s commit 1 mon 2";
+    play(&format!("{same_offset}\nexpect at 1s last_committed 0 >= 2"), 2);
+}

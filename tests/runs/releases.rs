@@ -18,6 +18,8 @@ fn min_mon_release_defaults_to_the_oldest_release_if_all_are_named() {
     assert_eq!(player.world().monitor(MonId(0)).quorum.len(), 3);
     assert_eq!(player.world().monitor(MonId(0)).monmap.rules.min_release.name(), "squid");
     assert!(player.scenario().remarks().is_empty());
+    let joined = play("monitors 1\nmon a release squid\nat 5s boot b", 60);
+    assert_eq!(joined.world().monitor(MonId(0)).quorum.len(), 2, "a later monitor gets the cluster's release");
 }
 
 #[test]

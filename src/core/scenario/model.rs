@@ -299,9 +299,10 @@ impl Scenario {
         Self { monitors: (0..n).map(MonSpec::nth).collect(), monmap_epoch: 1, ..Self::default() }
     }
 
-    /// `min_mon_release` or its default: the oldest release if every monitor names one, but at least the edition's.
+    /// `min_mon_release` or its default: the oldest release if every initial member names one, but at least the
+    /// edition's.
     pub(crate) fn effective_min_release(&self) -> Release {
-        let oldest = self.monitors.iter().map(|mon| mon.release).min().flatten();
+        let oldest = self.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.release).min().flatten();
         self.min_release.unwrap_or(oldest.unwrap_or_default().max(self.edition.release()))
     }
 

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::{Position, on_click};
 use crate::page::stage::prose;
 use crate::page::state::PageHandle;
+use crate::page::widgets::with_code;
 
 /// Answers of up to this many bytes are arranged in a grid.
 const SHORT_ANSWER_BYTES: usize = 16;
@@ -83,7 +84,7 @@ fn question(page: &PageHandle, ask: usize) -> Html {
                     if let Some(rank) = rank {
                         <small aria-hidden="true">{ rank.0 }</small>
                     }
-                    <b>{ label.text.clone() }</b>
+                    <b>{ with_code(&label.text) }</b>
                 </button>
             </li>
         }
@@ -123,7 +124,7 @@ fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
             }
             { heading(page, ask) }
             if let Some(status) = status {
-                <p>{ status }</p>
+                <p>{ with_code(&status) }</p>
             }
             { verdicts }
             { other_answers }
@@ -148,7 +149,7 @@ fn verdicts(page: &PageHandle) -> (Html, Html) {
     let view = |(verdict, was_chosen): &(Verdict, bool)| {
         html! {
             <div class={classes!("outcome-box", verdict.right.then_some("right"))}>
-                <p><b>{ verdict.summary.clone() }</b></p>
+                <p><b>{ with_code(&verdict.summary) }</b></p>
                 { was_chosen.then(|| explanations(verdict)) }
             </div>
         }

@@ -82,6 +82,13 @@ impl World {
         }
     }
 
+    /// Lets a new peon compare its clock with the leader's before its first lease: see `is_blocked_by_skew`.
+    pub(super) fn note_leader_clock(&mut self, mon: MonId, winner: MonId) {
+        if self.monitor(mon).state == State::Electing {
+            self.monitors[mon.index()].paxos.lease_clock = self.clock_offset(winner);
+        }
+    }
+
     /// All checks so far would have been clean, so each leader is still on the schedule that its victory started.
     fn schedule_first_timechecks(&mut self) {
         for i in 0..self.monitors.len() {

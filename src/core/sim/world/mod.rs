@@ -20,7 +20,7 @@ use crate::mon::decision::Step;
 use crate::mon::effect::Outcome;
 use crate::mon::message::Body;
 use crate::mon::monmap::Site;
-use crate::mon::{Branch, Input, MonId, Monitor, Rank, Span, State, Time, Timer};
+use crate::mon::{Branch, Input, Kind, MonId, Monitor, Rank, Span, State, Time, Timer};
 use crate::sim::{Due, Event, EventId, EventKind, Property, Queue, Starts, Trace};
 use clocks::Timecheck;
 use lead::Outages;
@@ -220,6 +220,9 @@ impl World {
             missing: self.processes[flight.to.index()].exited_by.filter(|_| matches!(message.body, Body::Election(_))),
             ..self.draft_about(&message.body, EventKind::Deliver, flight.to, message.from)
         };
+        if message.body.kind() == Kind::Victory {
+            self.note_leader_clock(flight.to, message.from);
+        }
         let event = self.handle(flight.to, Input::Message(message), draft, trace);
         if self.outcome.path.choices().any(swallows) {
             self.note_loss(event, flight);

@@ -95,6 +95,8 @@ fn footer_center(layout: &Layout, row: u8) -> Point {
 
 fn clock_warning(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
     let skewed = scene.overlay.clock_warning.as_ref().filter(|skewed| !skewed.is_empty())?;
+    // Ceph reports health only while it has a quorum.
+    scene.leader?;
     let name = |id| Some(Phrase::Mon.with("mon", &scene.mon(id)?.name).text(lang));
     let names: Vec<String> = skewed.iter().copied().filter_map(name).collect();
     let full = Some(Phrase::LogSkewFound.with("mons", lang.list(&names)).line(lang)).filter(|line| fits(line, layout));

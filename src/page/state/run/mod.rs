@@ -252,7 +252,8 @@ impl RunHandle {
 
     pub fn toggle_overlay(&self, overlay: Overlay) {
         self.0.player.borrow_mut().toggle_overlay(overlay);
-        self.0.show();
+        // The scenario has changed, so the saved run must be updated.
+        self.0.acted();
     }
 
     // -- acting
