@@ -8,8 +8,8 @@ phrases! {
     DocOffsetLimit = "a clock offset of at most 1 hour in either direction",
     DocLeaseStateSuch = "`valid` or `expired`",
     DocLeaseState = "a lease state",
-    DidClockAhead = "{who} set the clock of {mons} to {count} ahead",
-    DidClockBehind = "{who} set the clock of {mons} to {count} behind",
+    DidClockAhead = "{who} set the clock of {mons} to be {count} ahead",
+    DidClockBehind = "{who} set the clock of {mons} to be {count} behind",
     DidClockCorrect = "{who} corrected the clock of {mons}",
     UndoClockAhead = "clock of {mons} {count} ahead",
     UndoClockBehind = "clock of {mons} {count} behind",
@@ -25,22 +25,23 @@ phrases! {
     WhySkewNone = "The leader compared each peon's clock with its own. No difference exceeds {limit}, so there is no \
         MON_CLOCK_SKEW warning.",
     WhyLeaseExpired = "This lease had already expired when it arrived, because the clock of {mon} is {span} ahead of \
-        the leader's. {mon} still acks it and stays in the quorum, but it cannot serve reads.",
+        the leader's. {mon} still acks the lease and stays in the quorum, but it cannot serve reads.",
     WhyLeaseShort = "The clock of {mon} is {span} ahead of the leader's, so this lease is valid for only {left}.",
-    WhyLeaseLong = "The clock of {mon} is {span} behind the leader's, so it treats this lease as valid for longer than \
-        the leader intended.",
+    WhyLeaseLong = "The clock of {mon} is {span} behind the leader's, so the peon treats this lease as valid for \
+        longer than the leader intended.",
     WhyCommandHeld = "{mon} has no valid lease, because its clock is ahead of the leader's. The command waits until \
         {mon} has a valid lease.",
-    WhyJumpForward = "This timer fired early because the clock of {mon} jumped forward. Up to Pacific, timers run on \
-        the wall clock.",
-    WhyJumpBack = "The clock of {mon} jumped back, which delayed its next lease renewal. Up to Pacific, timers run on \
-        the wall clock.",
-    FieldLeaseExpired = "expired by its own clock",
+    WhyJumpForward = "This timer fired early because the clock of {mon} jumped forward. In Pacific and earlier \
+        releases, timers use the wall clock.",
+    WhyJumpBack = "The clock of {mon} jumped back, which delayed its next lease renewal. In Pacific and earlier \
+        releases, timers use the wall clock.",
+    FieldLeaseExpired = "expired by this monitor's clock",
     RemarkTooNew = "{mons} will exit at startup: a monitor can be at most two releases newer than `min_mon_release`, \
         which is {release}. Set `min_mon_release` to a newer release.",
     SetGroupClocks = "Clocks",
     ReportSeeAlso = "see also",
-    ReportSeeStory = "Run `monscope {story}` to watch a simulation. Lesson {number} of the course explains it.",
+    ReportSeeStory = "Run `monscope {story}` to watch a simulation. Lesson {number} of the course explains this \
+        problem.",
     CaseWatchStory = "Watch the story",
     CaseTakeLesson = "Take the lesson",
 }

@@ -19,7 +19,7 @@ phrases! {
     PasteFile = "Open a file …",
     PasteDrop = "Drop status output, logs or a scenario",
     BackTo = "back to “{title}”",
-    NoticeBad = "The document could not be opened. The previous run is still shown.",
+    NoticeBad = "The document could not be opened. The previous simulation is still shown.",
     NoticeNot = "The action failed: {what}",
 
     // Export.

@@ -55,8 +55,8 @@ macro_rules! terms {
 
 terms! {
     ack "Ack" ["ack", "acks", "acked", "vote", "votes", "voted"] "cold-start":
-        "A vote. A monitor sends an ack to the candidate that it defers to. A candidate needs acks from a majority, \
-         including its own, to win.",
+        "A vote. A monitor sends an ack to the candidate that it defers to. To win, a candidate needs acks from a \
+         majority of the monitors, including itself.",
     bootstrap "Bootstrap" ["bootstrap", "bootstraps", "bootstrapping"] "cold-start":
         "The procedure by which a monitor starts over: it leaves the quorum and probes the other monitors. A monitor \
          bootstraps when it starts, when the monmap changes, and after a timeout such as the lease timeout.",
@@ -71,24 +71,24 @@ terms! {
          blocked. Without a quorum, new clients cannot connect and most ceph commands hang. A client's I/O stalls \
          once it needs a new map (for example, after an OSD failure) or a new cephx ticket.",
     skew "Clock skew" ["clock skew", "skew", "skewed"] "clock-skew":
-        "The difference between the clocks of two monitors. By default, Ceph raises MON_CLOCK_SKEW when it exceeds 50 \
-         ms. Steady skew does not cause elections, but a peon whose clock is far ahead of the leader's cannot serve \
-         reads, because its leases appear to have expired when they arrive.",
+        "The difference between the clocks of two monitors. By default, Ceph raises MON_CLOCK_SKEW when the skew \
+         exceeds 50 ms. Steady skew does not cause elections, but a peon whose clock is far ahead of the leader's \
+         cannot serve reads, because its leases appear to have expired when they arrive.",
     map "Cluster map" ["cluster map"] "no-majority":
-        "The state that the monitors maintain, including the monmap and the OSD map. Clients use it to locate their \
-         data. Updating any of these maps requires a quorum.",
+        "The state that the monitors maintain, including the monmap and the OSD map. Clients use the maps to locate \
+         their data. Updating any of these maps requires a quorum.",
     commit "Commit" ["commit", "commits", "committed"] "commit-lost-leader":
         "The step that makes a change final. The leader commits a change after every member of the quorum has \
          accepted it. A committed change survives any later election.",
     score "Connection score" ["connection score", "score", "scores"] "broken-link-connectivity":
-        "A number from 0 to 1 that shows how reliably one monitor has been able to reach another, measured with \
-         pings. The connectivity strategy prefers the candidate with the highest total score.",
+        "A number from 0 to 1, based on pings, that shows how reliably one monitor has been able to reach another. The \
+         connectivity strategy prefers the candidate with the highest total score.",
     defer "Defer" ["defer", "defers", "deferred"] "cold-start":
         "To support another monitor in an election. A monitor that defers stops being a candidate, sends an ack to \
          the other monitor, and waits for its victory message.",
     election "Election" ["election", "elections"] "cold-start":
-        "The process by which the monitors choose a leader and form a quorum. Map updates are blocked until it \
-         finishes.",
+        "The process by which the monitors choose a leader and form a quorum. Map updates are blocked until the \
+         election finishes.",
     storm "Election storm" ["election storm", "storm"] "broken-link":
         "A series of elections in which each new quorum is soon disrupted. A typical cause is a monitor that can \
          reach only some of the others.",
@@ -98,10 +98,10 @@ terms! {
          prefers the best connection score.",
     election_timeout "Election timeout" ["election timeout"] "leader-dies":
         "How long a candidate waits for votes: 5 s by default. A candidate wins immediately if every monitor in the \
-         monmap acks it. Otherwise it waits for the timeout and wins if it has a majority.",
+         monmap acks it. Otherwise, the candidate waits for the timeout and wins if it has a majority.",
     epoch "Epoch" ["epoch", "epochs"] "cold-start":
-        "A counter that numbers the elections. It is odd while an election is in progress and even once a leader has \
-         been elected. It never decreases but can skip values, and votes from older epochs do not count.",
+        "A counter that numbers the elections. It is an odd number during an election and an even number after a \
+         leader is elected. It never decreases but can skip values, and votes from older epochs do not count.",
     leader "Leader" ["leader", "leaders"] "leader-dies":
         "The monitor that won the election and coordinates the quorum. Every map update goes through the leader.",
     lease "Lease" ["lease", "leases"] "leader-dies":
@@ -115,11 +115,11 @@ terms! {
         "More than half of the monitors in the monmap, whether or not they are running. For example, a majority is 2 \
          of 3, 3 of 4, or 3 of 5.",
     monmap "Monmap" ["monmap", "monmaps"] "joining":
-        "The monitor map: the list of all monitors in the cluster, with their names, addresses and ranks. Each \
-         monitor has a copy. Changing it while the cluster is running requires a quorum.",
+        "The monitor map: the list of all monitors in the cluster, with their names, addresses and ranks. Each monitor \
+         has a copy. Changing the monmap while the cluster is running requires a quorum.",
     nak "Nak" ["nak", "naks"] "too-old":
-        "The message that rejects a candidate because it lacks a feature that the other monitors require. A monitor \
-         that receives a nak shuts down.",
+        "The message that rejects a candidate for lacking a feature that the other monitors require. A monitor that \
+         receives a nak shuts down.",
     partition "Network partition" ["network partition", "partition", "partitioned"] "minority-cut-off":
         "A network failure that splits the monitors into groups that cannot reach each other. Only a group that \
          contains a majority can form a quorum.",
@@ -136,8 +136,8 @@ terms! {
         "A message that asks the other monitors whether they are running and whether a quorum exists. A monitor sends \
          probes when it starts and whenever it loses contact with its leader.",
     propose "Propose" ["propose", "proposes"] "cold-start":
-        "In an election, the message that a monitor sends to ask the others for their votes. In Paxos, the leader \
-         proposes a change by asking the peons to accept it.",
+        "In an election, a monitor proposes itself by asking the others for their votes. In Paxos, the leader proposes \
+         a change by asking the peons to accept it.",
     quorum "Quorum" ["quorum", "quorums"] "no-majority":
         "The leader and its peons, which together must be a majority of the monitors in the monmap. Without a quorum, \
          map updates are blocked and new clients cannot connect.",
@@ -150,11 +150,11 @@ terms! {
          the leader, so either data center can form a quorum if the other fails.",
     sync "Sync" ["sync", "synchronizing"] "sync":
         "A monitor that is more than 10 versions behind (paxos_max_join_drift) must synchronize from another monitor \
-         before it can join an election. If the versions that it missed have been trimmed, it copies the entire \
+         before it can join an election. If the missing versions have been trimmed, the monitor copies the entire \
          store.",
     victory "Victory" ["victory", "victories"] "two-victories":
-        "The message that a candidate sends to announce that it has won the election. The monitors that receive it \
-         become its peons.",
+        "The message that a candidate sends to announce that it has won the election. The monitors that receive the \
+         message become the winner's peons.",
 }
 
 #[cfg(test)]

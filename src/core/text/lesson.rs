@@ -19,7 +19,7 @@ phrases! {
     QuestionHands = "Ask for a show of hands for each answer.",
     QuestionReveal = "Reveal",
     QuestionHidden = "Hidden until you answer",
-    QuestionAnswered = "You answered: {answer}. Now watch the run.",
+    QuestionAnswered = "You answered: {answer}. Now watch what happens.",
     QuestionWatch = "Watch the run.",
     AnswerRange = "in {from} to {to} s",
     AnswerRangeShort = "{from}–{to} s",
@@ -33,7 +33,7 @@ phrases! {
     // Tasks.
     TaskList = "Try it yourself",
     TaskStart = "Start",
-    TaskHelp = "Use the tools, or click a monitor or a link. The run stops when the task is solved.",
+    TaskHelp = "Use the tools, or click a monitor or a link. The simulation stops when the task is solved.",
     TaskHint = "Hint",
     TaskSolved = "Solved.",
     TaskRetry = "Try again",
@@ -43,7 +43,7 @@ phrases! {
     TaskRequired = "Not solved: this task requires `{action}`.",
     TaskBadGoal = "The goal of this task is not a valid condition: {error}",
     // The list of lessons.
-    CourseIntro = "Predict what the monitors will do, then watch the run to check your answer.",
+    CourseIntro = "Predict what the monitors will do, then watch the simulation to check your answer.",
     CourseLoading = "Loading…",
     CourseFailed = "Could not load {error}",
     CourseScore = "{right} of {all} correct on the first try",

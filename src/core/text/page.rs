@@ -57,7 +57,7 @@ phrases! {
     PresentExit = "Exit presenter mode",
     ShareLinkItem = "Link",
     ShareCluster = "This link contains your monitors' names and addresses and the quorum, but not the evidence, so the \
-        report that it opens may be less specific. To share the full report, use Copy as Markdown.",
+        linked report may be less specific. To share the full report, use Copy as Markdown.",
     ShareNoLink = "Links cannot contain logs. Use Copy as Markdown.",
     NavExample = "Example: {symptom}",
 
@@ -70,7 +70,7 @@ phrases! {
     StoryByItself = "autoplay",
     StoryShort = "In short:",
     StoryNext = "Try next",
-    StoryLeft = "You have left the story and now control the run.",
+    StoryLeft = "You now control the simulation, so the story is on hold.",
     StoryReturn = "Return to the story",
     TermShow = "Show me",
 
@@ -125,13 +125,14 @@ phrases! {
     UndoDelay = "delay {mons} by {count}",
     UndoDuplicate = "duplicate {mons}",
     UndoDeliver = "deliver {mons}",
-    HintSelect = "Click a monitor, link or message to see its actions. Drag around monitors to select several.",
+    HintSelect = "Click a monitor, link or message to see its actions. To select several monitors, drag to enclose \
+        them.",
     HintKill = "Click a running monitor to kill it, or a stopped one to restart it.",
     HintRestart = "Click a monitor to restart it.",
     HintPause = "Click a monitor to pause or resume it.",
     HintCut = "Click a link to cut or heal it. To cut one direction only, click the sender, then the receiver.",
-    HintCutSecond = "Now click the receiver. {mons} will not be able to reach it.",
-    HintPartition = "Drag around the monitors on one side, or click each one. Then choose “Cut off”.",
+    HintCutSecond = "Now click the receiver. {mons} will be unable to reach that monitor.",
+    HintPartition = "Drag to enclose the monitors on one side, or click each one. Then choose “Cut off”.",
     HintPartitionSome = "One side: {mons}.",
     HintPartitionDo = "Cut off",
     HintExit = "Click a monitor to make it leave or rejoin the quorum.",
@@ -165,8 +166,8 @@ phrases! {
     MenuDelay = "Delay by",
     RefusedDown = "mon.{mon} is not running.",
     RefusedPaused = "mon.{mon} is paused and can't respond.",
-    RefusedNoneRuns = "None of them is running.",
-    RefusedEverybody = "At least one monitor must be on the other side.",
+    RefusedNoneRuns = "None of these monitors is running.",
+    RefusedEverybody = "At least one monitor must stay on the other side of the partition.",
     RefusedNoRules = "Luminous does not support disallowed leaders.",
     RefusedClassic = "The classic strategy does not support disallowed leaders.",
     RefusedNoSeat = "This monitor is not in the monmap.",
@@ -209,7 +210,7 @@ phrases! {
     TimeSpeedLabel = "speed ×",
     TimeSlowDown = "slow down",
     TimeWhileFlying = " for messages",
-    TimeEnd = "Nothing more will happen in this run.",
+    TimeEnd = "Nothing more will happen in this simulation.",
     TimeLeft = "Return to the previous run",
     TimeSection = "looping {from} to {to} s",
     TimeSectionEnd = "End the loop",
@@ -234,7 +235,7 @@ phrases! {
     LogAllMonitors = "all monitors",
     LogBranch = "branch",
     LogSome = "{n} of {all}",
-    LogEssential = "no leases, pings or probes",
+    LogEssential = "hide leases, pings, probes",
     LogAll = "everything",
     LogElections = "elections",
     LogProbes = "probes",
@@ -255,8 +256,8 @@ phrases! {
     // Sharing.
     ShareTitle = "Share",
     ShareLink = "Link to this moment",
-    ShareWhat = "This link opens the run at {time} s, including all of your actions. Anyone who opens it sees the \
-        same state.",
+    ShareWhat = "This link opens the simulation at {time} s, including all of your actions. Anyone who opens it sees \
+        the same state.",
     ShareCopy = "Copy",
     ShareNameless = "Replace all names, addresses and sites",
     ShareOpen = "Open this moment in a new window",
@@ -281,17 +282,17 @@ phrases! {
     TourQuorum = "The monitors must agree on every map update: mon.a proposes a change (diamonds), and the others \
         accept it. This requires a quorum: more than half of all monitors.",
     TourLeader = "One member of the quorum is the leader: mon.a, marked with a crown. Every 3 seconds it renews the \
-        others' leases, which also tells them that it is still running.",
-    TourDeath = "What if the leader dies? Kill it and watch: the others notice 10 seconds after receiving their last \
-        lease.",
-    TourVotes = "Now they hold an election. Each monitor proposes itself (triangles) and acks a candidate with a \
-        lower rank (check marks). The boxes next to mon.b show its votes.",
+        others' leases, which also shows that the leader is still running.",
+    TourDeath = "What if the leader dies? Kill it and watch: the others detect the failure 10 seconds after their last \
+        lease arrives.",
+    TourVotes = "Now they hold an election. Each monitor proposes itself (triangles) and votes for (acks) a candidate \
+        with a lower rank (check marks). The boxes next to mon.b show its votes.",
     TourVictory = "mon.b has a majority. It declares victory (stars), the others become its peons, and map updates \
         resume.",
     TourWhy = "Why mon.b? This panel shows each decision that mon.b made and traces the chain of events back to \
         mon.a's crash.",
-    TourTime = "The timeline shows the whole run, with a row for each monitor and a line for each message. Shading \
-        shows when map updates were blocked. Drag along the timeline to go back to any moment.",
+    TourTime = "The timeline shows the whole simulation, with a row for each monitor and a line for each message. \
+        Shading shows when map updates were blocked. Drag along the timeline to go back to any moment.",
     TourYou = "Now it's your turn. Click a monitor to restart or kill it, or click a link to cut it. Then see which \
         monitor becomes the leader.",
     TourPlace = "{n} of {all}",
@@ -316,8 +317,8 @@ phrases! {
     HelpMarks = "next mark on the timeline (with Shift: the previous one)",
     HelpLoop = "start / end a loop here",
     HelpStrip = "When the timeline has focus, use ← → to step, + − to zoom, 0 to show the whole run, Shift ← → to \
-        scroll and Enter to select. With the mouse, drag to move through time, Shift-drag to scroll, Alt-drag to set a \
-        loop, and use the wheel to zoom.",
+        scroll, and Enter to select. With the mouse, drag to move through time, Shift-drag to scroll, Alt-drag to set \
+        a loop, and use the wheel to zoom.",
     HelpRestart = "back to the start",
     HelpSpeed = "slower / faster",
     HelpTools = "tools: kill or restart, pause or resume, cut link, partition, quorum exit or enter, heal all",
@@ -329,14 +330,14 @@ phrases! {
     HelpEscape = "deselect the tool, or close a menu or dialog",
     HelpFocused = "When a monitor has focus, K, R, P and E act on it directly.",
     HelpLeader = "The leader is solid and has a crown. Wide arrows connect it to its peons.",
-    HelpElecting = "A monitor in an election is hollow. The boxes show its votes, and the mark shows how many it needs \
-        for a majority. A dashed arrow points to the candidate that it voted for.",
+    HelpElecting = "A monitor in an election is hollow. The boxes show its votes, and the mark shows how many votes it \
+        needs for a majority. A dashed arrow points to the candidate that it voted for.",
     HelpProbing = "A probing monitor is dotted. A monitor that is down is dashed and gray.",
     HelpArc = "The arc around a monitor shows the progress of its timer.",
     HelpLanes = "On the timeline, each monitor has a row: solid for leader, thin for peon, hollow for electing and \
         dotted for probing. Shading shows when map updates are blocked.",
-    HelpShapes = "Hollow shapes are requests, and filled shapes are replies. Each is labeled with its epoch. Messages \
-        travel on the right-hand side of a link.",
+    HelpShapes = "Hollow shapes are requests, and filled shapes are replies. Each message is labeled with its epoch. \
+        Messages travel on the right-hand side of a link.",
 
     // The settings of a run.
     SetTitle = "Settings of this run",
@@ -369,7 +370,7 @@ phrases! {
     SetLeftRules = "The luminous edition does not support disallowed leaders or per-monitor releases, so those \
         settings were removed.",
     SetLeftTiebreaker = "Without a tiebreaker, this is no longer a stretch cluster.",
-    SetLeftStory = "The notes describe the original run, so they are hidden here.",
+    SetLeftStory = "The story's notes are hidden because they describe the original run.",
 
     // A long run.
     LogEarlier = "To see earlier events, move back on the timeline",

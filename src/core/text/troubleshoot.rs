@@ -10,9 +10,9 @@ phrases! {
     CaseStartIntro = "Find your symptom and run the command shown. Replace NAME with the monitor's name.",
     SymptomHangs = "`ceph -s` hangs",
     SymptomHangsHow = "There may be no quorum. Run this command on every monitor host. It works without a quorum, and \
-        any error messages are useful too.",
+        even its error messages help the diagnosis.",
     SymptomOut = "One monitor is out of quorum",
-    SymptomOutHow = "Save the cluster status. Then, on that monitor's host, save its log.",
+    SymptomOutHow = "Save the cluster status. Then save the affected monitor's log on its host.",
     SymptomElections = "Repeated elections",
     SymptomElectionsHow = "Save the log on every monitor host. Complete log files give better results and can be any \
         size.",
@@ -39,8 +39,8 @@ phrases! {
     CaseNoWorker = "The diagnosis engine failed to load or run. Check your connection and try again, or use `monscope \
         why`.",
     CaseNoServer = "Cannot fetch the files. Check that `monscope` is still running.",
-    CaseUnsaved = "This evidence will be lost if you reload the page. Either it exceeds 2 MB, or your browser has \
-        blocked storage.",
+    CaseUnsaved = "This evidence will be lost if you reload the page. Either the evidence exceeds 2 MB, or your \
+        browser has blocked storage.",
     CaseLost = "The evidence was too large to keep when the page was reloaded. Open the files again.",
 
     // The evidence of a case.
@@ -77,7 +77,8 @@ phrases! {
     CaseAnonymize = "Anonymize",
     CaseAnonymizeTip = "Replace names, addresses and fsids on screen and in copied or printed reports",
     CasePrint = "Print",
-    CaseMixed = "Some of the evidence is from another cluster and was not diagnosed. Start a new case for it.",
+    CaseMixed = "Some of the evidence is from another cluster and was not diagnosed. Start a new case for that \
+        cluster.",
     CaseNew = "New case",
     CaseReopen = "Reopen the previous case",
 
@@ -87,11 +88,12 @@ phrases! {
     CaseSimulateFix = "Simulate this fix",
     CaseSimulateLogs = "Simulate a run like this",
     CaseLabelled = "{label}: {text}",
-    CaseAssumesFixed = "This simulation assumes that the monitor is down and that the cause has been fixed.",
+    CaseAssumesFixed = "This simulation assumes that the monitor is stopped but can start again because the original \
+        fault has been fixed.",
     CaseCluster = "A model of your cluster",
     CaseClusterResult = "Inject faults and test fixes in the sandbox.",
     CaseLikeLogs = "A run like your logs",
-    CaseLikeLogsResult = "This run follows the timing of your logs. Use it to test fixes.",
+    CaseLikeLogsResult = "This simulation follows the timing of the events in your logs. Use it to test fixes.",
     CaseSimulation = "Simulation of your cluster",
     CaseSimulationOf = "Simulation: {label}",
     CaseSimulationNote = "This model is partly based on assumptions and may not include the reported fault.",
