@@ -62,15 +62,15 @@ pub(crate) enum Command {
     /// List the built-in scenarios
     #[command(after_help = "Examples:\n  monscope list\n  monscope list --lang zh")]
     List,
-    /// Write the files needed to embed a cluster in your own pages
+    /// Write the files needed to embed a simulated cluster in your web pages
     #[command(after_help = "Examples:
   monscope embed docs/static
   monscope embed --sphinx docs/_ext")]
     Embed {
-        /// The folder in which to create monscope-VERSION/, which is also an npm package
+        /// Where to create the monscope-VERSION/ folder, which is also an npm package
         #[arg(value_hint = ValueHint::DirPath)]
         folder: PathBuf,
-        /// Create the Sphinx extension sphinx_monscope instead
+        /// Create the Sphinx extension sphinx_monscope instead of the npm package
         #[arg(long)]
         sphinx: bool,
     },

@@ -21,10 +21,10 @@ pub(crate) struct Args {
     /// Write the SVG to this file instead of standard output
     #[arg(short, long, value_name = "FILE", conflicts_with = "steps")]
     pub(super) output: Option<PathBuf>,
-    /// The time to draw, or an animation's fallback frame [default: during an election]
+    /// Time of the image, or of an animation's fallback frame [default: during an election]
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     pub(super) at: Option<Time>,
-    /// Size in pixels; --whole adds to the height [default: 864x564 for an image]
+    /// Size in pixels; --whole makes the image taller [default: 864x564 for an image]
     #[arg(long, value_name = "WxH", value_parser = parse_size)]
     pub(super) size: Option<(u16, u16)>,
     /// Width in pixels; the height is scaled to match [default: 680 for an animation]
@@ -104,7 +104,8 @@ impl Args {
         self.dark || self.theme == Some(Theme::Dark)
     }
 
-    /// Released versions accepted any combination of options, so those that do not apply get a warning, not an error.
+    /// An option that does not apply causes a warning, not an error, because earlier versions of monscope accepted any
+    /// combination of options.
     pub(super) fn unused_options(&self) -> Vec<String> {
         use Kind::{Animation, Cluster, Sample, Slides, Timeline, Whole};
         let kind = self.kind();

@@ -6,8 +6,7 @@ phrases! {
     // Import errors.
     PrintedInstead = "paste the output of `ceph daemon mon.X mon_status` or `ceph quorum_status -f json` instead",
     PrintedNoMons = "{what} does not list the monitors; {instead}",
-    PrintedMonStat = "`ceph mon stat -f json` does not list addresses or the monitors that are out of quorum; \
-        {instead}",
+    PrintedMonStat = "`ceph mon stat -f json` omits the addresses and the monitors that are out of quorum; {instead}",
     PrintedNeither = "the input is neither a scenario (an object with \"monscope\": 1) nor Ceph output that describes \
         monitors; {instead}",
     PrintedStatusJson = "in this release, `ceph status -f json`",
@@ -24,18 +23,18 @@ phrases! {
         original output",
     PrintedMember = "a monitor name and address",
     PrintedNoAddress = "cannot parse the address of mon.{name}: `{addr}`",
-    PrintedNotClassic = "this output does not show the election strategy, which cannot be `classic` because the leader \
-        is not the lowest-ranked quorum member or some monitors are disallowed as leaders; {instead}",
+    PrintedNotClassic = "this output does not show the election strategy, and `classic` cannot be assumed, because \
+        either the leader is not the lowest-ranked quorum member or some monitors are disallowed as leaders; {instead}",
 
     // What was ignored or assumed, and settings that Ceph would reject. These are complete sentences.
     PrintedUnread = "`{name}` has an unknown format and was ignored.",
     PrintedNoSite = "The `crush_location` of mon.{name} has an unknown format and was ignored.",
     PrintedStranger = "`{name}` is not in the monmap, so all references to it were ignored.",
-    PrintedNewer = "Release {number} is newer than any that monscope recognizes, so the monitors are simulated as \
-        {known}.",
+    PrintedNewer = "Release {number} is newer than any that monscope recognizes, so the monitors are simulated as if \
+        they were running {known}.",
     PrintedNoRelease = "`min_mon_release` was ignored, because {number} is not a known release number.",
     PrintedGuessed = "`{command}` does not show the election strategy, so `classic` is assumed.",
-    PrintedNoAddresses = "`{command}` does not show addresses, so the simulation uses placeholders.",
+    PrintedNoAddresses = "`{command}` does not show addresses, so the simulation uses placeholder addresses.",
     PrintedRanksGuessed = "The simulation assumes that ranks are in address order and that all monitors are running.",
     PrintedNewest = "The input contains {count} monmaps; only the latest (epoch {epoch}) is used.",
     PrintedAnswers = "The input contains {count} responses; only the one from {name} is used.",
@@ -43,9 +42,10 @@ phrases! {
         mon.X mon_status` or `ceph quorum_status -f json`",
     PrintedNoTiebreaker = "Stretch mode cannot be simulated without a tiebreaker, so it is turned off in the \
         simulation.",
-    CephRefusesOption = "Ceph would reject {value} for {name}, which must be {range}. The simulation uses it anyway.",
-    CephRefusesStretch = "Ceph would reject stretch mode with the `{strategy}` strategy, because it requires \
-        `connectivity`. The simulation allows it anyway.",
+    CephRefusesOption = "Ceph would reject {value} for {name}, which must be {range}. The simulation uses this value \
+        anyway.",
+    CephRefusesStretch = "Ceph would reject stretch mode with the `{strategy}` strategy, because stretch mode requires \
+        `connectivity`. The simulation allows this combination anyway.",
     CephAtLeast = "at least {lowest}",
     CephBetween = "between {lowest} and {highest}",
     CephBelow = "less than {highest}",
@@ -54,6 +54,6 @@ phrases! {
     CephCopy = "Copy",
     CephCopied = "Copied",
     CephNobody = "{mon} is not running, so it cannot respond.",
-    CephNote = "Dates and release feature bits are not simulated, so they are omitted.",
+    CephNote = "Dates and the feature bits of Ceph releases are not simulated, so they are omitted.",
     CephCommand = "Command",
 }

@@ -11,10 +11,10 @@ phrases! {
     SummaryClusterLog = "Last quorum in the logs: {quorum}, as of {time}.",
     SummaryMayHaveEnded = "The input does not show whether this quorum still exists.",
     SummaryUnlisted = "There is a quorum, but the input does not list its members.",
-    SummaryLoggedUnlisted = "There was a quorum at the end of the logs, but they do not list its members.",
+    SummaryLoggedUnlisted = "There was a quorum at the end of the logs, but the logs do not list its members.",
     SummaryUnstable = "No stable quorum: {count} elections in the last {span} of the logs.",
     SummaryLast = "Last quorum: {quorum}.",
-    SummaryLost = "No quorum: {needed} of {size} monitors are required.",
+    SummaryLost = "No quorum: a quorum requires {needed} of the {size} monitors.",
     SummaryTally = "Not running: {down}. Running but out of quorum: {outside}.",
     SummaryMinority = "No quorum: only {count} of {size} monitors responded, and a quorum requires {needed}.",
     SummaryStartAny = "If the missing monitors are down, start {mons}; any one of them is enough.",
@@ -78,22 +78,22 @@ phrases! {
         leader would be {mon}.",
     NoteLogsEnd = "The findings describe the cluster at the end of the logs ({time}).",
     NoteStatusIsNewer = "The logs end at {time}. The status output has no timestamp, so it is assumed to be current.",
-    NoteJournal = "If Ceph was installed from packages, the journal contains only errors. Elections are logged in \
-        /var/log/ceph/ceph-mon.NAME.log.",
+    NoteJournal = "If Ceph was installed from packages, the systemd journal contains only errors. Elections are logged \
+        in /var/log/ceph/ceph-mon.NAME.log.",
     NoteOtherCluster = "The input also shows a quorum of {mons} with a different fsid. Diagnose each cluster \
         separately.",
-    NoteUnrelated = "The output from {mons} was ignored because its monmap has a different fsid and different members. \
-        Diagnose each cluster separately.",
+    NoteUnrelated = "The output from {mons} was ignored because its monmap has a different fsid and different members \
+        from the monmap of the cluster being diagnosed. Diagnose each cluster separately.",
     InputTruncated = "the compressed file is truncated, so only the first part was read",
     InputDamaged = "the compressed file is corrupt, so the data read from it may be wrong",
     InputScenario = "this is a scenario, not output from a Ceph cluster",
 
     // Predictions.
-    DiagnosisCure = "Simulated: starting {mons} restores the quorum in {range}, with {mon} as leader. Real monitors \
-        can take up to 30 s.",
+    DiagnosisCure = "Simulated: starting {mons} restores the quorum in {range}, with {mon} as leader. On a real \
+        cluster, this can take up to 30 s.",
     DiagnosisNoCure = "Simulated: starting {mons} does not restore the quorum.",
     PredictedRestart = "Simulated: restarting {mon} blocks map updates for {range}.",
-    DiagnosisRestart = "Simulated: a restart blocks map updates for {restart}. If the monitor stays down, they are \
+    DiagnosisRestart = "Simulated: a restart blocks map updates for {restart}. If the monitor stays down, updates are \
         blocked for {stop}.",
     DiagnosisRestartFatal = "If this monitor stops, the cluster will have no quorum until the monitor is running \
         again.",
@@ -111,7 +111,7 @@ phrases! {
     ClinicLost = "Most monitors are permanently lost",
 
     // The page's diagnosis panel.
-    DiagnosisSilent = "No response: it may be down, hung or unreachable.",
+    DiagnosisSilent = "No response: the monitor may be down, hung or unreachable.",
     DiagnosisStart = "Start {mons}",
     DiagnosisStop = "Stop {mons}",
     DiagnosisWatch = "Watch {mons}",

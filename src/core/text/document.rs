@@ -133,18 +133,18 @@ phrases! {
     DocTimeOrder = "the end time ({to} s) is before the start time ({from} s)",
     DocLongScript = "the script has {count} actions, but the limit is {most}",
     DocNoAnswers = "a question must have at least one answer",
-    DocNoSuchAnswer = "this is not one of the answers to the preceding question",
+    DocNoSuchAnswer = "this value is not one of the answers to the preceding question",
 
     // Warnings about valid scenarios that may not do what the author intends.
     RemarkDown = "The script never starts {mons}. If a script boots any monitor by name, only the named monitors are \
-        started. Use `at 0s boot` to start them all.",
+        started. To start all monitors, use `at 0s boot`.",
     RemarkUnheeded = "The `classic` strategy ignores the list of disallowed leaders, so {mons} can still be elected.",
-    RemarkNoSites = "mon.{mon} is a tiebreaker, but the cluster does not have two sites for it to choose between. \
-        Assign monitors to sites with lines such as `mon 0 location dc1`.",
+    RemarkNoSites = "mon.{mon} is a tiebreaker, but the cluster does not have two sites for the tiebreaker to choose \
+        between. Assign monitors to sites with lines such as `mon 0 location dc1`.",
     RemarkIdle = "{option} has no effect on the simulation.",
     RemarkModern = "{option} has no effect in Luminous; add `edition modern`.",
-    RemarkNewOnly = "{option} applies only to a cluster that is created during the run. For an existing cluster, use \
-        `strategy`.",
+    RemarkNewOnly = "{option} applies only to a cluster that is created during the simulation. For an existing \
+        cluster, use `strategy`.",
     RemarkNotes = "There are several notes at {time} s; only the last one is shown.",
     RemarkKept = "`{word}` lines are preserved, but have no effect in this version.",
 
@@ -170,13 +170,14 @@ phrases! {
     DocNoRank = "no monitor has the initial rank {found}; ranks range from 0 to {highest}",
     DocBadName = "`{name}` is not valid as {what}; use only letters, digits and `-_.+`",
     DocLongName = "`{name}` is longer than {most} characters",
-    DocNumberAsName = "a monitor name cannot be a number; if the name consists of digits, prefix it with `mon.`",
-    DocMonAsLocation = "`{name}` cannot be used as a location, because it would be interpreted as a monitor",
+    DocNumberAsName = "a monitor name that consists only of digits must be written with the prefix `mon.`",
+    DocMonAsLocation = "`{name}` cannot be used as a location, because it would be interpreted as a monitor's name or \
+        rank",
     DocNumberAsLocation = "a non-numeric location name",
     DocTwoNamed = "two monitors are named `{name}`",
     DocTwoRanked = "two monitors have rank {rank}",
     DocSameAddress = "mon.{one} and mon.{other} have the same address",
-    DocOtherRank = "these addresses change the initial rank of mon.{name}; refer to it by name instead",
+    DocOtherRank = "these addresses change the initial rank of mon.{name}; refer to this monitor by name, not by rank",
     DocNoMons = "a cluster must have at least one monitor",
     DocManyMons = "the simulator supports at most {most} monitors",
     DocManyWith = "adding mon.{name} would exceed the simulator's limit of {most} monitors",
@@ -227,10 +228,11 @@ phrases! {
 
     // Links, and the page's options.
     LinkDamaged = "this part of the link is corrupt",
-    LinkTwo = "ignored, because the link also contains a complete scenario",
+    LinkTwo = "this parameter was ignored because the link also contains a complete scenario",
     LinkNothingRead = "this link is corrupt or incomplete, so its scenario cannot be loaded",
     LinkPartRead = "this link is corrupt or incomplete, so only part of its scenario was loaded",
-    LinkPartShown = "part of this link is corrupt or requires a newer version, and was ignored",
+    LinkPartShown = "part of this link was ignored because that part is corrupt or requires a newer version of \
+        monscope",
     LinkNothingShown = "this link could not be loaded, so a different scenario is shown",
     LinkScenario = "a built-in scenario",
     LinkTime = "a time in milliseconds, up to 10 days",

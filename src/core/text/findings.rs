@@ -12,7 +12,8 @@ phrases! {
     DiskLowPlural = "{mons} are low on disk space",
     DiskLowLikely = "The file system that holds the monitor's store is filling up; this warning is not about the OSDs. \
         A monitor refuses to start with 5% or less free space.",
-    DiskLowThreshold = "Free space is above the default threshold of 30%, so check the `mon_data_avail_warn` option.",
+    DiskLowThreshold = "Free space is above the default threshold of 30%, so check whether the `mon_data_avail_warn` \
+        option has been raised.",
     StoreLarge = "the store on {mons} is using a lot of disk space",
     StoreLargePlural = "the stores on {mons} are using a lot of disk space",
     StoreLargeLikely = "Either the monitors are keeping old maps because some placement groups are not clean, or the \
@@ -31,18 +32,18 @@ phrases! {
     SkewBetweenLikely = "Time synchronization (NTP) has failed on one of the two hosts.",
     LeaderSkew = "the clock on the leader, {mons}, is probably {offset}",
     LeaderSkewUnnamed = "the leader's clock is probably {offset}",
-    LeaderSkewLikely = "Ceph measures skew relative to the leader. Several peons show skew, so suspect NTP on the \
-        leader's host.",
+    LeaderSkewLikely = "Ceph measures skew relative to the leader. Several peons show skew, so NTP has probably failed \
+        on the leader's host.",
     ExpiredLeases = "leases from {peer} expire before they reach {mons}, because of clock skew or a slow leader",
-    ExpiredLeasesLikely = "Commands sent to that peon can hang, even though it is in the quorum.",
+    ExpiredLeasesLikely = "Commands sent to the affected peon can hang, even though the peon is in the quorum.",
 
     // Failures at startup.
     Removed = "{mons} was removed from the monmap, and has exited",
-    RemovedLikely = "It was removed with `ceph mon remove` or by a deployment tool. It cannot rejoin with its old \
-        store.",
+    RemovedLikely = "The monitor was removed with `ceph mon remove` or by a deployment tool. It cannot rejoin with its \
+        old store.",
     NotAMember = "{mons} is not running and is not in the monmap",
-    NotAMemberLikely = "The monitor was removed or has not been added yet, or the service name is wrong. It does not \
-        count toward the quorum.",
+    NotAMemberLikely = "The monitor was removed or has not been added yet, or the service name is wrong. This monitor \
+        does not count toward the quorum.",
     DiskFull = "{mons} cannot run because its disk is full",
     DiskFullLikely = "A monitor needs more than 5% free space on the file system that holds its store.",
     StoreLocked = "{mons} cannot start because another process has locked its store",
@@ -67,7 +68,7 @@ phrases! {
     UpgradeTooFar = "{mons} cannot start because its store is from a release that is too old",
     UpgradeTooFarLikely = "An upgrade can skip at most one major release. Upgrade to an intermediate release first.",
     TooOld = "{mons} is running a release that is too old for the cluster",
-    TooOldLikely = "It was skipped during an upgrade, or was installed from an older repository. Upgrade it.",
+    TooOldLikely = "The monitor was skipped during an upgrade, or was installed from an older repository. Upgrade it.",
 
     // The process.
     OutOfMemory = "{mons} was killed because it ran out of memory",
@@ -78,29 +79,30 @@ phrases! {
     Stopped = "{mons} is not running",
     StoppedPlural = "{mons} are not running",
     StoppedOrderly = "The monitor was stopped cleanly, which is normal during maintenance.",
-    StoppedAbruptly = "The process was killed or crashed. A clean shutdown would have removed the admin socket.",
+    StoppedAbruptly = "The process crashed or was killed. Its admin socket still exists, and a clean shutdown would \
+        have removed the socket.",
     NoSocket = "{mons} has no admin socket, so it is probably not running",
     NoSocketNoMember = "{mons} is not in the monmap and has no admin socket, so it may have been removed",
-    NoSocketLikely = "The monitor has exited, or the command was run on another host or with the wrong name.",
-    NoSocketAfterStart = "It exited during startup without logging an error. Look for the error in the service's \
-        journal.",
+    NoSocketLikely = "The monitor has exited, or the command was run on another host or with the wrong monitor name.",
+    NoSocketAfterStart = "The monitor exited during startup without writing an error to its log. Look for the cause in \
+        the service's systemd journal.",
     Hung = "{mons} did not respond, and may be hung",
     HungPlural = "{mons} did not respond, and may be hung",
-    HungLikely = "The process is paused or blocked on disk I/O. If it had exited, the command would have returned an \
-        error.",
+    HungLikely = "The process is paused or blocked on disk I/O. If the process had exited, the command would have \
+        returned an error.",
     Disagreement = "{mons} is listed in the quorum, but may have just stopped",
     Absent = "{mons} is out of quorum: it may be down, hung or unreachable",
     AbsentPlural = "{mons} are out of quorum: they may be down, hung or unreachable",
-    AbsentLastSeen = "It was still {state} at {time}.",
+    AbsentLastSeen = "The monitor's state was still {state} at {time}.",
     Unresponsive = "{mons} is not responding to pings from {peer}: it may be down, hung or unreachable",
-    AbsentUnnamed = "the quorum is missing {count} of the monitors, but the input does not show which",
+    AbsentUnnamed = "the quorum is missing {count} of the monitors, but the input does not identify them",
     Isolated = "{mons} could not reach {peers}, which may be down, hung or cut off by the network",
     IsolatedElecting = "{mons} could not finish an election with {peers}, which may be down, hung or cut off by the \
         network",
     IsolatedLikely = "A monitor behind a firewall reports the same status as one whose peers are all down. The other \
-        monitors may have a quorum without it.",
+        monitors may therefore still be running and have a quorum.",
     ClientTimeout = "a client such as `ceph` got no response from the monitors",
-    ClientTimeoutLikely = "There is no quorum, or this client cannot reach it.",
+    ClientTimeoutLikely = "Either there is no quorum, or this client cannot reach the monitors in the quorum.",
     ClientDenied = "the monitors rejected the key of a client such as `ceph`",
     ClientDeniedLikely = "The client's keyring is wrong. This does not indicate a problem with the monitors.",
 
@@ -112,12 +114,12 @@ phrases! {
     OwnCluster = "{mons} is running, but as the leader of a separate one-monitor cluster",
     OwnClusterSuspected = "{mons} is out of quorum and, unless its output is outdated, is the leader of a separate \
         one-monitor cluster",
-    OwnClusterLikely = "Its store was created without the cluster's monmap. Clients that connect to it see a separate \
-        cluster, which is usually empty.",
+    OwnClusterLikely = "The monitor's store was created without the cluster's monmap. Clients that connect to this \
+        monitor see a separate cluster, which is usually empty.",
     WrongKey = "{mons} is running but cannot authenticate with the other monitors",
     WrongKeySuspected = "{mons} is out of quorum, and may be unable to authenticate with the other monitors",
-    WrongKeyLikely = "Its `mon.` key differs from that of the other monitors. A less common cause is incompatible \
-        releases.",
+    WrongKeyLikely = "This monitor's `mon.` key differs from that of the other monitors. Less commonly, the monitors \
+        are running incompatible Ceph releases.",
     Loopback = "{mons} is listening on a loopback address such as 127.0.0.1, which other hosts cannot reach",
     AddressChanged = "{mons} is listening on {own}, but the other monitors expect it at {expected}",
     AddressMismatch = "the address of {mons} in `ceph.conf` differs from its address in the monmap",
@@ -126,8 +128,8 @@ phrases! {
     JoiningLikely = "A new monitor joins automatically once it can reach the quorum. If it has not joined within a \
         minute, check its network, fsid and `mon.` key.",
     Synchronizing = "{mons} is synchronizing its store from another monitor",
-    SynchronizingLikely = "It will join the quorum when the copy is complete. For a large store, this takes several \
-        minutes.",
+    SynchronizingLikely = "The monitor will join the quorum when synchronization is complete. For a large store, this \
+        takes several minutes.",
     EndlessSync = "{mons} has been synchronizing its store for {span} without finishing",
     EndlessSyncLikely = "The store is very large, a disk is slow, or the network is dropping large packets.",
     QuorumExit = "{mons} is running, but was taken out of the quorum with `quorum exit`",
@@ -135,18 +137,18 @@ phrases! {
     // The network.
     BrokenLink = "{mons} are running but cannot reach each other: the link between them is broken",
     BrokenLinkSuspected = "the link between {mons} may be broken",
-    BrokenLinkLikely = "A firewall, routing or MTU problem affects only this pair. The other monitors can still reach \
-        both of them, so the broken link causes repeated elections.",
+    BrokenLinkLikely = "A firewall, routing or MTU problem affects only this pair of monitors. The other monitors can \
+        still reach both of them, so the one that is left out of the quorum keeps triggering new elections.",
     EarlierBrokenLink = "the link between {mons} was broken earlier",
     Mtu = "{mons} reached the other monitors but cannot finish an election, possibly because of an MTU mismatch",
     MtuLikely = "Small packets are getting through but large ones are not, or the network failed just after the \
         monitor started.",
     LeftElection = "{mons} is running but is not participating in elections, possibly because of `quorum exit`",
-    LeftElectionLikely = "Its election epoch is lower than the quorum's. If it was not told to leave the quorum, it is \
-        cut off from the other monitors.",
+    LeftElectionLikely = "The monitor's election epoch is lower than the quorum's. Unless an operator told the monitor \
+        to leave the quorum, it is cut off from the other monitors.",
     StaleMonmap = "{mons} is out of quorum and has an outdated monmap: epoch {own} instead of {newest}",
-    StaleMonmapLikely = "It has not reached the other monitors since the monmap changed, and may not know their \
-        current addresses.",
+    StaleMonmapLikely = "This monitor has not reached the other monitors since the monmap changed, and may not know \
+        their current addresses.",
     Partition = "{mons} is running, but a network partition or an MTU mismatch is probably keeping it out of the \
         quorum",
     PartitionPlural = "{mons} are running, but a network partition or an MTU mismatch is probably keeping them out of \
@@ -172,15 +174,17 @@ phrases! {
     Stalled = "{mons} stalled for {span}",
     StalledAndSlow = "{mons} stalled for {span}, and has slow operations",
     SlowCommit = "{mons} took too long to commit a write, and its peons timed out",
-    SlowLikely = "Its disk is slow, its host is overloaded, or it was waiting for an election.",
+    SlowLikely = "The monitor's disk is slow, its host is overloaded, or the monitor was waiting for an election to \
+        finish.",
     Flapping = "{mons} is flapping: it left the quorum {count} times",
     FlappingRejoined = "{mons} is flapping: it left and rejoined the quorum {count} times",
-    FlappingLikely = "The monitor restarted, stalled or lost its network connection. Check its own log to find out \
-        which.",
+    FlappingLikely = "The monitor restarted, stalled or lost its network connection. Check that monitor's log to find \
+        out which of these happened.",
     Interruption = "{mons} dropped out of the quorum, and has rejoined",
-    InterruptionKilled = "Its process ended with no log message, as happens when it is killed or the host loses power.",
-    InterruptionHung = "Its process hung, and resumed without a restart.",
-    InterruptionCutOff = "It was running, but could not reach a majority of the monitors.",
+    InterruptionKilled = "The monitor exited with no log message, which happens when the process is killed or the host \
+        loses power.",
+    InterruptionHung = "The monitor process hung, and later resumed without a restart.",
+    InterruptionCutOff = "The monitor was running, but could not reach a majority of the monitors.",
     OtherErrors = "{mons} logged errors that are no longer occurring or that concern another daemon",
     OtherFsid = "{mons} ignored a monitor that has a different fsid",
     OtherKey = "authentication failed between {mons} and another daemon or client",

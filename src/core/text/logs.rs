@@ -5,7 +5,8 @@ use super::Phrase;
 phrases! {
     // The summary. The page shows the strong part as a heading.
     LogsNone = "{=strong}No elections in these logs.{/} This alone does not show whether there is a quorum. If Ceph \
-        was installed from packages and this is the systemd journal, use /var/log/ceph/ceph-mon.NAME.log instead.",
+        was installed from packages and these logs are from the systemd journal, use /var/log/ceph/ceph-mon.NAME.log \
+        instead.",
     LogsNoElection = "No elections in these logs.",
     LogsNoneLost = "{=strong}No elections in these logs.{/} {outage} A monitor that cannot reach a majority does not \
         call elections.",
@@ -14,18 +15,19 @@ phrases! {
     LogsOneElection = "1 election",
     LogsSomeElections = "{count} elections",
     LogsOutage = "Map updates were blocked for {span} in total.",
-    LogsOutageAndBefore = "Map updates were blocked for {span} during this period, and for about {before} beforehand.",
+    LogsOutageAndBefore = "Map updates were blocked for {span} during this period, and for about {before} before the \
+        period began.",
     LogsNoOutage = "The logs show no outage.",
     LogsOutageUnknown = "The logs do not show how long map updates were blocked.",
     LogsNoQuorumSince = "These logs show no quorum since {at}.",
     LogsNormal = "This is normal: an election is held whenever a monitor starts or stops, or the monmap changes.",
     LogsNotNormal = "This is not normal: a healthy cluster holds an election only when an operator starts or stops a \
         monitor, or changes the monmap.",
-    LogsMaybeNormal = "The logs do not show the cause. This is normal only if an operator started or stopped a \
+    LogsMaybeNormal = "The logs do not show the cause. An election is normal only if an operator started or stopped a \
         monitor, or changed the monmap.",
     LogsFaults = "The logs also show a fault: see the findings.",
-    LogsStillOut = "The elections were caused by monitors starting or stopping, or by commands, but the last quorum \
-        does not include {mons}.",
+    LogsStillOut = "The elections were caused by monitors starting or stopping, or by commands. However, the last \
+        quorum does not include {mons}.",
     LogsTo = "{from} to {to}",
     LogsAnd = "{names} and {last}",
 
@@ -48,12 +50,12 @@ phrases! {
     LogsOutside = "{mons} was running but out of quorum {when}: it was still probing for the other monitors.",
     LogsOutOfMemory = "The kernel killed {mons} {when} because its host ran out of memory.",
     LogsLateLease = "Leases from {mons} had already expired when they arrived {when}. Either the leader was slow, or \
-        there was clock skew between it and a peon.",
+        there was clock skew between the leader and a peon.",
     LogsComesAndGoes = "{mons} left and rejoined the quorum {count} times {when}. The logs do not show why.",
-    LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum: the acks arrived too \
-        late or not at all.",
-    LogsLeftOutOften = "{mons} called {count} elections {when} but was left out of the quorum each time: the acks \
-        arrived too late or not at all.",
+    LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum: the election \
+        acknowledgments (acks) arrived too late or not at all.",
+    LogsLeftOutOften = "{mons} called {count} elections {when} but was left out of the quorum each time: the election \
+        acknowledgments (acks) arrived too late or not at all.",
     LogsStop = "{mons} stopped {when}. The logs contain no shutdown or crash message.",
     LogsCrash = "{mons} crashed {when}.",
     LogsDiskFull = "{mons} shut down {when} because its disk was full.",
@@ -89,7 +91,7 @@ phrases! {
 
     // What was assumed, or could not be read.
     LogsNoLog = "{file} is not a log: none of its lines starts with a recognized timestamp. Export the journal with \
-        `journalctl -o short-iso-precise`, or the cluster log as plain text with `ceph log last`.",
+        `journalctl -o short-iso-precise`, or export the cluster log as plain text with `ceph log last`.",
     LogsEmpty = "{file} is empty.",
     LogsUnsupported = "{file}: {why}.",
     LogsCut = "{file} is truncated. Lines read: {lines}.",
@@ -97,12 +99,12 @@ phrases! {
         Lines read: {lines}.",
     LogsNoZone = "Some timestamps have no time zone, so {zone} is assumed.",
     LogsNoYear = "Some timestamps have no year, so {year} is assumed.",
-    LogsSummerTime = "The timestamps jump back one hour at {at}, when daylight saving time ended. Times before that \
-        point are shown one hour earlier than in the logs.",
+    LogsSummerTime = "The timestamps jump back one hour at {at}, when daylight saving time ended. To keep events in \
+        order, times before that point are shown one hour earlier than in the logs.",
     LogsZoneAhead = "The timestamps from {mons} are {span} ahead of those in the other logs, which suggests a \
-        different time zone. They were adjusted to match.",
+        different time zone. These timestamps were adjusted to match the other logs.",
     LogsZoneBehind = "The timestamps from {mons} are {span} behind those in the other logs, which suggests a different \
-        time zone. They were adjusted to match.",
+        time zone. These timestamps were adjusted to match the other logs.",
     LogsNoClock = "The logs do not show the clock offset between {mons} and the other monitors, so events may be out \
         of order.",
     LogsLikeThis = "Simulation based on your logs ({mons} monitors)",

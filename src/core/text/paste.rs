@@ -12,10 +12,11 @@ phrases! {
     // Files that are not text.
     GivenLong = "this file exceeds the size limit of 64 MB",
     GivenPicture = "this is an image, not text",
-    GivenPacked = "this is an archive or a compressed file, which must be extracted first",
-    GivenDocument = "this is an office document, so its contents must be copied as plain text",
-    GivenPdf = "this is a PDF file, so its contents must be copied as plain text",
-    GivenMonmap = "this is a binary monmap, which must be converted to text with `monmaptool --print`",
+    GivenPacked = "this is an archive or a compressed file, which you must extract first",
+    GivenDocument = "this is a formatted document, such as a Word or Excel file, so you must copy its contents as \
+        plain text",
+    GivenPdf = "this is a PDF file, so you must copy its contents as plain text",
+    GivenMonmap = "this is a binary monmap, which you must convert to text with `monmaptool --print`",
     GivenBinary = "this is a binary file, not text",
 
     // Ceph output that is incomplete or malformed.
@@ -28,7 +29,8 @@ phrases! {
     // Text that does not describe a monitor cluster.
     GivenEmpty = "the input is empty",
     GivenNoAnswer = "the `ceph` command got no response, which can mean that there is no quorum",
-    GivenNoSocket = "no monitor responded on this host: either it is not running, or the name is wrong",
+    GivenNoSocket = "no monitor responded on this host: either the monitor is not running, or the command used the \
+        wrong monitor name",
     GivenOneMon = "this output describes only mon.{name}",
     GivenEmptyMap = "the monmap of mon.{name} is empty, so this output does not describe the cluster",
     GivenNotYet = "this output shows which monitors have not joined the quorum, but not why",
@@ -44,18 +46,18 @@ phrases! {
 
     // What was assumed or ignored. These are complete sentences.
     GivenFrom = "Imported from the output of {command}.",
-    GivenLed = "In your cluster, the leader is {led}, based on connection scores that are not in the output. In the \
-        simulation, the leader is {leads}.",
-    GivenUnplaced = "Monitors that have never joined have no address yet, so the simulation uses placeholder \
-        addresses.",
+    GivenLed = "In your cluster, {led} was elected leader based on connection scores, which the output does not \
+        include. In the simulation, the leader is {leads}.",
+    GivenUnplaced = "Monitors that have never joined the cluster have no address yet, so the simulation uses \
+        placeholder addresses.",
     GivenHidden = "Addresses that could not be parsed were replaced with placeholders.",
     GivenUnnamed = "Monitors whose names are not in the input are named after their ranks.",
-    GivenQuorum = "Any quorum in the simulation is assumed, not observed.",
-    GivenPastQuorum = "A log shows only past quorums. To see the elections in it, use `monscope run --log`.",
+    GivenQuorum = "The input does not show the quorum, so the simulated quorum may differ from the real one.",
+    GivenPastQuorum = "A log shows only past quorums. To see the elections in the log, use `monscope run --log`.",
     GivenClusters = "The input describes {count} clusters; only the first is used.",
     GivenHalves = "The monitors are split into two groups that report no contact with each other: ({some}) and \
-        ({others}). Test the network between them.",
-    GivenRanks = "The input does not show ranks, so they were assigned in address order.",
+        ({others}). Test the network between the two groups.",
+    GivenRanks = "The input does not show ranks, so monscope assigned them in address order.",
     GivenLeftOut = "The output that starts near line {line} is malformed and was ignored.",
     GivenAnswers = "{count} monitors responded: {states}.",
     GivenOtherMap = "mon.{name} has a different monmap (epoch {epoch}), and starts with that monmap in the simulation.",

@@ -11,9 +11,9 @@ phrases! {
     StepAskEach = "Query each monitor on its own host, then run the diagnosis on the combined output. This works \
         without a quorum:",
     StepAskPeers = "Also query the other monitors, each on its own host. An error means that the monitor is down, and \
-        no response means that it is hung:",
+        no response means that the monitor is hung:",
     StepTriage = "Run this on {host}. An error means that the monitor is down, and no response means that it is hung. \
-        If it responds, it is running but its peers cannot reach it:",
+        If the monitor responds, it is running, but its peers cannot reach it:",
     StepWhoIsDown = "List the monitors that are out of quorum:",
     StepHung = "On {host}, check the process state. `T` means paused, and `D` means blocked on I/O:",
     StepHealth = "Show the details of the health check:",
@@ -33,36 +33,39 @@ phrases! {
     StepMonHost = "On {host}, check that every name in the `mon_host` setting of `ceph.conf` resolves.",
     StepMonmap = "List the monitors in the monmap:",
     StepFsid = "On {host}, compare the monitor's fsid with the cluster's. Make sure that no other cluster needs this \
-        monitor, and correct `ceph.conf`:",
+        monitor, then correct `ceph.conf`:",
     StepKeys = "On each monitor's host, compare the keyrings and the Ceph versions:",
     StepKeyErrors = "If the ports are open, look for authentication errors in the log on {host}:",
     StepVersions = "On {host}, compare the monitor's Ceph version with that of the rest of the cluster:",
-    StepPorts = "From another monitor's host, test the ports. Repeat in the other direction:",
+    StepPorts = "From another monitor's host, test this monitor's ports. Then repeat the test in the other direction:",
     StepPeerPorts = "If the other monitors are running, test their ports from this monitor's host, and check the \
         firewalls:",
-    StepLink = "From the host of {first}, test the ports of {mon}. Repeat in the other direction:",
-    StepMtu = "From another monitor's host, test with large packets. The second packet size is for an MTU of 9000:",
+    StepLink = "From the host of {first}, test the ports of {mon}. Then repeat the test in the other direction:",
+    StepMtu = "From another monitor's host, test the connection with large packets. The second packet size is for an \
+        MTU of 9000:",
     StepScores = "On {host}, look for monitor pairs with `\"peer_alive\": false` (Pacific or later):",
     StepNotParticipating = "On {host}, look for `not participating` in the log, which confirms that the monitor \
         received `quorum exit`:",
-    StepWait = "Wait, then check on {host} that the state has changed:",
-    StepOkToStop = "Check that it is safe to stop the monitor. Without a quorum, this command times out. If it reports \
-        that stopping is unsafe, do not stop any monitor:",
+    StepWait = "Wait, then check on {host} that the monitor's state has changed:",
+    StepOkToStop = "Check that it is safe to stop the monitor. Without a quorum, this command times out. If the \
+        command reports that stopping is unsafe, do not stop any monitor:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
-    StepKeepStore = "Check whether the other monitors have a quorum. If they do, rerun the diagnosis with this output \
-        included to get the commands for recreating the monitor. If they do not, do not delete anything:",
+    StepKeepStore = "Check whether the other monitors have a quorum. If they do, add this command's output to the \
+        input and rerun the diagnosis, which will then show how to recreate the monitor. If there is no quorum, do not \
+        delete anything:",
 
     // These change the cluster.
-    StepStart = "After fixing the cause, start the monitor on {host}. Rejoining takes 1 to 30 s:",
-    StepStartIfDown = "Start a monitor on its host only if you have confirmed that it is down. Rejoining takes 1 to 30 \
-        s:",
+    StepStart = "After fixing the cause, start the monitor on {host}. Rejoining the quorum takes 1 to 30 s:",
+    StepStartIfDown = "First confirm that a monitor is down, and only then start it on its host. Rejoining the quorum \
+        takes 1 to 30 s:",
     StepRestartHung = "If the monitor is still hung, restart it on {host}. Stopping it can take 90 s:",
-    StepRestoreAddress = "Restore the address, then start the monitor. To keep the new address instead, see the \
-        troubleshooting guide \"A monitor is out of quorum\":",
+    StepRestoreAddress = "Restore the original address, then start the monitor. To keep the new address instead, see \
+        the troubleshooting guide \"A monitor is out of quorum\":",
     StepRestoreOwner = "Change the store's owner back to the daemon's user, and start the monitor:",
     StepRestoreKey = "If this is the only monitor whose key differs, replace its key on {host}. Do not continue if a \
         command fails:",
-    StepRebuild = "On {host}, stop the monitor and recreate it from the quorum. Do not continue if a command fails:",
+    StepRebuild = "On {host}, stop the monitor and recreate it using data from the monitors in the quorum. Do not \
+        continue if a command fails:",
     StepAddAgain = "If you still need this monitor, recreate it on {host}. Do not continue if a command fails:",
     StepQuorumEnter = "On {host}, tell the monitor to rejoin the quorum:",
     StepStopOneEnd = "If you cannot fix the link now and the remaining monitors form a majority, stop {mon} until the \
@@ -70,17 +73,19 @@ phrases! {
     StepCompact = "When all placement groups are clean, compact one store at a time:",
 
     // These precede a step whose commands need an explanation.
-    StepThenCephadm = "cephadm redeploys the monitor if the placement includes its host.",
+    StepThenCephadm = "cephadm redeploys the monitor if the placement specification includes the monitor's host.",
     StepThenRook = "Rook's operator replaces a monitor that has been out of quorum for 10 minutes.",
-    StepNoCommand = "There is no tested command for this installation method; follow its documentation.",
+    StepNoCommand = "monscope has no tested command for this installation method; follow your deployment tool's \
+        documentation.",
 
     // The restart plan.
     StepPlanCheck = "Before each restart, check that there are no monitor warnings and that it is safe to stop the \
         monitor:",
-    StepPlanRestart = "Restart the monitor on {host}, and wait until it has rejoined:",
+    StepPlanRestart = "Restart the monitor on {host}, and wait until the monitor has rejoined the quorum:",
 
     // Collecting input.
     StepCollectStatus = "On {host}, save the monitor's state. This works without a quorum:",
     StepCollectLog = "On {host}, save the end of the monitor's log:",
-    StepCollectHealth = "On any host with an admin key, save the cluster's status. This times out without a quorum:",
+    StepCollectHealth = "On any host with an admin key, save the cluster's status. The command times out if there is \
+        no quorum:",
 }
