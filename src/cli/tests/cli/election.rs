@@ -3,6 +3,9 @@
 use std::path::Path;
 use std::{env, fs, io};
 
+use monscope_core::mon::branches::Branch;
+use monscope_core::view::manual::Topic;
+
 use crate::{capture, monscope};
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
@@ -61,6 +64,22 @@ fn each_scenario_stops_just_after_a_branch_of_its_section() {
             assert!(scenario.contains(&expectation), "{name}: missing `{expectation}`");
         }
         run_in_docs(&format!("run {name}.txt --format text"));
+    }
+}
+
+/// The page finds a topic's section by its position.
+#[test]
+fn the_sections_are_in_the_order_of_their_topics() {
+    for (lang, suffix) in LANGUAGES {
+        let sections = sections(suffix);
+        assert_eq!(sections.len(), Topic::Strategies as usize + 1, "{lang}: one section for each topic");
+        for (position, (_, name)) in sections.iter().enumerate() {
+            let scenario = read(&format!("{name}.txt"));
+            let (time, id) = note(&scenario);
+            assert!(scenario.contains(&format!("expect by {time} branch {id} ")), "{name}: {id} is not expected");
+            let topic = Topic::of(Branch::from_id(id).expect("a branch id").procedure());
+            assert_eq!(topic as usize, position, "{lang}: {name} shows {id}, which links to {topic:?}");
+        }
     }
 }
 
