@@ -8,8 +8,8 @@ use crate::mon::{ClockOffset, Features, Kind, LeaseState, MonId, Options, Rank, 
 use crate::scenario::lesson_spec::LessonSpec;
 use crate::scenario::{
     Action, Address, Answer, Ask, By, Condition, Deed, DocError, Edition, Every, Expect, HealLink, How, Led, Loop,
-    MonSpec, Network, Note, Origin, RankOrder, Scenario, Scripted, Session, Share, Starts, StateName, Then, When,
-    default_addr, default_name, limits, read, read_value,
+    MonSpec, Network, Note, Origin, Overlay, RankOrder, Scenario, Scripted, Session, Share, Starts, StateName, Then,
+    When, default_addr, default_name, limits, read, read_value,
 };
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -355,7 +355,8 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
             ),
         );
         let engine = proptest::option::of(1..u32::MAX);
-        let setting = (any::<u64>(), network(), options(count), origin(count), engine);
+        let overlays = subsequence(Overlay::ALL.to_vec(), 0..=Overlay::ALL.len());
+        let setting = (any::<u64>(), network(), options(count), origin(count), engine, overlays);
         let script = (vec(scripted, 0..6), vec(every(count), 0..3));
         let told = (vec(note, 0..4), vec(expect(count), 0..4), vec(ask, 0..3), vec(loops, 0..3));
         (Just(monitors), head, setting, script, told).prop_map(|(monitors, head, setting, script, told)| {
@@ -380,8 +381,8 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                 expects: told.1,
                 asks: told.2,
                 lesson: LessonSpec::default(),
-                overlays: Default::default(),
                 loops: told.3,
+                overlays: setting.5.into_iter().collect(),
                 origin: setting.3,
                 import_remarks: Vec::new(),
                 engine: setting.4,
