@@ -83,7 +83,7 @@ class OneMonitorOutside(GuideTest):
         faults.exit_quorum()
         self.assertIn('"state": "electing"', self.inspect())
         self.assertLess(cluster.mon_status("c")["election_epoch"], cluster.mon_status("a")["election_epoch"])
-        self.follow(OUTSIDE.block("test each other monitor's address"))
+        self.follow(OUTSIDE.block("address of each of the other monitors"))
         self.follow(OUTSIDE.block("may have received `quorum exit`"))
         self.assert_quorum("abc")
 

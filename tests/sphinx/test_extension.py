@@ -78,17 +78,17 @@ class Extension(Documentation):
         bad = {
             "one": ("leader-dise", "`leader-dise` is not a built-in scenario; did you mean `leader-dies`?"),
             "two": ("leader-dies\n   :seed: -1", "seed: expected a whole number, found `-1`"),
-            "three": ("leader-dies\n   :sped: 1", "`sped` is not an option of monscope; did you mean `speed`?"),
+            "three": ("leader-dies\n   :sped: 1", "`sped` is not an option of this directive; did you mean `speed`?"),
             "four": ("leader-dies\n   :show: lgo", "show: `lgo` is not a part of the page; did you mean `log`?"),
-            "five": ("", "expected the name of a built-in scenario, or a scenario as the directive's text"),
-            "six": ("leader-dies\n   :t: soon", "t: expected milliseconds, up to 10 days, found `soon`"),
+            "five": ("", "expected either the name of a built-in scenario or a scenario as the directive's content"),
+            "six": ("leader-dies\n   :t: soon", "t: expected a time in milliseconds, up to 10 days, found `soon`"),
         }
         for name, (what, _) in bad.items():
             self.write(name, f":orphan:\n\nTitle\n=====\n\n.. monscope:: {what}\n")
         self.write("index", "Fine\n====\n")
         # Nothing is kept: the second build fails like the first.
         for _ in range(2):
-            with self.assertRaisesRegex(SphinxError, "6 directives can't be used"):
+            with self.assertRaisesRegex(SphinxError, "6 invalid directives"):
                 self.build("html")
             for name, (_, complaint) in bad.items():
                 self.assertIn(f"{name}.rst:6: ERROR: monscope: {complaint}", self.complaints.getvalue())
@@ -180,7 +180,7 @@ class Extension(Documentation):
             body = textwrap.indent(text, "   ")
             self.write("index", f"Title\n=====\n\n.. monscope::\n   :class: c{number}\n\n{body}\n")
             out = self.build("text")
-            self.assertIn(f"Watch it run: {title} <", " ".join((out / "index.txt").read_text().split()))
+            self.assertIn(f"Open the simulation: {title} <", " ".join((out / "index.txt").read_text().split()))
 
     def test_the_manual_of_the_extension_works_as_it_stands(self) -> None:
         manual = (Path(__file__).parents[2] / "www/sphinx/README.md").read_text()
@@ -253,7 +253,7 @@ class WithoutBundledFiles(Documentation):
             self.assertEqual([name for name in book.namelist() if name.endswith(".svg")], ["_images/leader-dies.svg"])
 
     def test_without_the_program_the_error_says_what_to_install(self) -> None:
-        with self.assertRaisesRegex(ConfigError, "`monscope` program, which is not on PATH.*cargo install"):
+        with self.assertRaisesRegex(ConfigError, "`monscope` CLI, which is not on PATH.*cargo install"):
             self.build("html")
 
     def test_a_published_folder_needs_no_program(self) -> None:
