@@ -13,7 +13,7 @@ fn text(report: &Report) -> String {
 fn each_case_gets_its_cause_and_next_step() {
     let cases: [(&str, &[&str], &[&str]); 14] = [
         ("clock_skew f", &["time-sync-status", "NTP", "kubectl -n rook-ceph", "14-clock-skew"], &[]),
-        ("disk_low dock1,dock2,dock3", &["df -h /var/snap/microceph", "not the OSDs"], &["systemctl"]),
+        ("disk_low dock1,dock2,dock3", &["df -h /var/snap/microceph", "not about the OSDs"], &["systemctl"]),
         ("own_cluster fig", &["systemctl stop ceph-mon@fig", "--mkfs -i fig"], &["not running"]),
         (
             "isolated gate1",
@@ -21,14 +21,14 @@ fn each_case_gets_its_cause_and_next_step() {
             &["--mkfs"],
         ),
         ("wrong_key cleo", &["is running", "sha256sum", "releases"], &["not running"]),
-        ("joining second", &["joins by itself", "does not show the quorum"], &["mon add", "leads"]),
-        ("store_missing d", &["recreate", "delete nothing"], &["--replicas=0"]),
+        ("joining second", &["joins automatically", "does not show the quorum"], &["mon add", "as leader"]),
+        ("store_missing d", &["recreate", "do not delete anything"], &["--replicas=0"]),
         ("address_missing hut3", &["10.55.8.23", "ip addr", "systemctl reset-failed ceph-mon@hut3"], &[]),
         ("loopback lab1", &["127.0.0.1", "public_addr", "public_network"], &[]),
         ("disk_full shed2", &["4%", "df -h", "12:14:22 UTC"], &[]),
         ("slow otter", &["65 s", "slow operations", "iostat"], &["normal"]),
-        ("absent rank 0", &["mon.q leads, with mon.r", "14:41:40", "leader at 2012-08-02 14:41:03"], &[]),
-        ("flapping h", &["2 times", "came back", "logs deploy/rook-ceph-mon-h"], &[]),
+        ("absent rank 0", &["mon.q as leader, with mon.r", "14:41:40", "leader at 2012-08-02 14:41:03"], &[]),
+        ("flapping h", &["2 times", "left and rejoined", "logs deploy/rook-ceph-mon-h"], &[]),
         ("clock_skew stork", &["0.34 s", "NTP"], &[]),
     ];
     let files = load("cases");

@@ -84,7 +84,7 @@ fn each_refusal_names_its_limit() {
         (lines(10_001, "at 1s heal"), "has 10001 actions; at most 10000"),
         (lines(1, "every 1ms from 1s to 20s heal"), "has 19001 actions; at most 10000"),
         (lines(1, "at 1s commit 10001"), "from 1 to 10000"),
-        (lines(1 << 17, "at 1s heal"), "longer than 1 MB"),
+        (lines(1 << 17, "at 1s heal"), "exceeds the size limit of 1 MB"),
         (format!("{{\"a\": {}", "[".repeat(100)), "more than 64 levels deep"),
         (lines(1, "at 864001s heal"), "at most 10 days, found `864001s`"),
         (lines(1, "every 1us from 0s to 1s heal"), "at least 1 ms, found `1us`"),

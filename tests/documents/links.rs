@@ -128,8 +128,8 @@ fn a_link_that_was_cut_off_shows_what_is_left() {
     let (mut opened, mut nothing) = (0, 0);
     for end in whole.find("s=").map_or(0, |at| at + 3)..whole.len() {
         let (part, problems) = open(&["#", &whole[..end]].concat());
-        assert!(problems[0].contains("damaged or incomplete"), "{end}: {problems:?}");
-        if part.scenario().monitors.len() == 5 && problems[0].contains("as far as") {
+        assert!(problems[0].contains("corrupt or incomplete"), "{end}: {problems:?}");
+        if part.scenario().monitors.len() == 5 && problems[0].contains("only part of") {
             opened += 1;
             assert_eq!(part.now(), player.now());
         } else {
@@ -151,7 +151,7 @@ fn damage_is_noticed() {
         assert!(!problems.is_empty(), "{place}: {damaged}");
     }
     let (_, problems) = open("#s=title%20Three%0Amonitors%203%0Aat%205s%20kil%2");
-    assert!(problems[0].contains("as far as it can be read"), "{problems:?}");
+    assert!(problems[0].contains("only part of its scenario was loaded"), "{problems:?}");
 }
 
 #[test]

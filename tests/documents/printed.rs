@@ -67,7 +67,7 @@ const MAP: &str = r#"{"epoch": 3, "min_mon_release": 18, "election_strategy": 1,
 #[test]
 fn an_unknown_form_of_a_known_field_says_so() {
     assert_eq!(remarks(MAP), [""; 0]);
-    let form = |name: &str| format!("`{name}` has an unknown format, and was left out.");
+    let form = |name: &str| format!("`{name}` has an unknown format and was ignored.");
     let site = "The `crush_location` of mon.a has an unknown format: its site was left out.";
     for (from, to, says) in [
         (r#""epoch": 3"#, r#""epoch": "3""#, form("epoch")),
@@ -81,7 +81,7 @@ fn an_unknown_form_of_a_known_field_says_so() {
         (
             "false",
             "true",
-            "Stretch mode without a tiebreaker is not simulated: the cluster runs without stretch mode.".into(),
+            "Stretch mode cannot be simulated without a tiebreaker, so it is turned off in the simulation.".into(),
         ),
         (r#""priority": 0"#, r#""priority": []"#, form("priority")),
         (r#""{}""#, r#"{"datacenter": "dc1"}"#, site.into()),

@@ -359,15 +359,15 @@ fn mistakes_in_text_are_named_with_line_and_column() {
         error.to_string()
     });
     for (document, says) in [
-        ("", "this document is empty"),
-        ("# nothing\n", "this document is empty"),
+        ("", "the document is empty"),
+        ("# nothing\n", "the document is empty"),
         ("title t\n", "line 1, column 1: `monitors` is missing"),
         ("monitors a b a\n", "line 1, column 14: two monitors are named `a`"),
         ("monitors\n", "line 1, column 9: expected a number of monitors, or their names, found the end of the line"),
     ] {
         assert_eq!(error(document).to_string(), says, "{document}");
     }
-    let number = "a number can't be a monitor's name";
+    let number = "a monitor name cannot be a number";
     for (monitors, says) in [
         ("0", "from 1 to 31, found `0`"),
         ("32", "from 1 to 31, found `32`"),
@@ -398,7 +398,7 @@ fn mistakes_in_json_are_named_with_their_path() {
         assert_eq!(error(document).to_string(), says, "{document}");
     }
     let long = format!("title {}", "x".repeat(2 << 20));
-    assert_eq!(error(&long).to_string(), "this document is longer than 1 MB");
+    assert_eq!(error(&long).to_string(), "the document exceeds the size limit of 1 MB");
 }
 
 /// What the format has and this version doesn't do is refused by name; its defaults are accepted.

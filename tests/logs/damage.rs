@@ -91,7 +91,7 @@ fn what_is_whole_of_a_packed_log_is_read() {
     let damaged = [&packed[..], b"\x1f\x8b\x08\0\0\0\0\0\0\xff", &[7; 100]].concat();
     let run = read([("log", &damaged[..])]);
     assert_eq!(run.files[0].trouble, Some(Trouble::Damaged));
-    assert!(run.remarks[0].text(Lang::En).contains("is damaged"));
+    assert!(run.remarks[0].text(Lang::En).contains("is corrupt"));
 }
 
 #[test]
@@ -116,7 +116,7 @@ fn a_wrong_checksum_is_reported() {
     let mut bytes = packed(&load("inputs/orderly-stop.log"));
     let checksum = bytes.len() - 8;
     bytes[checksum] ^= 1;
-    assert!(super::remarks(&read([("log.gz", &bytes[..])])).contains("its content may be wrong"));
+    assert!(super::remarks(&read([("log.gz", &bytes[..])])).contains("the content may be wrong"));
 }
 
 #[test]

@@ -152,7 +152,7 @@ have been removed
     )]);
     assert_eq!(findings(&run), ["restart d", "monmap d"]);
     let last = run.findings.last().expect("a finding").text.text(monscope_core::text::Lang::En);
-    assert!(last.contains("had removed it"), "{last}");
+    assert!(last.contains("had already been removed"), "{last}");
 }
 
 /// Its own log at default levels never names who won.
@@ -238,7 +238,7 @@ fn what_keeps_a_monitor_outside_is_told() {
         let run = read([("-", post.as_bytes())]);
         assert_eq!(findings(&run), [finding]);
         let first = run.findings[0].text.text(monscope_core::text::Lang::En);
-        assert!(first.starts_with("No election in these logs.") && !first.contains("normal"), "{first}");
+        assert!(first.starts_with("No elections in these logs.") && !first.contains("normal"), "{first}");
     }
 }
 

@@ -62,7 +62,8 @@ fn what_happened_is_told_with_what_led_to_it() {
     let (told, passed) = recorded.told(at(&recorded, "03:24:43"), None, 100, Lang::En);
     let texts: Vec<&str> = told.iter().map(|told| told.text.as_str()).collect();
     let last = &told[passed - 1];
-    assert!(last.text.starts_with("mon.b stopped without a word"), "{texts:#?}");
+    assert!(last.text.starts_with("mon.b stopped"), "{texts:#?}");
+    assert!(last.text.contains("no shutdown or crash message"), "{texts:#?}");
     assert_eq!(last.known, Known::Concluded);
     let won = told.iter().find(|told| told.text.starts_with("mon.b won epoch 14")).expect("the second election");
     assert_eq!(won.because[0], "mon.b called an election: the monmap had changed.");

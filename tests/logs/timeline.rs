@@ -109,14 +109,14 @@ fn a_call_stamped_just_after_its_victory_is_no_new_election() {
 fn maintenance_is_normal_however_many_elections_it_takes() {
     let run = input("orderly-stop.log");
     assert_eq!(run.elections[0].reason, Reason::PeonLost);
-    assert!(sentences(&run).contains("That is normal"), "{}", sentences(&run));
+    assert!(sentences(&run).contains("This is normal"), "{}", sentences(&run));
 
     let restarts = |end: &'static str, count: u32| {
         let restart = |at: u32| [(at, end), (at + 3, START), (at + 4, CALL), (at + 5, VICTORY)];
         log_of_a(&(0..count).flat_map(|index| restart(index * 610)).collect::<Vec<_>>())
     };
     let orderly = restarts("mon.a@0(leader) e1 *** Got Signal Terminated ***", 6);
-    assert!(sentences(&orderly).contains("That is normal"), "{}", sentences(&orderly));
+    assert!(sentences(&orderly).contains("This is normal"), "{}", sentences(&orderly));
     let crashes = restarts("*** Caught signal (Aborted) **", 2);
     assert!(!sentences(&crashes).contains("is normal"), "{}", sentences(&crashes));
 }
@@ -124,12 +124,12 @@ fn maintenance_is_normal_however_many_elections_it_takes() {
 #[test]
 fn a_command_is_only_a_request_until_a_newer_monmap_appears() {
     let run = input("command-denied.log");
-    assert!(sentences(&run).contains("do not show that the monmap changed"), "{}", sentences(&run));
+    assert!(sentences(&run).contains("do not confirm that the monmap changed"), "{}", sentences(&run));
     let command = r#"mon.a@0(leader) e3 handle_command mon_command({"prefix": "mon remove", "name": "c"} v 0) v1"#;
     let map = |epoch: u32| format!("LOG monmap e{epoch}: 1 mons at {{a=10.0.0.1:6789/0}}");
     for (epoch, is_changed) in [(3, false), (4, true)] {
         let run = log_of_a(&[(0, &map(3)), (60, command), (61, &map(epoch))]);
-        assert_eq!(sentences(&run).contains("changed the monmap"), is_changed, "{}", sentences(&run));
+        assert_eq!(sentences(&run).contains("The monmap was changed with"), is_changed, "{}", sentences(&run));
     }
 }
 
@@ -170,7 +170,7 @@ fn unreadable_files_name_the_way_out() {
     let remarks = remarks(&run);
     assert!(remarks.contains("`zstd -d FILE`") && remarks.contains("`journalctl -o short-iso-precise`"), "{remarks}");
     let pretty = "[\n    {\n        \"stamp\": \"2026-05-30T10:00:00.000000+0000\",\n        \"seq\": 4,\n";
-    assert!(super::remarks(&read([("c", pretty.as_bytes())])).contains("`ceph log last` in plain text"));
+    assert!(super::remarks(&read([("c", pretty.as_bytes())])).contains("as plain text with `ceph log last`"));
 }
 
 #[test]

@@ -66,9 +66,9 @@ fn who_kills_the_leader_hears_three_sentences() {
         listener.play(60),
         [
             "you killed mon.a. Map updates blocked. The peons of mon.a will not notice until \
-             their lease timeout fires.",
+             their lease timeouts fire.",
             "An election begins, called by mon.c in epoch 5.",
-            "mon.b leads in epoch 6. Quorum b c d e. mon.a is outside it.",
+            "mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.",
         ]
     );
 }
@@ -79,7 +79,7 @@ fn a_peon_behind_a_filter_that_blocks_updates_is_named() {
         let mut listener = Listener::new(&format!("{FIVE}\nat 11s filter 0 - 2 {kind}\nat 11s filter 0 - 3 sync"));
         listener.player.advance_to(Time::from_ms(12_000));
         let text = listener.arrive();
-        assert!(text.contains("but without mon.c of its quorum"), "{text}");
+        assert!(text.contains("but its quorum is missing mon.c"), "{text}");
     }
 }
 
@@ -105,7 +105,7 @@ fn who_steps_hears_where_they_are_and_what_happened() {
     assert_eq!(
         listener.arrive(),
         "12.000 seconds. you killed mon.a. Map updates blocked. The peons of mon.a will not notice until \
-             their lease timeout fires."
+             their lease timeouts fire."
     );
     let mut said = Vec::new();
     while said.last().is_none_or(|last: &String| !last.contains("leads")) {
@@ -119,7 +119,7 @@ fn who_steps_hears_where_they_are_and_what_happened() {
         "19.494 seconds. mon.b: ack 5 from e, vote 2 of 3.",
         "24.438 seconds. mon.b: victory 6: quorum 1 2 3 4.",
         "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6. mon.b leads in epoch 6. Quorum b c d e. \
-         mon.a is outside it.",
+         mon.a is out of quorum.",
     ] {
         assert!(said.iter().any(|said| said == line), "{line} in:\n{all}");
     }

@@ -33,13 +33,13 @@ fn lengths(text: &str) -> Vec<f64> {
 /// Says a sentence about somebody who leads what is so?
 fn check_leader(player: &Player, leader: &Monitor, sentence: &str, more: &str) {
     let who = name(player, leader.id);
-    assert!(sentence.starts_with(&format!("{who} leads because ")));
+    assert!(sentence.starts_with(&format!("{who} is the leader because ")));
     let world = player.world();
     let lower = |m: &&Monitor| world.seat_of(m.id) < leader.rank && world.seat_of(m.id).is_some();
     let passed: Vec<&Monitor> = world.monitors().iter().filter(lower).collect();
     match sentence.split_once("the lowest rank").map(|(_, rest)| rest) {
-        Some(".") if !sentence.contains("best connected") => assert!(passed.is_empty()),
-        Some(" of those alive.") => {
+        Some(".") if !sentence.contains("best connection score") => assert!(passed.is_empty()),
+        Some(" among the running monitors.") => {
             assert!(!passed.is_empty() && passed.iter().all(|m| m.state == State::Down));
         }
         Some(rest) if rest.starts_with(" in its quorum: ") => {
@@ -94,7 +94,7 @@ fn the_death_of_a_leader_is_told_with_its_waits() {
         let short = answer(&at("leader-dies", ms), Lang::En);
         [short.sentence, short.more]
     };
-    assert_eq!(said(11_000)[0], "mon.a leads because it has the lowest rank.");
+    assert_eq!(said(11_000)[0], "mon.a is the leader because it has the lowest rank.");
     assert_eq!(
         said(13_000),
         [
@@ -106,7 +106,7 @@ fn the_death_of_a_leader_is_told_with_its_waits() {
     assert_eq!(
         said(36_000),
         [
-            "mon.b leads because it has the lowest rank of those alive.",
+            "mon.b is the leader because it has the lowest rank among the running monitors.",
             "It has led since 24.4 s. Before that, map updates were blocked for 12.4 s: 7.3 s until the lease \
              timeout fired and 5 s of waiting for mon.a to vote."
         ]

@@ -57,7 +57,7 @@ fn a_candidate_learns_late_that_its_votes_moved_on() {
     let player = playing("leader-dies", 19_500);
     // mon.c got no vote; mon.b has two of others.
     let view = of(&player, 1);
-    assert_eq!(belief(&view, "votes it holds").0, "3 of 3 needed");
+    assert_eq!(belief(&view, "votes held").0, "3 of 3 needed");
     assert_eq!(field(&view.memory, "acked_me").value, "{1 2 4}");
     assert_eq!(view.memory.iter().filter(|known| known.changed).count(), 1);
     let acked = field(&view.memory, "acked_me");

@@ -124,7 +124,7 @@ fn what_is_foretold_of_a_message_comes_true() {
                     event.cause == Some(message.sent_by) && event.kind == EventKind::Deliver
                 };
                 let Some(event) = later.events().iter().find(its) else {
-                    assert!(!told.lands.starts_with("Lands"), "{}: {told:?}", entry.slug);
+                    assert!(!told.lands.starts_with("Arrives"), "{}: {told:?}", entry.slug);
                     continue;
                 };
                 let line = log::line(&later, event, Lang::En);
@@ -183,7 +183,7 @@ fn a_message_before_a_paused_receiver_has_arrived() {
     let id = to_b.expect("a message that nobody takes").sent_by.get();
     let menu = menu::message(&player, id, Lang::En).expect("it is on the wire");
     assert_eq!(menu.about, "Waiting for mon.b, which is paused.");
-    assert!(items(&menu).all(|item| item.refused == "It has already arrived."));
+    assert!(items(&menu).all(|item| item.refused == "The message has already arrived."));
 }
 
 #[test]

@@ -145,7 +145,7 @@ fn status_output_shows_only_what_it_proves() {
         pasted(b"epoch 1\n0: 10.0.0.1:6789/0 mon.a\n1: 10.0.0.2:6789/0 mon.b\n2: 10.0.0.3:6789/0 mon.c\n".into());
     assert!(!dump.recording().has_duration());
     assert!(dump.scene().monitors.iter().all(|mon| mon.state.is_none() && mon.epoch.is_none()));
-    assert!(!headline(&dump).contains("leads"));
+    assert!(["leads", "is the leader"].iter().all(|claim| !headline(&dump).contains(claim)));
 
     let quorum = status("quorum_status.leader_down.json");
     let (scene, provenance) = (quorum.scene(), quorum.provenance());
@@ -174,7 +174,7 @@ fn headlines_of_logs_have_no_gaps() {
         at_each_change(field(case), |replay| {
             let verdict = replay.verdict(&replay.scene(), Lang::En);
             let text = verdict.headline.text() + &verdict.line.text();
-            assert!(!text.contains('?') && !text.contains("  ") && !text.contains("without"), "{case}: {text}");
+            assert!(["?", "  ", "without", "is missing"].iter().all(|gap| !text.contains(gap)), "{case}: {text}");
         });
     }
 }

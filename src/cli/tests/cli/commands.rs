@@ -118,7 +118,7 @@ fn an_oversized_file_is_rejected() -> io::Result<()> {
     std::fs::write(&file, ("x".repeat(4_095) + "\n").repeat((16 << 10) + 1))?;
     outputs.push(capture(monscope("why").arg(file.path())));
     for output in outputs {
-        assert!(output.status == 2 && output.stderr.contains("larger than 64 MB"), "{output:?}");
+        assert!(output.status == 2 && output.stderr.contains("size limit of 64 MB"), "{output:?}");
     }
     Ok(())
 }

@@ -397,7 +397,7 @@ mod tests {
         assert_eq!(options.autoplay, Some(false));
         for (query, fragment) in [("?seed=%E4%B8", ""), ("?seed=%4", ""), ("", "t=%zz")] {
             let problems = problems(query, fragment);
-            assert!(problems[0].ends_with("this part of the link is damaged"), "{problems:?}");
+            assert!(problems[0].ends_with("this part of the link is corrupt"), "{problems:?}");
         }
     }
 }
