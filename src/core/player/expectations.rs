@@ -223,7 +223,7 @@ mod tests {
             ("messages proposal <= 4 from 1s to 2s", "did you mean `propose`?"),
             ("messages propose 4 from 1s to 2s", "expected `<=`, found `4`"),
             ("messages propose <= 4", "expected `from`, found the end of the line"),
-            ("messages propose <= 4 from 2s to 1s", "it ends at 1 s, before it starts at 2 s"),
+            ("messages propose <= 4 from 2s to 1s", "the end time (1 s) is before the start time (2 s)"),
         ] {
             let error = read(&format!("monitors 3\nexpect at 5s {condition}")).expect_err("a mistake");
             assert!(error.to_string().contains(said), "{condition}: {error}");

@@ -62,33 +62,33 @@ mod tests {
 
     #[test]
     fn a_value_that_ceph_refuses_runs_and_is_told() {
-        let all = "here it runs all the same.";
+        let all = "the simulation uses it anyway.";
         for (line, says) in [
             ("mon_lease_renew_interval_factor 0.999", ""),
             (
                 "mon_lease_renew_interval_factor 1",
-                "Ceph refuses 1 for mon_lease_renew_interval_factor: it accepts less than 1.",
+                "Ceph would reject 1 for mon_lease_renew_interval_factor, which must be less than 1.",
             ),
             (
                 "mon_lease_ack_timeout_factor 0.5",
-                "Ceph refuses 0.5 for mon_lease_ack_timeout_factor: it accepts 1.0001 to 100.",
+                "Ceph would reject 0.5 for mon_lease_ack_timeout_factor, which must be between 1.0001 and 100.",
             ),
             ("mon_con_tracker_score_halflife 60", ""),
             (
                 "mon_con_tracker_score_halflife 59.5",
-                "Ceph refuses 59.5 for mon_con_tracker_score_halflife: it accepts 60 or more.",
+                "Ceph would reject 59.5 for mon_con_tracker_score_halflife, which must be at least 60.",
             ),
             (
                 "mon_con_tracker_persist_interval 0",
-                "Ceph refuses 0 for mon_con_tracker_persist_interval: it accepts 1 to 100000.",
+                "Ceph would reject 0 for mon_con_tracker_persist_interval, which must be between 1 and 100000.",
             ),
             (
                 "mon_stretch_cluster_recovery_ratio 0.5",
-                "Ceph refuses 0.5 for mon_stretch_cluster_recovery_ratio: it accepts 0.51 to 1.",
+                "Ceph would reject 0.5 for mon_stretch_cluster_recovery_ratio, which must be between 0.51 and 1.",
             ),
             (
                 "mon_stretch_recovery_min_wait 0.5",
-                "Ceph refuses 0.5 for mon_stretch_recovery_min_wait: it accepts 1 or more.",
+                "Ceph would reject 0.5 for mon_stretch_recovery_min_wait, which must be at least 1.",
             ),
         ] {
             let said = refused(&["monitors 3\nedition modern\noption ", line].concat());

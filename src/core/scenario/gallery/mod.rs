@@ -99,7 +99,7 @@ gallery! {
     FirstSteps {
         "cold-start" at 90 then "leader-dies" "no-majority": "Five monitors find each other and elect a leader.",
         "leader-dies" at 30_000 then "peon-dies" "leader-cut-off":
-            "The other monitors detect the failure and elect a new leader.",
+            "The other monitors detect the loss and elect a new leader.",
         "peon-dies" at 35_000 then "quorum-exit-enter" "joining":
             "Four of five are still up, yet map updates are blocked.",
         "lone-monitor" at 1_000 then "cold-start" "joining": "It needs only its own vote to become the leader.",

@@ -343,13 +343,12 @@ mod tests {
         for query in ["?mon=1", "?mon=b", "?mon=mon.b"] {
             assert_eq!(meant(query), Ok(MonId(1)), "{query}");
         }
-        let unknown = |word| format!("mon: `{word}` is not a monitor of this cluster; expected one of: c, b, a");
+        let unknown = |word| format!("mon: `{word}` is not a monitor in this cluster; expected one of: c, b, a");
         assert_eq!(meant("?mon=3"), Err(unknown("3")));
         assert_eq!(meant("?mon=mon.x"), Err(unknown("x")));
         assert_eq!(
             problems("?mon=-1&mon=a%20b", ""),
-            ["-1", "a b"]
-                .map(|value| { format!("mon: expected a monitor: its starting rank, or its name, found `{value}`") })
+            ["-1", "a b"].map(|value| { format!("mon: expected a monitor's name or initial rank, found `{value}`") })
         );
     }
 
@@ -383,13 +382,13 @@ mod tests {
             [
                 "scenario: `leader-dise` is not a built-in scenario; did you mean `leader-dies`?",
                 "seed: expected a whole number, found `-1`",
-                "t: expected milliseconds, up to 10 days, found `yes`",
-                "speed: expected a number from 0.01 to 100, with at most three decimals, found `1e9`",
+                "t: expected a time in milliseconds, up to 10 days, found `yes`",
+                "speed: expected a number from 0.01 to 100, with at most three decimal places, found `1e9`",
                 "show: `lgo` is not a part of the page; did you mean `log`?",
                 "theme: `blue` is not a theme; expected one of: auto, light, dark",
                 "embed: expected `true` or `false`, found `maybe`",
-                "sped: `sped` is not an option of the page; did you mean `seed`?",
-                "s: this link is damaged or incomplete: its scenario can't be read",
+                "sped: `sped` is not a page option; did you mean `seed`?",
+                "s: this link is corrupt or incomplete, so its scenario cannot be loaded",
             ]
         );
         let (options, _) = read_url(query, "");
