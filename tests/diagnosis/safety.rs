@@ -96,5 +96,5 @@ fn monitors_of_an_unrelated_cluster_are_left_out_rather_than_recreated() {
     let files = ["02-mail-quoted-and-wrapped", "28-two-monitors-two-answers"];
     let mixed = report(&files.map(|name| load(&format!("../pasted/around/{name}.txt"))).concat());
     assert_eq!((faults_in(&mixed), mixed.monitors.len()), (Vec::new(), 3));
-    assert!(mixed.notes.iter().any(|note| note.starts_with("The output of mon.h and mon.k was left out")));
+    assert!(mixed.notes.iter().any(|note| note.starts_with("The output from mon.h and mon.k was ignored")));
 }

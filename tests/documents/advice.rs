@@ -10,6 +10,7 @@ use serde_json::json;
 use super::text::{load, read};
 
 const UNKNOWN: &str = "input does not show the quorum";
+const INCOMPLETE: &str = "output is incomplete and does not show the quorum";
 const UUID: &str = "40864e9f-4722-4c6a-9b2f-6b5ab26346aa";
 
 fn fixture(name: &str) -> String {
@@ -129,22 +130,22 @@ fn a_quorum_that_a_member_has_since_left_does_not_count() {
 #[test]
 fn truncated_health_detail_is_not_a_smaller_cluster() {
     let input = "HEALTH_WARN 2/5 mons down, quorum c,d,e\nmon.a (rank 0) addr 192.0.2.1:6789/0 is down (out of quorum)";
-    assert!(paste::read(input).is_err_and(|error| error.to_string().contains(UNKNOWN)));
+    assert!(paste::read(input).is_err_and(|error| error.to_string().contains(INCOMPLETE)));
 }
 
 #[test]
 fn truncated_output_never_shows_a_quorum() {
     let whole = fixture("advice/firewalled.json");
     for end in whole.find("\"quorum\"").expect("a quorum field")..whole.trim_end().len() {
-        let verdict = match paste::read(&whole[..end]) {
-            Err(error) => error.to_string(),
+        let (verdict, expected) = match paste::read(&whole[..end]) {
+            Err(error) => (error.to_string(), INCOMPLETE),
             Ok(scenario) => {
                 let found = diagnose(&scenario, Lang::En).expect("Ceph output");
                 assert_eq!((found.quorum, found.monitors), (false, 3), "cut at {end}");
-                found.says[0].clone()
+                (found.says[0].clone(), UNKNOWN)
             }
         };
-        assert!(verdict.contains(UNKNOWN), "cut at {end}: {verdict}");
+        assert!(verdict.contains(expected), "cut at {end}: {verdict}");
     }
 }
 

@@ -9,8 +9,8 @@ use monscope_core::text::glossary::TERMS;
 fn printed() -> String {
     let mut page = String::from(
         "# Glossary\n\n\
-         The words that explain an election. On the page they explain themselves, where they are underlined.\n\n\
-         | word | meaning | scenario that shows it |\n|---|---|---|\n",
+         These terms describe monitor elections. On the page, select an underlined term to see its definition.\n\n\
+         | term | definition | example scenario |\n|---|---|---|\n",
     );
     for term in TERMS {
         let entry = gallery::find(term.scenario);

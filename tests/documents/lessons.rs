@@ -78,7 +78,7 @@ fn mistakes_have_a_line_and_a_column() {
         (TASK, "forbid kill kil", 13, "did you mean `kill`?"),
         (TASK, "limit 0", 7, "a number of actions"),
         (TASK, "on \"leader 1\" at 6s kill 0", 1, "the goal of a task cannot have actions"),
-        ("note 1s \"x\"\nin zh \"甲\"\n", "in zh \"乙\"", 4, "`zh` is given twice"),
+        ("note 1s \"x\"\nin zh \"甲\"\n", "in zh \"乙\"", 4, "`zh` is specified more than once"),
     ] {
         let error = error(&format!("monitors 3\n{above}{line}"));
         assert!(error.said.text(Lang::En).contains(message), "{line}: {error}");

@@ -317,7 +317,7 @@ fn every_line_of_a_scenario_in_a_sentence_is_one() {
             let mut words = span.split(' ');
             let is_meant = words.next().is_some_and(|word| BEGINNINGS.contains(&word));
             // The name of a command, not a use of it.
-            if !is_meant || words.next().is_none() || span == "quorum exit" {
+            if !is_meant || words.next().is_none() || ["quorum exit", "quorum enter"].contains(&span.as_str()) {
                 continue;
             }
             let lines = [

@@ -149,40 +149,41 @@ fn what_is_guessed_or_left_out_is_said() {
     let status = "mon: 2 daemons, quorum a (age 5m), out of quorum: b";
     let (a, b) = (answer("a", 3, "f"), answer("b", 2, "f"));
     for (text, remarks) in [
-        (status.to_owned(), vec!["`ceph status` doesn't print addresses: these were made up."]),
+        (status.to_owned(), vec!["`ceph status` does not show addresses, so the simulation uses placeholders."]),
         (a.clone(), vec![]),
         (
             ["epoch 3\nfsid f\n0: 10.1.0.1:6789/0 mon.a\n", "epoch 2\nfsid g\n0: 10.1.0.2:6789/0 mon.a\n"].concat(),
             vec![
                 "Any quorum in the simulation is assumed, not observed.",
-                "This is about 2 clusters: only the first counts.",
+                "The input describes 2 clusters; only the first is used.",
             ],
         ),
         (
             [a.replace("[\"a\"]", "[\"a\",\"c\"]"), b.replace("[\"b\"]", "[\"b\",\"d\"]")].join("\n"),
             vec![
-                "2 monitors answered: mon.a probing, mon.b probing.",
-                "mon.a, mon.c hear only each other, and so do mon.b, mon.d: test the network between them.",
-                "mon.b has another map (epoch 2), and starts with it.",
+                "2 monitors responded: mon.a probing, mon.b probing.",
+                "The monitors are split into two groups that report no contact with each other: (mon.a, mon.c) and \
+                 (mon.b, mon.d). Test the network between them.",
+                "mon.b has a different monmap (epoch 2), and starts with that monmap in the simulation.",
             ],
         ),
         (
             [a.as_str(), &b].join("\n"),
             vec![
-                "2 monitors answered: mon.a probing, mon.b probing.",
-                "mon.b has another map (epoch 2), and starts with it.",
+                "2 monitors responded: mon.a probing, mon.b probing.",
+                "mon.b has a different monmap (epoch 2), and starts with that monmap in the simulation.",
             ],
         ),
         (
             [a.as_str(), &answer("b", 3, "g")].join("\n"),
             vec![
-                "2 monitors answered: mon.a probing, mon.b probing.",
-                "mon.b belongs to another cluster: its fsid differs.",
+                "2 monitors responded: mon.a probing, mon.b probing.",
+                "mon.b has a different fsid, so it belongs to another cluster.",
             ],
         ),
         (
             [a.as_str(), &b[..b.len() - 1]].join("\n"),
-            vec!["More output begins near line 4, but is damaged: it was left out."],
+            vec!["The output that starts near line 4 is malformed and was ignored."],
         ),
     ] {
         let opened = paste::open(text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -277,12 +278,13 @@ fn a_damaged_map_is_explained() {
     for (from, to, says) in [
         ("\"c\"", "\"a\"", "line 1, column 1: two monitors are named `a`"),
         ("\"rank\":1", "\"rank\":0", "mons[1] (line 2, column 9): two monitors have rank 0"),
-        ("[0]", "[9]", "quorum[0] (line 2, column 67): expected a rank: a whole number from 0 to 1, found `9`"),
+        ("[0]", "[9]", "quorum[0] (line 2, column 67): expected a rank (a whole number from 0 to 1), found `9`"),
         ("\"addr\":\"10.0.0.9", "\"port\":\"10.0.0.9", "mons[0] (line 1, column 20): `addr` is missing"),
         (
             "\"quorum\":[0]",
             "\"x\":nan",
-            "line 2, column 61: this output is damaged here (`nan` is not a value; expected one of: true, false, null)",
+            "line 2, column 61: the output is malformed at this position (`nan` is not a value; expected one of: \
+             true, false, null)",
         ),
     ] {
         assert_eq!(error(&MAP.replace(from, to)).to_string(), format!("{says}; {instead}"), "{to}");
@@ -295,7 +297,10 @@ fn a_damaged_map_is_explained() {
         assert_eq!(read(&MAP.replace(from, to)).import_remarks, [Phrase::GivenHidden.into()], "{to}");
     }
     let none = error(r#"{"mons":[]}"#).to_string();
-    assert_eq!(none, format!("line 1, column 1: this map has 0 monitors; from 1 to 31 can run here; {instead}"));
+    assert_eq!(
+        none,
+        format!("line 1, column 1: this monmap has 0 monitors, but the simulator supports 1 to 31; {instead}")
+    );
     // Who is alive is all that a monitor without a quorum can say about now.
     let alone = r#"{"as_now":true,"name":"c","rank":0,"state":"probing","quorum":[],
         "outside_quorum":["c"],"monmap":MAP}"#;

@@ -68,14 +68,22 @@ const MAP: &str = r#"{"epoch": 3, "min_mon_release": 18, "election_strategy": 1,
 fn an_unknown_form_of_a_known_field_says_so() {
     assert_eq!(remarks(MAP), [""; 0]);
     let form = |name: &str| format!("`{name}` has an unknown format and was ignored.");
-    let site = "The `crush_location` of mon.a has an unknown format: its site was left out.";
+    let site = "The `crush_location` of mon.a has an unknown format and was ignored.";
     for (from, to, says) in [
         (r#""epoch": 3"#, r#""epoch": "3""#, form("epoch")),
         ("18", r#""reef""#, form("min_mon_release")),
-        ("18", "11", "`min_mon_release` was left out: no known release has the number 11.".into()),
-        ("18", "99", "Release 99 is newer than this page: its monitors run like those of umbrella.".into()),
+        ("18", "11", "`min_mon_release` was ignored, because 11 is not a known release number.".into()),
+        (
+            "18",
+            "99",
+            "Release 99 is newer than any that monscope recognizes, so the monitors are simulated as umbrella.".into(),
+        ),
         (r#"leaders": """#, r#"leaders": {"a": 1}"#, form("disallowed_leaders")),
-        (r#"leaders": """#, r#"leaders": "x""#, "`x` is not in this map: it was left out wherever it is named.".into()),
+        (
+            r#"leaders": """#,
+            r#"leaders": "x""#,
+            "`x` is not in the monmap, so all references to it were ignored.".into(),
+        ),
         (r#"tiebreaker_mon": """#, r#"tiebreaker_mon": 1"#, form("tiebreaker_mon")),
         ("false", "1", form("stretch_mode")),
         (
@@ -135,30 +143,33 @@ fn a_damaged_status_is_refused_where_the_damage_is() {
         (
             "[1, 2, 3, 4]",
             "[1, 2, 3, 4,]",
-            "line 3, column 23: this output is damaged here (expected a value, found `]`)",
+            "line 3, column 23: the output is malformed at this position (expected a value, found `]`)",
         ),
         (
             "\"quorum_names\"",
             "...\n\"quorum_names\"",
-            "line 4, column 1: parts of this output are missing, so the input does not show the quorum: paste the \
-             whole output of `ceph daemon mon.X mon_status`, or of `ceph quorum_status -f json`",
+            "line 4, column 1: this output is incomplete and does not show the quorum; paste the complete output of \
+             `ceph daemon mon.X mon_status` or `ceph quorum_status -f json`",
         ),
-        ("{ \"election_epoch\": 18,\n", "", "line 2, column 1: what stood around this output is missing or damaged"),
+        (
+            "{ \"election_epoch\": 18,\n",
+            "",
+            "line 2, column 1: this is only a fragment of the output: the surrounding text is missing or malformed",
+        ),
         (
             "\"monmap\": {",
             "monmap: {",
-            "line 19, column 1: this output is damaged here (expected a field name in quotes, found `m`)",
+            "line 19, column 1: the output is malformed at this position (expected a field name in quotes, found `m`)",
         ),
     ] {
         assert!(sound.contains(from), "{from}\n{sound}");
         let damaged = [prompt, &sound.replacen(from, to, 1)].concat();
         let found = paste::read(&damaged).map(|scenario| scenario.to_text());
         let error = found.expect_err(to);
-        let (why, what_to_run) =
-            error.to_string().split_once("; paste the output of `ceph daemon mon.X mon_status`").map_or_else(
-                || (error.to_string(), true),
-                |(why, or)| (why.to_owned(), or.contains("`ceph quorum_status`")),
-            );
+        let (why, what_to_run) = error.to_string().split_once("; run `ceph daemon mon.X mon_status`").map_or_else(
+            || (error.to_string(), true),
+            |(why, or)| (why.to_owned(), or.contains("`ceph quorum_status`")),
+        );
         assert!(why == says && what_to_run, "{to}\n{error}\n{damaged}");
     }
     // What people, mails and word processors do to it is undone.

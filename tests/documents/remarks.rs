@@ -15,8 +15,8 @@ fn who_is_never_started_is_named_and_stays_down() {
     let lone = "monitors 5\nat 30s boot 4";
     assert_eq!(
         remarks(lone),
-        ["Nothing starts mon.a, mon.b, mon.c, mon.d: a script that boots one monitor by name boots only the \
-             monitors it names. `at 0s boot` starts them all."]
+        ["The script never starts mon.a, mon.b, mon.c, mon.d. If a script boots any monitor by name, only the \
+             named monitors are started. Use `at 0s boot` to start them all."]
     );
     let mut player = Player::new(super::text::read(lone));
     player.advance_to(Time::from_ms(100_000));
@@ -36,25 +36,26 @@ fn who_is_never_started_is_named_and_stays_down() {
 #[test]
 fn what_changes_nothing_is_named() {
     for (line, said) in [
-        ("option paxos_min_wait 2s", "paxos_min_wait has no effect here."),
+        ("option paxos_min_wait 2s", "paxos_min_wait has no effect on the simulation."),
         (
             "option mon_elector_ping_timeout 3s",
-            "mon_elector_ping_timeout has no effect in luminous; it needs `edition modern`.",
+            "mon_elector_ping_timeout has no effect in Luminous; add `edition modern`.",
         ),
         (
             "edition modern\noption mon_election_default_strategy 3",
-            "mon_election_default_strategy is only for a cluster founded in the run; here `strategy` decides.",
+            "mon_election_default_strategy applies only to a cluster that is created during the run. For an existing \
+             cluster, use `strategy`.",
         ),
         (
             "edition modern\ndisallowed 0\nat 9s disallow b",
-            "The strategy `classic` ignores disallowed leaders: mon.a, mon.b may lead all the same.",
+            "The `classic` strategy ignores the list of disallowed leaders, so mon.a, mon.b can still be elected.",
         ),
         (
             "edition modern\nstrategy connectivity\ntiebreaker 2\nmon 0 location dc1",
-            "mon.c is a tiebreaker without two sites to decide between; `mon 0 location dc1` places a monitor \
-             at a site.",
+            "mon.c is a tiebreaker, but the cluster does not have two sites for it to choose between. Assign monitors \
+             to sites with lines such as `mon 0 location dc1`.",
         ),
-        ("note 1.5s \"One\"\nnote 1500ms \"Two\"", "Of the notes at 1.500 s, only the last is shown."),
+        ("note 1.5s \"One\"\nnote 1500ms \"Two\"", "There are several notes at 1.500 s; only the last one is shown."),
     ] {
         assert_eq!(remarks(&format!("monitors 3\n{line}")), [said], "{line}");
     }

@@ -61,7 +61,7 @@ loop 12s..30s
 
 #[test]
 fn every_line_of_the_text_form_is_understood() {
-    assert_eq!(error(WHOLE).to_string(), "line 26, column 24: the shortest latency is above the longest");
+    assert_eq!(error(WHOLE).to_string(), "line 26, column 24: the minimum latency is greater than the maximum");
     let s = read(&WHOLE.replace("1.5ms..40us", "40us..1.5ms"));
     assert_eq!((s.title.as_str(), s.seed, s.monitors.len()), ("The leader dies", 42, 5));
     assert_eq!(s.network.latency, (Span::from_ms(20), Span::from_ms(60)));
@@ -363,17 +363,17 @@ fn mistakes_in_text_are_named_with_line_and_column() {
         ("# nothing\n", "the document is empty"),
         ("title t\n", "line 1, column 1: `monitors` is missing"),
         ("monitors a b a\n", "line 1, column 14: two monitors are named `a`"),
-        ("monitors\n", "line 1, column 9: expected a number of monitors, or their names, found the end of the line"),
+        ("monitors\n", "line 1, column 9: expected the number of monitors or their names, found the end of the line"),
     ] {
         assert_eq!(error(document).to_string(), says, "{document}");
     }
     let number = "a monitor name cannot be a number";
     for (monitors, says) in [
-        ("0", "from 1 to 31, found `0`"),
-        ("32", "from 1 to 31, found `32`"),
-        ("1.5", "from 1 to 31, found `1.5`"),
+        ("0", "from 1 to 31), found `0`"),
+        ("32", "from 1 to 31), found `32`"),
+        ("1.5", "from 1 to 31), found `1.5`"),
         ("a 1", number),
-        ("a <b>", "`<b>` is not valid as a monitor's name"),
+        ("a <b>", "`<b>` is not valid as a monitor name"),
         ("-", "or their names, found `-`"),
     ] {
         let error = error(&format!("monitors {monitors}\n"));
@@ -389,9 +389,12 @@ fn mistakes_in_json_are_named_with_their_path() {
     });
     let deep = format!("{{\"monscope\": {}1{}}}", "[".repeat(70), "]".repeat(70));
     for (document, says) in [
-        ("{ \"monscope\": 2 }", "monscope (line 1, column 15): expected version 1 of the format, found `2`"),
-        ("{ \"monitors\": 3 }", "monscope (line 1, column 1): `monscope` is missing: a scenario needs \"monscope\": 1"),
-        ("{ \"monscope\": 1 } x", "line 1, column 19: expected its end, found more after the document"),
+        ("{ \"monscope\": 2 }", "monscope (line 1, column 15): expected format version 1, found `2`"),
+        (
+            "{ \"monitors\": 3 }",
+            "monscope (line 1, column 1): the field `monscope` is missing; add \"monscope\": 1 to the scenario",
+        ),
+        ("{ \"monscope\": 1 } x", "line 1, column 19: expected the end of the document, found more text"),
         ("{ \"monscope\": 1, ", "line 1, column 18: expected a field name in quotes, found the end of the document"),
         (&deep, "line 1, column 77: values are nested more than 64 levels deep"),
     ] {

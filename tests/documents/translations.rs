@@ -172,10 +172,10 @@ fn tags_select_a_language() {
 #[test]
 fn one_error_renders_in_either_language() {
     let error = scenario::read("monitors 3\nat 5s kil 0").expect_err("a typo");
-    assert_eq!(error.text(Lang::Zh), "第 2 行第 7 列：操作中没有 `kil`；你是不是想写 `kill`？");
+    assert_eq!(error.text(Lang::Zh), "第 2 行第 7 列：操作中没有 `kil`；是否想写 `kill`？");
     assert_eq!(error.text(Lang::En), "line 2, column 7: `kil` is not an action; did you mean `kill`?");
     let error = scenario::read(r#"{ "monscope": 2 }"#).expect_err("an unknown version");
-    assert_eq!(error.text(Lang::Zh), "monscope（第 1 行第 15 列）：此处应为格式版本 1，实际是`2`");
+    assert_eq!(error.text(Lang::Zh), "monscope（第 1 行第 15 列）：此处应为：格式版本 1；实际为：`2`");
 }
 
 #[test]

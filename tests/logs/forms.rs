@@ -114,7 +114,7 @@ fn clocks_are_brought_together() {
         let run = read([("ceph-mon.a.log", a.as_bytes()), ("ceph-mon.b.log", b.as_bytes())]);
         assert_eq!(all(&run), ["a: unknown; a wins [10] with a,b in 10 ms"]);
         assert_eq!(findings(&run), [""; 0]);
-        assert!(remarks(&run).contains("mon.b are 1 h ahead of the other logs"), "{}", remarks(&run));
+        assert!(remarks(&run).contains("mon.b are 1 h ahead of those in the other logs"), "{}", remarks(&run));
     }
 }
 

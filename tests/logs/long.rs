@@ -49,5 +49,5 @@ fn at_the_event_limit_the_newest_period_of_all_files_is_kept() {
     assert!(run.elections.len() > 190_000 && run.elections.iter().all(|election| election.lines.len() == 2));
     let last = run.line(run.elections.last().expect("an election").lines[0]);
     assert!((last.file, last.number) == (0, MINUTES as u64) && last.text.ends_with("election"), "{last:?}");
-    assert!(remarks(&run).contains(&format!("from {} to", since.in_zone(0))), "{}", remarks(&run));
+    assert!(remarks(&run).contains(&format!("analyzed: {} to", since.in_zone(0))), "{}", remarks(&run));
 }

@@ -65,8 +65,11 @@ fn what_happened_is_told_with_what_led_to_it() {
     assert!(last.text.starts_with("mon.b stopped"), "{texts:#?}");
     assert!(last.text.contains("no shutdown or crash message"), "{texts:#?}");
     assert_eq!(last.known, Known::Concluded);
-    let won = told.iter().find(|told| told.text.starts_with("mon.b won epoch 14")).expect("the second election");
-    assert_eq!(won.because[0], "mon.b called an election: the monmap had changed.");
+    let won = told
+        .iter()
+        .find(|told| told.text.starts_with("mon.b won the election in epoch 14"))
+        .expect("the second election");
+    assert_eq!(won.because[0], "mon.b called an election: the monmap changed.");
     assert!(won.because[1].contains("mon add disallowed_leader"), "{:?}", won.because);
     assert!(won.lines[0].text.contains("win_election epoch 14"), "{:?}", won.lines);
 

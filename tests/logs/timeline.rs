@@ -93,7 +93,7 @@ fn a_wrapped_victory_is_found_and_an_old_call_is_no_outage() {
 fn skew_that_is_measured_by_rank_gets_the_name() {
     let run = input("skew-by-rank.log");
     assert_eq!(findings(&run), ["clock_skew stork"]);
-    assert!(sentences(&run).contains("mon.stork differs by 0.3 s from that of mon.heron"), "{}", sentences(&run));
+    assert!(sentences(&run).contains("mon.stork is off by 0.3 s relative to mon.heron"), "{}", sentences(&run));
 }
 
 #[test]

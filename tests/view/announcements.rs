@@ -59,7 +59,7 @@ fn who_kills_the_leader_hears_three_sentences() {
     let mut listener = Listener::new(FIVE);
     assert_eq!(
         listener.play(12),
-        ["An election begins, called by mon.d in epoch 3.", "mon.a leads in epoch 4. Quorum a b c d e.",]
+        ["mon.d called an election in epoch 3.", "mon.a leads in epoch 4. Quorum a b c d e.",]
     );
     listener.act(Action::Kill(vec![MonId(0)]));
     assert_eq!(
@@ -67,7 +67,7 @@ fn who_kills_the_leader_hears_three_sentences() {
         [
             "you killed mon.a. Map updates blocked. The peons of mon.a will not notice until \
              their lease timeouts fire.",
-            "An election begins, called by mon.c in epoch 5.",
+            "mon.c called an election in epoch 5.",
             "mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.",
         ]
     );
@@ -91,8 +91,8 @@ fn a_cluster_without_a_majority_is_told_once() {
     assert_eq!(
         listener.play(300),
         [
-            "you killed mon.a, mon.b and mon.c. No quorum. 2 of 5 monitors are up; a leader needs 3.",
-            "Map updates are still blocked after 30 seconds. 2 of 5 monitors are up; a leader needs 3.",
+            "you killed mon.a, mon.b and mon.c. No quorum. Monitors running: 2 of 5. A quorum needs 3.",
+            "Map updates are still blocked after 30 seconds. Monitors running: 2 of 5. A quorum needs 3.",
         ]
     );
 }
@@ -114,7 +114,7 @@ fn who_steps_hears_where_they_are_and_what_happened() {
     }
     let all = said.join("\n");
     for line in [
-        "19.319 seconds. mon.e: 10 s without a lease.",
+        "19.319 seconds. mon.e: no lease for 10 s.",
         "19.467 seconds. mon.c: propose 5 from b, acked.",
         "19.494 seconds. mon.b: ack 5 from e, vote 2 of 3.",
         "24.438 seconds. mon.b: victory 6: quorum 1 2 3 4.",

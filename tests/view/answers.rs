@@ -98,21 +98,21 @@ fn the_death_of_a_leader_is_told_with_its_waits() {
     assert_eq!(
         said(13_000),
         [
-            "Map updates are blocked because mon.a is gone: its last lease is valid only until 14.2 s, but the \
-             peons wait for the lease timeout at 19.3 s.",
-            "That has been so since 12.0 s, because the scenario killed mon.a."
+            "Map updates are blocked because mon.a is unavailable. The last lease that it granted is valid only until \
+             14.2 s, but the peons will not react until the lease timeout fires at 19.3 s.",
+            "This began at 12.0 s because the scenario killed mon.a."
         ]
     );
     assert_eq!(
         said(36_000),
         [
             "mon.b is the leader because it has the lowest rank among the running monitors.",
-            "It has led since 24.4 s. Before that, map updates were blocked for 12.4 s: 7.3 s until the lease \
-             timeout fired and 5 s of waiting for mon.a to vote."
+            "It has been the leader since 24.4 s. Before that, map updates were blocked for 12.4 s: 7.3 s until the \
+             lease timeout fired and 5 s waiting for mon.a to vote."
         ]
     );
     let split = answer(&at("even-split", 59_000), Lang::En).sentence;
-    assert!(split.ends_with("because no 3 of the 4 monitors reach each other, and a leader needs that many."));
+    assert!(split.ends_with("because the monitors that can reach each other do not form a majority (3 of 4)."));
 }
 
 /// What is said of the future of an act, and who leads then and when.
@@ -140,7 +140,10 @@ fn foretold(mut player: Player, action: Action) -> (String, Option<(MonId, Span)
 fn what_will_come_of_an_act_does() {
     let kill = |mon| Action::Kill(vec![MonId(mon)]);
     let (said, _) = foretold(at("leader-dies", 11_900), kill(0));
-    assert_eq!(said, "The others will miss mon.a in 7.4 s, and mon.b will lead 5.1 s later.");
+    assert_eq!(
+        said,
+        "The other monitors will detect the loss of mon.a in 7.4 s, and mon.b will become the leader 5.1 s after that."
+    );
     let mut told = 0;
     for entry in GALLERY {
         for mon in 0..entry.scenario().monitors.len().min(3) as u8 {
@@ -170,7 +173,7 @@ fn what_came_of_an_event_leads_on_to_who_won() {
     let killed = events.find(|event| event.kind == EventKind::User).expect("mon.a was killed");
     let told = effects(&player, killed.id, Lang::En);
     let words: Vec<&str> = told.iter().map(|effect| effect.words.as_str()).collect();
-    assert!(words.iter().any(|words| words.contains("without a lease")), "{words:?}");
+    assert!(words.iter().any(|words| words.contains("no lease for 10 s")), "{words:?}");
     assert!(words.last().is_some_and(|last| last.starts_with("mon.b: victory 6")), "{words:?}");
     assert!(told.iter().all(|effect| effect.event > killed.id));
 }

@@ -58,10 +58,10 @@ fn a_death_is_told_line_by_line() {
     let told = lines(&player, true);
     println!("{}", told.join("\n"));
     let has = |text: &str| assert!(told.iter().any(|line| line.contains(text)), "no line says: {text}");
-    has("0.000  script: boot");
+    has("0.000  script: start");
     has("victory 4: quorum 0 1 2 3 4");
     has("12.000 a you: kill mon.a");
-    has("10 s without a lease");
+    has("no lease for 10 s");
     has("acked");
     has("vote 2 of 3");
     has("now a peon");
@@ -89,14 +89,14 @@ fn the_verdict_says_who_leads_or_why_nobody_does() {
     assert_eq!(
         dead[2],
         "The peons of mon.a will not notice until \
-             their lease timeout fires."
+             their lease timeouts fire."
     );
     let later = say(15_000, false);
     assert_eq!(later[1], "for 3.0 s");
-    assert_eq!(later[3], "Because you killed mon.a.");
+    assert_eq!(later[3], "Cause: you killed mon.a.");
     let end = say(40_000, false);
     assert!(end[0].starts_with("mon.b leads in epoch "));
-    assert_eq!(end[2], "Quorum b c d e. mon.a is outside it.");
+    assert_eq!(end[2], "Quorum b c d e. mon.a is out of quorum.");
 }
 
 #[test]

@@ -121,7 +121,7 @@ fn what_cannot_be_expected_of_an_outage_is_explained() {
     assert!(refused("monitors 3\nexpect at 5s unwriteable <= 3s").contains("`unwritable`"));
     assert!(refused("monitors 3\nexpect at 5s servin").contains("`serving`"));
     let json = r#"{"monscope": 1, "monitors": 3, "expect": [{"at_ms": 5, "serving": false}]}"#;
-    assert!(refused(json).contains("write `never` with `serving`"), "{}", refused(json));
+    assert!(refused(json).contains("use `never` instead of `false`"), "{}", refused(json));
     let mut player = player_at(3, 1, 0);
     let wrong = player.stop_when("unwritable <= 3s").map_err(|error| error.to_string());
     assert_eq!(wrong.map_err(|said| said.contains("`unwritable >= 10s`")), Err(true));

@@ -157,7 +157,7 @@ fn the_leader_dies_as_the_picture_has_it() {
 fn long_waits_say_what_they_are_for() {
     for (slug, until_s, wanted) in [
         ("leader-dies", 31, ["7.3 s: until the lease timeout", "5 s: waiting for mon.a's vote"]),
-        ("peon-dies", 40, ["10 s: waiting for mon.e to answer", "5 s: waiting for mon.e's vote"]),
+        ("peon-dies", 40, ["10 s: waiting for mon.e to reply", "5 s: waiting for mon.e's vote"]),
     ] {
         let (player, facts) = played(read(slug), until_s);
         for squeezed in [true, false] {

@@ -109,23 +109,26 @@ fn a_vote_that_moves_is_told_with_its_values() {
     });
     let why = explain(&player, &moves);
     let (_, message) = why.head.message.clone().expect("it is about a message");
-    assert_eq!([&*why.head.before, &message, &why.head.after].concat(), "mon.e got propose 5 from mon.b");
+    assert_eq!([&*why.head.before, &message, &why.head.after].concat(), "mon.e received propose 5 from mon.b");
     assert_eq!(function(&why), "Elector::handle_propose");
-    assert_eq!(why.story.text(), "It had acked mon.c (rank 2); mon.b is rank 1, and lower wins: mon.e acks mon.b.");
+    assert_eq!(
+        why.story.text(),
+        "mon.e had deferred to mon.c (rank 2). mon.b has rank 1, and the lowest rank wins, so mon.e sends mon.b an ack."
+    );
     let said = |label: &str| {
         let row = row(&why, label);
         (row.text.text(), row.mark, row.answer)
     };
     let (yes, no) = (Answer::Yes, Answer::No);
     assert_eq!(said("1"), ("message epoch 5 is odd".into(), Reached::Tested, yes));
-    assert_eq!(said("2"), ("mon.b lacks a connection feature I require".into(), Reached::Tested, no));
-    assert_eq!(said("4"), ("message epoch 5 > mine 5".into(), Reached::Tested, no));
-    assert_eq!(said("5"), ("message epoch 5 < mine 5".into(), Reached::Tested, no));
-    assert_eq!(said("6"), ("my rank 4 < sender's 1: I would win".into(), Reached::Tested, no));
-    assert_eq!(said("7"), ("they would win".into(), Reached::Tested, yes));
-    assert_eq!(said("7a"), ("acked nobody, or no lower one: 2 ≥ sender's 1".into(), Reached::Taken, yes));
-    assert_eq!(said("7b"), ("acked a lower one".into(), Reached::Never, Answer::None));
-    assert_eq!(row(&why, "7a").effect.text(), "ack mon.b in epoch 5; restart the election timer");
+    assert_eq!(said("2"), ("mon.b lacks a required connection feature".into(), Reached::Tested, no));
+    assert_eq!(said("4"), ("message epoch 5 > my epoch 5".into(), Reached::Tested, no));
+    assert_eq!(said("5"), ("message epoch 5 < my epoch 5".into(), Reached::Tested, no));
+    assert_eq!(said("6"), ("my rank 4 < sender's rank 1, so I would win".into(), Reached::Tested, no));
+    assert_eq!(said("7"), ("the sender has the lower rank".into(), Reached::Tested, yes));
+    assert_eq!(said("7a"), ("I have not deferred to a rank below the sender's: 2 ≥ 1".into(), Reached::Taken, yes));
+    assert_eq!(said("7b"), ("I have deferred to a lower rank".into(), Reached::Never, Answer::None));
+    assert_eq!(row(&why, "7a").effect.text(), "send an ack to mon.b in epoch 5; restart the election timer");
     assert!(row(&why, "7a").end);
     let (who, changes) = why.changes.clone().expect("a monitor handled it");
     let changes: Vec<_> = changes.iter().map(|c| format!("{} {}", c.name, c.words.text())).collect();
@@ -141,7 +144,7 @@ fn a_newer_epoch_skips_the_test_for_an_older_one() {
     assert_eq!(row(&why, "4").mark, Reached::Taken);
     assert!(!row(&why, "4").effect.is_empty());
     assert_eq!(row(&why, "5").mark, Reached::Never);
-    assert_eq!(row(&why, "5").text.text(), "message epoch < mine");
+    assert_eq!(row(&why, "5").text.text(), "message epoch < my epoch");
     let (_, changes) = why.changes.expect("a monitor handled it");
     let epoch = changes.iter().find(|change| change.name == "epoch");
     assert!(epoch.is_some_and(|epoch| epoch.words.text().ends_with("also on disk")));
@@ -154,7 +157,7 @@ fn a_rank_of_nobody_is_told_as_such() {
     let (_, changes) = explain(&player, &victory).changes.expect("it was handled");
     let leader = changes.iter().find(|change| change.name == "leader");
     let told = leader.map(|change| change.words.text());
-    assert_eq!(told.as_deref(), Some("-1 (nobody) → 0 (mon.a)"));
+    assert_eq!(told.as_deref(), Some("-1 (none) → 0 (mon.a)"));
 }
 
 #[test]
