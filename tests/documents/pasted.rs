@@ -149,12 +149,15 @@ fn what_is_guessed_or_left_out_is_said() {
     let status = "mon: 2 daemons, quorum a (age 5m), out of quorum: b";
     let (a, b) = (answer("a", 3, "f"), answer("b", 2, "f"));
     for (text, remarks) in [
-        (status.to_owned(), vec!["`ceph status` does not show addresses, so the simulation uses placeholders."]),
+        (
+            status.to_owned(),
+            vec!["`ceph status` does not show addresses, so the simulation uses placeholder addresses."],
+        ),
         (a.clone(), vec![]),
         (
             ["epoch 3\nfsid f\n0: 10.1.0.1:6789/0 mon.a\n", "epoch 2\nfsid g\n0: 10.1.0.2:6789/0 mon.a\n"].concat(),
             vec![
-                "Any quorum in the simulation is assumed, not observed.",
+                "The input does not show the quorum, so the simulated quorum may differ from the real one.",
                 "The input describes 2 clusters; only the first is used.",
             ],
         ),
@@ -163,7 +166,7 @@ fn what_is_guessed_or_left_out_is_said() {
             vec![
                 "2 monitors responded: mon.a probing, mon.b probing.",
                 "The monitors are split into two groups that report no contact with each other: (mon.a, mon.c) and \
-                 (mon.b, mon.d). Test the network between them.",
+                 (mon.b, mon.d). Test the network between the two groups.",
                 "mon.b has a different monmap (epoch 2), and starts with that monmap in the simulation.",
             ],
         ),

@@ -16,7 +16,7 @@ fn who_is_never_started_is_named_and_stays_down() {
     assert_eq!(
         remarks(lone),
         ["The script never starts mon.a, mon.b, mon.c, mon.d. If a script boots any monitor by name, only the \
-             named monitors are started. Use `at 0s boot` to start them all."]
+             named monitors are started. To start all monitors, use `at 0s boot`."]
     );
     let mut player = Player::new(super::text::read(lone));
     player.advance_to(Time::from_ms(100_000));
@@ -43,7 +43,8 @@ fn what_changes_nothing_is_named() {
         ),
         (
             "edition modern\noption mon_election_default_strategy 3",
-            "mon_election_default_strategy applies only to a cluster that is created during the run. For an existing \
+            "mon_election_default_strategy applies only to a cluster that is created during the simulation. For an \
+             existing \
              cluster, use `strategy`.",
         ),
         (
@@ -52,7 +53,8 @@ fn what_changes_nothing_is_named() {
         ),
         (
             "edition modern\nstrategy connectivity\ntiebreaker 2\nmon 0 location dc1",
-            "mon.c is a tiebreaker, but the cluster does not have two sites for it to choose between. Assign monitors \
+            "mon.c is a tiebreaker, but the cluster does not have two sites for the tiebreaker to choose between. \
+             Assign monitors \
              to sites with lines such as `mon 0 location dc1`.",
         ),
         ("note 1.5s \"One\"\nnote 1500ms \"Two\"", "There are several notes at 1.500 s; only the last one is shown."),

@@ -367,7 +367,7 @@ fn mistakes_in_text_are_named_with_line_and_column() {
     ] {
         assert_eq!(error(document).to_string(), says, "{document}");
     }
-    let number = "a monitor name cannot be a number";
+    let number = "must be written with the prefix `mon.`";
     for (monitors, says) in [
         ("0", "from 1 to 31), found `0`"),
         ("32", "from 1 to 31), found `32`"),

@@ -300,7 +300,7 @@ fn inspect_shows_the_clock_the_lease_and_the_warning() {
     let memory = inspect::inspect(&player, MonId(2), None, Lang::En).memory;
     let field = |name| memory.iter().find(|field| field.name == name).expect("a field");
     assert_eq!(field("clock").value, "8 s ahead");
-    assert_eq!(field("lease_expire").note, "expired by its own clock");
+    assert_eq!(field("lease_expire").note, "expired by this monitor's clock");
     player.advance_to(at(50));
     assert_eq!(health(&player)[0], "HEALTH_WARN clock skew detected on mon.c; 1/3 mons down, quorum a,c");
     player.advance_to(at(90));

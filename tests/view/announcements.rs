@@ -65,7 +65,7 @@ fn who_kills_the_leader_hears_three_sentences() {
     assert_eq!(
         listener.play(60),
         [
-            "you killed mon.a. Map updates blocked. The peons of mon.a will not notice until \
+            "you killed mon.a. Map updates blocked. The peons of mon.a will not detect the failure until \
              their lease timeouts fire.",
             "mon.c called an election in epoch 5.",
             "mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.",
@@ -104,7 +104,7 @@ fn who_steps_hears_where_they_are_and_what_happened() {
     listener.act(Action::Kill(vec![MonId(0)]));
     assert_eq!(
         listener.arrive(),
-        "12.000 seconds. you killed mon.a. Map updates blocked. The peons of mon.a will not notice until \
+        "12.000 seconds. you killed mon.a. Map updates blocked. The peons of mon.a will not detect the failure until \
              their lease timeouts fire."
     );
     let mut said = Vec::new();

@@ -88,7 +88,7 @@ fn the_verdict_says_who_leads_or_why_nobody_does() {
     assert_eq!(dead[0], "Map updates blocked ");
     assert_eq!(
         dead[2],
-        "The peons of mon.a will not notice until \
+        "The peons of mon.a will not detect the failure until \
              their lease timeouts fire."
     );
     let later = say(15_000, false);

@@ -95,7 +95,8 @@ fn a_skewed_clock_and_its_warning_need_no_overlay() {
 
 #[test]
 fn each_overlay_is_visible_on_a_phone() {
-    for (overlay, text) in [("monmap", "majority"), ("paxos", "committed"), ("leases", "valid"), ("scores", "score")] {
+    // Five monitors leave room only for the short labels.
+    for (overlay, text) in [("monmap", "majority"), ("paxos", "v1"), ("leases", "valid"), ("scores", "Σ 4")] {
         let player = player(&format!("monitors 5\nedition modern\noverlays {overlay}"), 10_000);
         assert!(texts(&player, PHONE).iter().any(|shown| shown.contains(text)), "{overlay}");
     }

@@ -62,7 +62,7 @@ mod tests {
 
     #[test]
     fn a_value_that_ceph_refuses_runs_and_is_told() {
-        let all = "the simulation uses it anyway.";
+        let all = "the simulation uses this value anyway.";
         for (line, says) in [
             ("mon_lease_renew_interval_factor 0.999", ""),
             (

@@ -163,7 +163,7 @@ phrases! {
     DocMonHere = "a monitor in this cluster",
     DocMonOrLocation = "a location or a monitor in this cluster",
     DocSomeMon = "at least one monitor",
-    DocMonsOrList = "a monitor count or a list of monitors",
+    DocMonsOrList = "a list of monitors or a monitor count",
     DocMonName = "a monitor name",
     DocLocation = "a location",
     DocRank = "a rank",

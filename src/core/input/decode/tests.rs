@@ -155,7 +155,7 @@ fn pax_attributes_name_the_next_file() {
 fn nesting_is_bounded() {
     let nested = |depth| (0..depth).fold(b"one\n".to_vec(), |bytes, _| gzip(&bytes));
     assert_eq!(transcript(&nested(6)), "<f>one|;");
-    assert!(transcript(&nested(7)).contains("must be extracted"));
+    assert!(transcript(&nested(7)).contains("you must extract"));
 }
 
 #[test]
