@@ -226,7 +226,7 @@ fn the_cause_of_an_outage_is_what_was_done_then() {
     for (slug, at_ms, count, because) in [
         ("leader-dies", 15_000, "for 3.0 s", "Cause: the scenario killed mon.a."),
         ("peon-dies", 15_000, "for 3.0 s", "Cause: the scenario killed mon.e."),
-        ("leader-cut-off", 15_000, "for 3.0 s", "Cause: the scenario split the network: a b | c d e."),
+        ("leader-cut-off", 15_000, "for 3.0 s", "Cause: the scenario partitioned the network: a b | c d e."),
         ("paused-leader", 28_000, "for 3.0 s", "Cause: the scenario paused mon.a."),
         ("commit-lost-leader", 20_900, "for 0.90 s", "Cause: the scenario cut b → a."),
     ] {

@@ -22,7 +22,7 @@ fn each_case_gets_its_cause_and_next_step() {
         ),
         ("wrong_key cleo", &["is running", "sha256sum", "releases"], &["not running"]),
         ("joining second", &["joins automatically", "does not show the quorum"], &["mon add", "as leader"]),
-        ("store_missing d", &["recreating the monitor", "do not delete anything"], &["--replicas=0"]),
+        ("store_missing d", &["recreate the monitor", "do not delete anything"], &["--replicas=0"]),
         ("address_missing hut3", &["10.55.8.23", "ip addr", "systemctl reset-failed ceph-mon@hut3"], &[]),
         ("loopback lab1", &["127.0.0.1", "public_addr", "public_network"], &[]),
         ("disk_full shed2", &["4%", "df -h", "12:14:22 UTC"], &[]),

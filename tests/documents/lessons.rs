@@ -70,7 +70,7 @@ fn mistakes_have_a_line_and_a_column() {
         (CHOICE, "ask 6s id one \"?\" x", 11, "another question already has the id `one`"),
         (CHOICE, "in Chinese \"x\"", 4, "`Chinese` is not a language code"),
         (CHOICE, "in zh x", 7, "expected a translation in quotes"),
-        (CHOICE, "label z in zh \"x\"", 1, "this is not one of the answers to the preceding question"),
+        (CHOICE, "label z in zh \"x\"", 1, "this value is not one of the answers to the preceding question"),
         (CHOICE, "on x at 5s kill 0", 9, "an answer's actions must be scheduled after the question"),
         (CHOICE, "on x at 6s kill 7", 17, "7"),
         (CHOICE, "on x at 6s disallow 0", 12, "modern"),

@@ -85,7 +85,8 @@ fn a_broken_link_names_its_ends() {
 #[test]
 fn an_outage_is_no_longer_than_the_period_beside_it() {
     let summary = sentences(&run_of("link-cut"));
-    let expected = "13 elections in 84 s. Map updates were blocked for 83 s during this period, and for about 6.3 s before the period began.";
+    let expected = "13 elections in 84 s. Map updates were blocked for 83 s during this period, and for about \
+                    6.3 s before the period began.";
     assert!(summary.starts_with(expected), "{summary}");
 }
 
