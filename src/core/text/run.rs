@@ -255,8 +255,7 @@ phrases! {
     NoneVote = "a quorum needs {need} of the {all} monitors, and the cluster has only {n} taking part in elections",
     NoneReach = "the monitors that can reach each other do not form a majority ({need} of {all})",
     NoneMissed = "{mon} is unavailable, and its peons will not notice until the lease timeout fires at {at} s",
-    NoneMissedLease = "{mon} is unavailable. The last lease that it granted is valid only until {expiry} s, but the \
-        peons will not react until the lease timeout fires at {at} s",
+    NoneMissedLease = "{mon} is gone. Its last lease is valid until {expiry} s, and the lease timeout fires at {at} s",
     NoneLost = "{mon} has lost contact with {mons} but has not detected this yet",
     NoneFollow = "{mon} is still waiting for every member of its quorum to accept it as leader",
     NoneWaits = "{mon} has enough votes but will wait until {at} s for {mons} to vote",

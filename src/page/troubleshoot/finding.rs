@@ -70,7 +70,7 @@ fn learn_more(more: &LearnMore, lang: Lang) -> Option<Html> {
     };
     Some(html! {
         <p>
-            { link("scenario", &more.story, Phrase::CaseWatchStory) }
+            { link("scenario", &format!("{}&notes=wait", more.story), Phrase::CaseWatchStory) }
             { " · " }
             { link("src", &lesson.url(), Phrase::CaseTakeLesson) }
         </p>
