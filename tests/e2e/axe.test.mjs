@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
-import { STATES, bringInto } from "./states.mjs";
+import { ELECTING, STATES, bringInto } from "./states.mjs";
+import { openOverlays } from "./states/overlays.mjs";
 
 const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 const SIZES = [
@@ -59,3 +60,12 @@ test("axe-core finds nothing wrong with anything that can be open", (t) =>
     page.assertNoComplaints();
   }),
 );
+
+test("axe-core finds nothing wrong with the More menu of a phone, which holds the overlays", () =>
+  withPage({ reducedMotion: "reduce", viewport: SIZES[2] }, async (page) => {
+    await page.page.addInitScript({ path: AXE });
+    await page.open(ELECTING);
+    await openOverlays(page);
+    await page.settle();
+    assert.deepEqual(await findings(page, ".menu"), []);
+  }));

@@ -41,7 +41,7 @@ test("a cluster opens as it was printed, and says what it would lose with each m
     await page.expectMonitor("e", "down");
 
     await page.region.getByRole("tab", { name: "What if" }).click();
-    const answer = page.region.getByRole("button", { name: /^Open the run without mon\.a: mon\.b leads/ });
+    const answer = page.region.getByRole("button", { name: /^Open the run without mon\.a: mon\.b is the leader/ });
     await page.expectVisible(answer);
     await answer.click();
     await page.hurry();
@@ -99,7 +99,7 @@ test("a broken file is explained and leaves the page as it was", () =>
     const said = await alert.textContent();
     assert.match(said, /latencyy/);
     assert.match(said, /line 2/i);
-    assert.match(said, /stays/);
+    assert.match(said, /The previous run is still shown/);
     await page.expectVerdict("mon.a leads in epoch");
     assert.equal(await page.monitor("e").getAttribute("aria-label"), before);
     page.assertNoComplaints();

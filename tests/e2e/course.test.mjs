@@ -12,6 +12,14 @@ const SIZES = [
   { width: 360, height: 740 },
 ];
 
+/** Goes from the opening note of lesson 1 to its first question. */
+async function expectFirstLesson(page) {
+  const { story, heading, goOn } = lessonOf(page);
+  await story.getByText("Lesson 1 of 15").waitFor();
+  await goOn.click();
+  await heading("What will mon.b and mon.c do first?").waitFor();
+}
+
 test("on a telephone, the longest title of a next lesson has room", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open("?src=course/11-the-best-heard/lesson.en.txt&t=141000&autoplay=0");
@@ -130,7 +138,7 @@ test("the page around an element is told what was answered", () =>
 test("guesses are kept across languages, and can be forgotten", () =>
   withPage({}, async (page) => {
     await page.open(LESSON);
-    const { button, heading, goOn } = lessonOf(page);
+    const { button, goOn } = lessonOf(page);
     await goOn.click();
     await button("in 7 to 10 s").click();
     await page.open("?src=course/03-the-leader-dies/lesson.zh.txt&lang=zh");
@@ -145,7 +153,7 @@ test("guesses are kept across languages, and can be forgotten", () =>
     const first = list.getByRole("link", { name: "Electing a leader" });
     assert.match(await first.getAttribute("href"), /#src=course\/01-who-leads\/lesson\.en\.txt&lang=en$/);
     await first.click();
-    await heading("What will mon.b and mon.c do first?").waitFor();
+    await expectFirstLesson(page);
   }));
 
 for (const [name, prepare] of Object.entries({
@@ -173,7 +181,7 @@ test("the list says why it cannot be loaded, and tries again", () =>
     await page.region.getByRole("alert").getByText("Could not load course/lessons.txt: 503").waitFor();
     await page.button("Try again").click();
     await page.region.getByRole("link", { name: "Electing a leader" }).click();
-    await lessonOf(page).heading("What will mon.b and mon.c do first?").waitFor();
+    await expectFirstLesson(page);
   }));
 
 test("an element without the bar has room for all answers, and a way back from the list", async () => {

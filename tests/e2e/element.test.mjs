@@ -46,7 +46,7 @@ test("attributes say what is shown, and changes are followed while it lives", ()
         const { seed, title } = cluster.scenario();
         return { at: cluster.snapshot().at_ms, seed, title };
       });
-    assert.deepEqual(await seen(), { at: 5_000, seed: 9, title: "A link fails in one direction" });
+    assert.deepEqual(await seen(), { at: 5_000, seed: 9, title: "A link that is broken one way" });
     assert.equal(await page.region.getAttribute("data-theme"), "dark");
     assert.equal(await page.page.getByRole("banner").count(), 0, "no bar");
     assert.match(await page.page.getByRole("slider", { name: "Speed" }).getAttribute("aria-valuetext"), /0\.05/);

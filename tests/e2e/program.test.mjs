@@ -83,15 +83,15 @@ test("it opens a scenario file, shares it without the token, and rereads it on r
 });
 
 test("it opens a lesson", () =>
-  withServer([inRepository("www/course/01-who-leads/lesson.en.txt")], async (page) => {
-    await page.region.getByText("What will mon.b and mon.c do first?").first().waitFor();
+  withServer([inRepository("www/course/01-who-leads/lesson.txt")], async (page) => {
+    await page.region.getByText("They elect one leader").first().waitFor();
     page.assertNoComplaints();
   }));
 
 test("it diagnoses status output from standard input, even when quoted in an email", async () => {
   const quoted = (await read("tests/pasted/mon_status.leader_down.json")).replace(/^/gm, "> ");
   const check = async (page) => {
-    await page.region.getByText("Quorum: 4 of 5 (mon.b leads").first().waitFor();
+    await page.region.getByText("Quorum: 4 of 5 (mon.b as leader").first().waitFor();
     page.assertNoComplaints();
   };
   await withServer(["-"], check, quoted);

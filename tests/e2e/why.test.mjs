@@ -34,7 +34,7 @@ test("Why says who leads and why, what happened last, because of what, and every
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
     const why = panel(page, "Why");
-    await why.getByRole("heading", { name: "mon.e got victory 6 from mon.b" }).waitFor();
+    await why.getByRole("heading", { name: "mon.e received victory 6 from mon.b" }).waitFor();
     const answer = await why.locator(".answer").innerText();
     assert.match(answer, /mon\.b is the leader because it has the lowest rank among the running monitors\./);
     const outcome = await why.locator(".say").innerText();
@@ -79,7 +79,7 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
     assert.match(await clock(page).textContent(), /^19\.46/);
     assert.match(await selectedLine(page).innerText(), /propose 5 from b/);
     await tab(page, "Why").click();
-    await panel(page, "Why").getByRole("heading", { name: "mon.c got propose 5 from mon.b" }).waitFor();
+    await panel(page, "Why").getByRole("heading", { name: "mon.c received propose 5 from mon.b" }).waitFor();
     const said = await rows(page, "HANDLE-PROPOSE");
     assert.match(said.at(-2), /7a\s+I have not deferred to a rank below the sender's\s+yes/);
     assert.match(said.at(-1), /7b\s+I have deferred to a lower rank\s+–/);
@@ -91,10 +91,10 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
     assert.ok((await step.boundingBox()).height < 36, "a decision of one step stands in one line");
     // What was known of the future is known still: the next event of this monitor is one step away.
     await page.button("Next event on mon.b").click();
-    await panel(page, "Why").getByRole("heading", { name: "mon.b got probe reply from mon.c" }).waitFor();
+    await panel(page, "Why").getByRole("heading", { name: "mon.b received probe reply from mon.c" }).waitFor();
     await page.button("Previous event on mon.b").click();
     await page.button("Back to 19.5 s").click();
-    await panel(page, "Why").getByRole("heading", { name: "mon.c got propose 5 from mon.b" }).waitFor();
+    await panel(page, "Why").getByRole("heading", { name: "mon.c received propose 5 from mon.b" }).waitFor();
     assert.match(await clock(page).textContent(), /^19\.46/);
     await page.button("Follow the latest event").click();
     page.assertNoComplaints();

@@ -17,7 +17,8 @@ const ALL_OVERLAYS = "edition modern\nmonitors 3\noverlays monmap paxos leases s
 export const STATES = [
   {
     name: "the Overlays menu",
-    part: ".menu",
+    // The menu closes when the page becomes too narrow for its button.
+    part: ".bar",
     async enter(page) {
       await openOverlays(page);
       await overlayItem(page, "Leases").click();
