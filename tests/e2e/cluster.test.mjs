@@ -99,7 +99,7 @@ test("a broken file is explained and leaves the page as it was", () =>
     const said = await alert.textContent();
     assert.match(said, /latencyy/);
     assert.match(said, /line 2/i);
-    assert.match(said, /The previous run is still shown/);
+    assert.match(said, /The previous simulation is still shown/);
     await page.expectVerdict("mon.a leads in epoch");
     assert.equal(await page.monitor("e").getAttribute("aria-label"), before);
     page.assertNoComplaints();

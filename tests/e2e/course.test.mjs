@@ -94,7 +94,7 @@ test("what is to be tried is checked by its condition", () =>
     await page.open(`?s=${encodeURIComponent(text)}`);
     const { story, button } = lessonOf(page);
     await button("Stop it. Start").click();
-    await story.getByText("The run stops when the task is solved.").waitFor();
+    await story.getByText("The simulation stops when the task is solved.").waitFor();
     await (await page.tool("Kill")).click();
     await page.monitor("a").click();
     await page.expectVisible(story.getByText("Solved.", { exact: true }));
@@ -108,7 +108,7 @@ test("whoever opens another run in the midst of a question sees all of it", () =
     await page.open(LESSON);
     const { heading, goOn } = lessonOf(page);
     await goOn.click();
-    await heading("When do the others notice?").waitFor();
+    await heading("When do the others detect the crash?").waitFor();
     await (await page.gallery()).getByRole("link", { name: "A peon dies" }).click();
     await page.region.getByRole("tab", { name: "Why" }).waitFor();
     await page.region.getByRole("toolbar", { name: "Tools" }).waitFor();
@@ -129,8 +129,9 @@ test("the page around an element is told what was answered", () =>
     await button("in 7 to 10 s").click();
     await button("Skip ahead").click();
     await story.getByText("Correct: in 7 to 10 s.").waitFor();
+    const question = "mon.a crashes. When do the others detect the crash?";
     assert.deepEqual(await page.page.evaluate(() => window.answers), [
-      { at_ms: 12_000, question: "mon.a crashes. When do the others notice?", answer: "19s..22s", right: true },
+      { at_ms: 12_000, question, answer: "19s..22s", right: true },
     ]);
     page.assertNoComplaints();
   }));

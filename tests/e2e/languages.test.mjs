@@ -149,7 +149,7 @@ const TEXTS = {
     branch: "从磁盘读出选举 epoch。", reference: "在参考中查看", steps: "所有步骤",
     export: "分享", animation: "运行过程的动画（SVG）", title: "leader 宕机", open: "打开文件",
     diagnosis: "诊断", guide: "没有 quorum", advice: "先查清每个失联的 monitor",
-    summary: /65 [^。]*选举。/, recorded: /^mon\.c 是/, question: "直接看结果",
+    summary: /5 次选举，时间跨度 65 秒。/, recorded: /^mon\.c 是/, question: "直接看结果",
     failure: "monscope 无法启动：", copy: "复制",
   },
 };

@@ -32,7 +32,7 @@ for (const viewport of [
       await story.getByText("Lesson 3 of 15").waitFor();
       const first = await corner(goOn);
       await goOn.click();
-      await heading("When do the others notice?").waitFor();
+      await heading("When do the others detect the crash?").waitFor();
       await assertHidden(page, 12_000);
       await button("in 0 to 2 s").click();
       await story.getByText("You chose: in 0 to 2 s. Correct answer: in 7 to 10 s.").waitFor();
@@ -71,7 +71,7 @@ test("a lesson is taken by keyboard, and the focus follows its steps", () =>
     const expectFocus = (control) =>
       page.until(() => control.evaluate((element) => element.matches(":focus")), `${control} has the focus`);
     await goOn.press("Enter");
-    await expectFocus(heading("When do the others notice?"));
+    await expectFocus(heading("When do the others detect the crash?"));
     await keyboard.press("Enter");
     await keyboard.press("Tab");
     await expectFocus(button("in 0 to 2 s"));
@@ -92,7 +92,7 @@ test("a task is solved only by actions that it allows", () =>
     await page.open(`${LESSON}&t=81000&autoplay=0`);
     const { story, button } = lessonOf(page);
     await button(/^Make mon.b the leader without killing/).click();
-    await story.getByText("The run stops when the task is solved.").waitFor();
+    await story.getByText("The simulation stops when the task is solved.").waitFor();
     await (await page.tool("Kill")).click();
     await page.monitor("a").click();
     await story.getByText("Not solved: this task does not allow kill.").waitFor();

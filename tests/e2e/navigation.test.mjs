@@ -82,7 +82,7 @@ test("a lesson has its own URL, and reloads at its open question", () =>
     await page.open("?speed=100#mode=learn");
     await page.region.getByRole("link", { name: "The leader dies" }).click();
     await page.button("Continue").click();
-    const question = page.region.getByRole("heading", { name: "When do the others notice?" });
+    const question = page.region.getByRole("heading", { name: "When do the others detect the crash?" });
     await question.waitFor();
     await page.until(() => /src=.*03-the-leader-dies\/lesson\.en\.txt&t=12000/.test(fragment(page)), "the URL follows");
     await reload(page);
@@ -125,7 +125,7 @@ test("a task goes on after a reload", () =>
     await button(/^Make mon.b the leader without killing/).click();
     await button("Back to the lesson").waitFor();
     await reload(page);
-    await story.getByText("The run stops when the task is solved.").waitFor();
+    await story.getByText("The simulation stops when the task is solved.").waitFor();
     await (await page.tool("Quorum exit")).click();
     await page.monitor("a").click();
     const solved = story.getByText("Solved.", { exact: true });

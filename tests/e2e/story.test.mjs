@@ -128,7 +128,7 @@ test("whoever acts leaves the story, and can return", () =>
     const { step, button, story } = storyOf(page);
     await step(2).click();
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.apply({ do: "kill", mon: 1 }));
-    await story.getByText("You have left the story").waitFor();
+    await story.getByText("You now control the simulation, so the story is on hold").waitFor();
     await page.until(async () => (await page.now()) > 6_000, "the run plays, to show what comes of it");
     await button("Return to the story").click();
     await step(2).waitFor();
