@@ -76,7 +76,9 @@ fn an_unknown_form_of_a_known_field_says_so() {
         (
             "18",
             "99",
-            "Release 99 is newer than any that monscope recognizes, so the monitors are simulated as umbrella.".into(),
+            "Release 99 is newer than any that monscope recognizes, so the monitors are simulated as if they were \
+             running umbrella."
+                .into(),
         ),
         (r#"leaders": """#, r#"leaders": {"a": 1}"#, form("disallowed_leaders")),
         (

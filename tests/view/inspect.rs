@@ -65,7 +65,7 @@ fn a_candidate_learns_late_that_its_votes_moved_on() {
     let coming = &view.wire[0];
     assert_eq!(coming.words, "ack 5 from mon.d");
     assert_eq!(coming.branch, Some(Branch::Hack6));
-    assert_eq!(view.wire_count, "1 to mon.b, 0 from it");
+    assert_eq!(view.wire_count, "mon.b: 1 incoming, 0 outgoing");
 }
 
 #[test]
