@@ -43,12 +43,12 @@ test("an answer is told soon, however long its run takes", () =>
 test("Show me starts at the question's replay time", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?src=course/03-the-leader-dies/lesson.en.txt&t=12000");
-    const { button } = lessonOf(page);
+    const { button, showMe } = lessonOf(page);
     await button("in 0 to 2 s").click();
     await button("Skip ahead").click();
-    await page.expectVisible(button("Show me"));
+    await page.expectVisible(showMe);
     assert.equal(await page.now(), 19_300);
-    await button("Show me").click();
+    await showMe.click();
     assert.equal(await page.now(), 17_500, "the lesson says `replay 17.5s`; its question is at 12 s");
     await page.until(async () => (await page.now()) === 19_300, "the replay stops at the note");
     page.assertNoComplaints();

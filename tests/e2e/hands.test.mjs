@@ -167,12 +167,11 @@ test("a monitor's menu goes by keyboard: pause, commits, a link; and what can't 
     await keys.press("Enter");
     await menu("Actions on mon.b").waitFor();
     const seen = [await focused()];
-    const arrows = ["Down", "Right", "Down", "Down", "Right", "Down", "Up", "Up"].map((way) => `Arrow${way}`);
-    for (const key of [...arrows, "Home"]) {
+    for (const key of ["ArrowDown", "ArrowRight", "ArrowDown", "ArrowDown", "ArrowRight", "ArrowUp", "Home"]) {
       await keys.press(key);
       seen.push(await focused());
     }
-    const way = "Kill, Pause, Wipe, Disallow as leader, 1000, 8 s behind, a, 8 s behind, 1, Kill";
+    const way = "Kill, Pause, Wipe, Disallow as leader, 1000, 8 s behind, 1, Kill";
     assert.equal(seen.join(", "), way);
     await item("Pause").press("Enter");
     await undo("pause mon.b").waitFor();

@@ -24,7 +24,7 @@ for (const viewport of [
   test(`a lesson is taken by mouse, and Continue never moves, at ${viewport.width} x ${viewport.height}`, () =>
     withPage({ viewport }, async (page) => {
       await page.open(LESSON);
-      const { story, button, heading, goOn } = lessonOf(page);
+      const { story, button, heading, showMe, goOn } = lessonOf(page);
       const corner = async (control) => {
         const [box, frame] = [await control.boundingBox(), await page.region.boundingBox()];
         return [box.x - frame.x, box.y - frame.y];
@@ -38,7 +38,7 @@ for (const viewport of [
       await story.getByText("You chose: in 0 to 2 s. Correct answer: in 7 to 10 s.").waitFor();
       await story.getByText("Their connections to mon.a close").waitFor();
       assert.deepEqual(await corner(goOn), first);
-      await button("Show me").click();
+      await showMe.click();
       await page.until(async () => (await page.now()) === 19_300, "its instant is played once more");
 
       await goOn.click();

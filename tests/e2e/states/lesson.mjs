@@ -7,7 +7,9 @@ export function lessonOf({ region }) {
   const story = region.getByRole("region", { name: "Story" });
   const button = (name) => story.getByRole("button", { name, exact: true });
   const heading = (name) => story.getByRole("heading", { name });
-  return { story, button, heading, goOn: button("Continue") };
+  // A glossary tooltip, which opens if the pointer rests on a term, has a button of the same name.
+  const showMe = button("Show me").and(story.locator(":not([role=tooltip] *)"));
+  return { story, button, heading, showMe, goOn: button("Continue") };
 }
 
 /** @type {{ name: string, part?: string, search?: string, enter: (page: any) => any }[]} */
@@ -23,7 +25,7 @@ export const STATES = [
     search: `${LESSON}&t=12000`,
     async enter(page) {
       await lessonOf(page).button("in 0 to 2 s").click();
-      await lessonOf(page).button("Show me").waitFor();
+      await lessonOf(page).showMe.waitFor();
     },
   },
   {
