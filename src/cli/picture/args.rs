@@ -21,7 +21,7 @@ pub(crate) struct Args {
     /// Write the SVG to this file instead of standard output
     #[arg(short, long, value_name = "FILE", conflicts_with = "steps")]
     pub(super) output: Option<PathBuf>,
-    /// Time of the image, or of an animation's fallback frame [default: during an election]
+    /// Simulation time to draw; for an animation, shown if it cannot play [default: during an election]
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     pub(super) at: Option<Time>,
     /// Size in pixels; --whole makes the image taller [default: 864x564 for an image]
@@ -61,7 +61,7 @@ pub(crate) struct Args {
     /// Draw the preview that the page plays while it loads
     #[arg(long, hide = true)]
     pub(super) for_page: bool,
-    /// The number of monitors in a `made-up:NAME` layout sample
+    /// The number of monitors in a synthetic cluster (`made-up:NAME`), used to test the layout
     #[arg(long, hide = true, value_parser = value_parser!(u8).range(1..=31))]
     pub(super) monitors: Option<u8>,
 }

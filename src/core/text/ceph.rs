@@ -9,8 +9,8 @@ phrases! {
     PrintedMonStat = "`ceph mon stat -f json` omits the addresses and the monitors that are out of quorum; {instead}",
     PrintedNeither = "the input is neither a scenario (an object with \"monscope\": 1) nor Ceph output that describes \
         monitors; {instead}",
-    PrintedStatusJson = "in this release, `ceph status -f json`",
-    PrintedStatus = "in this release, `ceph status`",
+    PrintedStatusJson = "the `ceph status -f json` output from this Ceph release",
+    PrintedStatus = "the `ceph status` output from this Ceph release",
     PrintedOsds = "Ceph output about OSDs",
     PrintedCount = "this monmap has {count} monitors, but the simulator supports 1 to {most}",
     PrintedEpoch = "epoch {epoch} is too large for the simulator",
@@ -18,13 +18,13 @@ phrases! {
     PrintedNoStrategy = "unknown election strategy {number}",
     PrintedMons = "a list of monitors",
     PrintedRankOrder = "expected rank {expected}, found rank {found}",
-    PrintedTornOut = "the surrounding text is missing or malformed; paste the complete output",
+    PrintedTornOut = "the beginning or end of this output is missing or malformed; paste the complete output",
     PrintedBetween = "this Ceph output contains extra characters, such as `> ` at the start of each line; paste the \
         original output",
     PrintedMember = "a monitor name and address",
     PrintedNoAddress = "cannot parse the address of mon.{name}: `{addr}`",
-    PrintedNotClassic = "this output does not show the election strategy, and `classic` cannot be assumed, because \
-        either the leader is not the lowest-ranked quorum member or some monitors are disallowed as leaders; {instead}",
+    PrintedNotClassic = "this output does not show the election strategy. The strategy is unlikely to be `classic`, \
+        because a monitor is disallowed as leader or the leader is not the lowest-ranked quorum member; {instead}",
 
     // What was ignored or assumed, and settings that Ceph would reject. These are complete sentences.
     PrintedUnread = "`{name}` has an unknown format and was ignored.",
@@ -54,6 +54,6 @@ phrases! {
     CephCopy = "Copy",
     CephCopied = "Copied",
     CephNobody = "{mon} is not running, so it cannot respond.",
-    CephNote = "Dates and the feature bits of Ceph releases are not simulated, so they are omitted.",
+    CephNote = "The simulator does not model timestamps or release feature bits, so they are omitted.",
     CephCommand = "Command",
 }

@@ -19,11 +19,11 @@ phrases! {
     SummaryMinority = "No quorum: only {count} of {size} monitors responded, and a quorum requires {needed}.",
     SummaryStartAny = "If the missing monitors are down, start {mons}; any one of them is enough.",
     SummaryStartSome = "If the missing monitors are down, start any {count} of {mons}.",
-    SummaryEnded = "Earlier quorum, which may no longer exist: {quorum}.",
+    SummaryEnded = "The last known quorum, which may no longer exist, was {quorum}.",
     SummaryCount = "{count} of {size} ({members})",
-    SummaryLeads = "{leader} as leader, with {peons}",
-    SummaryLeadsAlone = "{leader} as leader, with no peons",
-    DiagnosisUnsaid = "The input does not show the quorum.",
+    SummaryLeads = "{leader} as leader, with {peons} in the peon role",
+    SummaryLeadsAlone = "only the leader, {leader}",
+    DiagnosisUnsaid = "The input does not show whether there is a quorum.",
     DiagnosisNoSpare = "If one more monitor fails, the cluster will lose quorum.",
     DiagnosisSpareOne = "The cluster can tolerate the loss of one monitor.",
     DiagnosisSpare = "The cluster can tolerate the loss of {spare} monitors.",
@@ -82,19 +82,19 @@ phrases! {
         in /var/log/ceph/ceph-mon.NAME.log.",
     NoteOtherCluster = "The input also shows a quorum of {mons} with a different fsid. Diagnose each cluster \
         separately.",
-    NoteUnrelated = "The output from {mons} was ignored because its monmap has a different fsid and different members \
-        from the monmap of the cluster being diagnosed. Diagnose each cluster separately.",
+    NoteUnrelated = "The output from {mons} was ignored because it comes from another cluster: both the fsid and the \
+        monmap members differ. Diagnose each cluster separately.",
     InputTruncated = "the compressed file is truncated, so only the first part was read",
     InputDamaged = "the compressed file is corrupt, so the data read from it may be wrong",
     InputScenario = "this is a scenario, not output from a Ceph cluster",
 
     // Predictions.
-    DiagnosisCure = "Simulated: starting {mons} restores the quorum in {range}, with {mon} as leader. On a real \
-        cluster, this can take up to 30 s.",
-    DiagnosisNoCure = "Simulated: starting {mons} does not restore the quorum.",
-    PredictedRestart = "Simulated: restarting {mon} blocks map updates for {range}.",
-    DiagnosisRestart = "Simulated: a restart blocks map updates for {restart}. If the monitor stays down, updates are \
-        blocked for {stop}.",
+    DiagnosisCure = "In the simulation, starting {mons} restores the quorum in {range}, with {mon} as leader. On a \
+        real cluster, this can take up to 30 s.",
+    DiagnosisNoCure = "In the simulation, starting {mons} does not restore the quorum.",
+    PredictedRestart = "In the simulation, restarting {mon} blocks map updates for {range}.",
+    DiagnosisRestart = "In the simulation, a restart blocks map updates for {restart}. If the monitor stays down, \
+        updates are blocked for {stop}.",
     DiagnosisRestartFatal = "If this monitor stops, the cluster will have no quorum until the monitor is running \
         again.",
     DiagnosisOneHost = "{mons} are on the same host, {place}. If that host fails, the cluster will lose quorum.",

@@ -21,7 +21,7 @@ phrases! {
     DocObject = "an object",
     DocText = "a string",
     DocValue = "a value",
-    DocItsValue = "a value for the field",
+    DocItsValue = "a value for this field",
     DocNumber = "a number",
     DocAnyWord = "a word",
     DocFlag = "`true` or `false`",
@@ -65,7 +65,7 @@ phrases! {
     DocRangeSuch = "{what} such as `20ms..60ms`",
     DocOptionSuch = "an option name such as `mon_lease`",
     DocOptionValueSuch = "a value for the option, such as `5s`",
-    DocMonsOrNames = "the number of monitors or their names",
+    DocMonsOrNames = "a monitor count or a list of monitor names",
     DocMonFieldSuch = "a monitor field such as `addr`",
     DocMonSuch = "a monitor's name or initial rank",
     DocQuotedNote = "the note in quotes",
@@ -139,8 +139,8 @@ phrases! {
     RemarkDown = "The script never starts {mons}. If a script boots any monitor by name, only the named monitors are \
         started. To start all monitors, use `at 0s boot`.",
     RemarkUnheeded = "The `classic` strategy ignores the list of disallowed leaders, so {mons} can still be elected.",
-    RemarkNoSites = "mon.{mon} is a tiebreaker, but the cluster does not have two sites for the tiebreaker to choose \
-        between. Assign monitors to sites with lines such as `mon 0 location dc1`.",
+    RemarkNoSites = "mon.{mon} is the tiebreaker, but the other monitors are not split across two other sites. Assign \
+        monitors to sites with lines such as `mon 0 location dc1`.",
     RemarkIdle = "{option} has no effect on the simulation.",
     RemarkModern = "{option} has no effect in Luminous; add `edition modern`.",
     RemarkNewOnly = "{option} applies only to a cluster that is created during the simulation. For an existing \
@@ -177,7 +177,8 @@ phrases! {
     DocTwoNamed = "two monitors are named `{name}`",
     DocTwoRanked = "two monitors have rank {rank}",
     DocSameAddress = "mon.{one} and mon.{other} have the same address",
-    DocOtherRank = "these addresses change the initial rank of mon.{name}; refer to this monitor by name, not by rank",
+    DocOtherRank = "ranks are assigned in address order, so these addresses give mon.{name} a different initial rank; \
+        refer to this monitor by name instead of by rank",
     DocNoMons = "a cluster must have at least one monitor",
     DocManyMons = "the simulator supports at most {most} monitors",
     DocManyWith = "adding mon.{name} would exceed the simulator's limit of {most} monitors",
@@ -199,17 +200,19 @@ phrases! {
     DocSomeKind = "at least one message type",
     DocOrdinal = "a message number",
     DocDelay = "a delay",
-    DocBoth = "`both` requires `from` and `to`",
+    DocBoth = "the `both` field can be used only if `from` and `to` are also set",
     DocNoLink = "this action requires `from` and `to`",
     DocSelfLink = "a link must connect two different monitors",
-    DocOneWay = "`{word} one way` is not supported; in this version, the action always applies to both directions",
+    DocOneWay = "`{word} one way` is not supported in this version of monscope; the action always applies to both \
+        directions",
     DocTwoSides = "a monitor cannot be on more than one side of a partition",
     DocOneGroup = "a partition must have at least two groups",
     BadUnknown = "there is no monitor number {mon}",
     BadSelfLink = "monitor number {mon} cannot have a link to itself",
     BadTwice = "monitor number {mon} is in more than one group",
     BadRange = "the minimum latency is greater than the maximum",
-    BadNumber = "message numbers start at 1, and probabilities range from 0 to 1",
+    BadNumber = "a number is out of range: a message number must be at least 1, and a probability must be between 0 \
+        and 1",
 
     // Expectations and breakpoints.
     DocWhenMissing = "an expectation must have either `at_ms` or `by_ms`, but not both",
@@ -227,13 +230,12 @@ phrases! {
     DocInvariant = "an invariant from `SAFE-1` to `SAFE-11`, or `none`",
 
     // Links, and the page's options.
-    LinkDamaged = "this part of the link is corrupt",
-    LinkTwo = "this parameter was ignored because the link also contains a complete scenario",
-    LinkNothingRead = "this link is corrupt or incomplete, so its scenario cannot be loaded",
-    LinkPartRead = "this link is corrupt or incomplete, so only part of its scenario was loaded",
-    LinkPartShown = "part of this link was ignored because that part is corrupt or requires a newer version of \
-        monscope",
-    LinkNothingShown = "this link could not be loaded, so a different scenario is shown",
+    LinkDamaged = "this part of the URL is corrupt; copy the complete URL again",
+    LinkTwo = "this parameter was ignored because the URL also contains a complete scenario",
+    LinkNothingRead = "this URL is corrupt or incomplete, so its scenario cannot be loaded",
+    LinkPartRead = "this URL is corrupt or incomplete, so only part of its scenario was loaded",
+    LinkPartShown = "part of this URL was ignored because it is corrupt or requires a newer version of monscope",
+    LinkNothingShown = "this URL could not be loaded, so a different scenario is shown",
     LinkScenario = "a built-in scenario",
     LinkTime = "a time in milliseconds, up to 10 days",
     LinkPanel = "a panel",
@@ -246,9 +248,9 @@ phrases! {
     // API calls.
     CallUnknown = "an API method",
     CallInstant = "a time",
-    CallEventsOption = "an option of `events`",
+    CallEventsOption = "a valid option for the `events` method",
     CallEvent = "an event number",
-    CallNumber = "`{number}` is not a valid number here",
+    CallNumber = "expected a finite number within the supported range, found `{number}`",
     CallPlain = "expected plain data, found a value of type {kind}",
-    CallUndrawable = "this browser cannot draw the cluster",
+    CallUndrawable = "this browser could not create the elements needed to draw the cluster; try another browser",
 }

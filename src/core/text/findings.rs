@@ -22,16 +22,16 @@ phrases! {
     OtherCheck = "the health check {code} is failing",
 
     // Clocks.
-    Skew = "the clock on {mons} is {offset} relative to the leader",
+    Skew = "the clock on {mons} is {offset} compared with the leader's clock",
     SkewLikely = "Time synchronization (NTP) has failed on this monitor's host or on the leader's.",
     SkewUnknown = "skewed",
     SkewBy = "off by {span}",
     SkewAhead = "{span} ahead",
     SkewBehind = "{span} behind",
-    SkewBetween = "the clock on {mons} is {span} ahead of {peer}",
+    SkewBetween = "the clock on {mons} is {span} ahead of the clock on {peer}",
     SkewBetweenLikely = "Time synchronization (NTP) has failed on one of the two hosts.",
-    LeaderSkew = "the clock on the leader, {mons}, is probably {offset}",
-    LeaderSkewUnnamed = "the leader's clock is probably {offset}",
+    LeaderSkew = "the clock on the leader, {mons}, is probably {offset} compared with the peons' clocks",
+    LeaderSkewUnnamed = "the leader's clock is probably {offset} compared with the peons' clocks",
     LeaderSkewLikely = "Ceph measures skew relative to the leader. Several peons show skew, so NTP has probably failed \
         on the leader's host.",
     ExpiredLeases = "leases from {peer} expire before they reach {mons}, because of clock skew or a slow leader",
@@ -79,8 +79,8 @@ phrases! {
     Stopped = "{mons} is not running",
     StoppedPlural = "{mons} are not running",
     StoppedOrderly = "The monitor was stopped cleanly, which is normal during maintenance.",
-    StoppedAbruptly = "The process crashed or was killed. Its admin socket still exists, and a clean shutdown would \
-        have removed the socket.",
+    StoppedAbruptly = "The process crashed or was killed. The monitor's admin socket still exists, whereas a clean \
+        shutdown would have removed it.",
     NoSocket = "{mons} has no admin socket, so it is probably not running",
     NoSocketNoMember = "{mons} is not in the monmap and has no admin socket, so it may have been removed",
     NoSocketLikely = "The monitor has exited, or the command was run on another host or with the wrong monitor name.",
@@ -111,9 +111,9 @@ phrases! {
     WrongFsidSuspected = "{mons} is out of quorum, and may have a different fsid",
     WrongFsidLikely = "A monitor store was created for another cluster, or with the wrong `ceph.conf`. Restarting the \
         monitor will not help.",
-    OwnCluster = "{mons} is running, but as the leader of a separate one-monitor cluster",
-    OwnClusterSuspected = "{mons} is out of quorum and, unless its output is outdated, is the leader of a separate \
-        one-monitor cluster",
+    OwnCluster = "{mons} is running but has formed a separate one-monitor cluster",
+    OwnClusterSuspected = "{mons} is out of quorum and appears to have formed a separate one-monitor cluster (unless \
+        its status output is out of date)",
     OwnClusterLikely = "The monitor's store was created without the cluster's monmap. Clients that connect to this \
         monitor see a separate cluster, which is usually empty.",
     WrongKey = "{mons} is running but cannot authenticate with the other monitors",
@@ -124,7 +124,7 @@ phrases! {
     AddressChanged = "{mons} is listening on {own}, but the other monitors expect it at {expected}",
     AddressMismatch = "the address of {mons} in `ceph.conf` differs from its address in the monmap",
     NotInMonmap = "{mons} is running, but is no longer in the monmap",
-    Joining = "{mons} has not joined the monmap yet",
+    Joining = "{mons} has not been added to the monmap yet",
     JoiningLikely = "A new monitor joins automatically once it can reach the quorum. If it has not joined within a \
         minute, check its network, fsid and `mon.` key.",
     Synchronizing = "{mons} is synchronizing its store from another monitor",
@@ -138,7 +138,8 @@ phrases! {
     BrokenLink = "{mons} are running but cannot reach each other: the link between them is broken",
     BrokenLinkSuspected = "the link between {mons} may be broken",
     BrokenLinkLikely = "A firewall, routing or MTU problem affects only this pair of monitors. The other monitors can \
-        still reach both of them, so the one that is left out of the quorum keeps triggering new elections.",
+        still reach both monitors in the pair, so whichever of the two is left out of the quorum keeps triggering new \
+        elections.",
     EarlierBrokenLink = "the link between {mons} was broken earlier",
     Mtu = "{mons} reached the other monitors but cannot finish an election, possibly because of an MTU mismatch",
     MtuLikely = "Small packets are getting through but large ones are not, or the network failed just after the \
@@ -162,8 +163,8 @@ phrases! {
     UnreachableOrKey = "A firewall is blocking port 3300 or 6789, or the network is down. A wrong `mon.` key causes \
         the same symptoms, but also leaves errors in the log.",
     NoLeader = "{mons} are running but have not elected a leader",
-    NoLeaderLikely = "An election normally takes a few seconds. If it takes longer, a link is broken, the network is \
-        dropping large packets (MTU), or a monitor is slow.",
+    NoLeaderLikely = "An election normally takes a few seconds. If it takes longer, the likely cause is a broken link, \
+        a network that drops large packets (MTU), or a slow monitor.",
     NoLeaderProbing = "{mons} are running but probably cannot reach each other",
     RepeatedElections = "the monitors are holding repeated elections: {count} in a row",
     RepeatedElectionsLikely = "A link is broken, the network is dropping large packets (MTU), or a monitor is slow.",
@@ -172,7 +173,7 @@ phrases! {
     Slow = "{mons} has slow operations",
     SlowPlural = "{mons} have slow operations",
     Stalled = "{mons} stalled for {span}",
-    StalledAndSlow = "{mons} stalled for {span}, and has slow operations",
+    StalledAndSlow = "{mons} stalled for {span} and reported slow operations",
     SlowCommit = "{mons} took too long to commit a write, and its peons timed out",
     SlowLikely = "The monitor's disk is slow, its host is overloaded, or the monitor was waiting for an election to \
         finish.",
@@ -180,7 +181,7 @@ phrases! {
     FlappingRejoined = "{mons} is flapping: it left and rejoined the quorum {count} times",
     FlappingLikely = "The monitor restarted, stalled or lost its network connection. Check that monitor's log to find \
         out which of these happened.",
-    Interruption = "{mons} dropped out of the quorum, and has rejoined",
+    Interruption = "{mons} dropped out of the quorum but has since rejoined",
     InterruptionKilled = "The monitor exited with no log message, which happens when the process is killed or the host \
         loses power.",
     InterruptionHung = "The monitor process hung, and later resumed without a restart.",

@@ -11,16 +11,17 @@ phrases! {
     LogsNoneLost = "{=strong}No elections in these logs.{/} {outage} A monitor that cannot reach a majority does not \
         call elections.",
     LogsElections = "{=strong}{count} in {span}.{/} {outage} {verdict}",
-    LogsRhythm = "{=strong}{count} in {span}, one every {pause}.{/} {outage} {verdict}",
+    LogsRhythm = "{=strong}{count} in {span}, one election every {pause}.{/} {outage} {verdict}",
     LogsOneElection = "1 election",
     LogsSomeElections = "{count} elections",
     LogsOutage = "Map updates were blocked for {span} in total.",
-    LogsOutageAndBefore = "Map updates were blocked for {span} during this period, and for about {before} before the \
-        period began.",
+    LogsOutageAndBefore = "Map updates were blocked for {span} during this period, and had already been blocked for \
+        about {before} when it began.",
     LogsNoOutage = "The logs show no outage.",
     LogsOutageUnknown = "The logs do not show how long map updates were blocked.",
-    LogsNoQuorumSince = "These logs show no quorum since {at}.",
-    LogsNormal = "This is normal: an election is held whenever a monitor starts or stops, or the monmap changes.",
+    LogsNoQuorumSince = "According to these logs, there has been no quorum since {at}.",
+    LogsNormal = "This is normal: an election is held whenever a monitor starts or stops, and whenever the monmap \
+        changes.",
     LogsNotNormal = "This is not normal: a healthy cluster holds an election only when an operator starts or stops a \
         monitor, or changes the monmap.",
     LogsMaybeNormal = "The logs do not show the cause. An election is normal only if an operator started or stopped a \
@@ -34,8 +35,9 @@ phrases! {
     // When.
     LogsAt = "at {at}",
     LogsBetween = "between {from} and {to}",
-    LogsRepeated = "{latest} This is the latest of {count} occurrences since {first}.",
-    LogsRepeatedEvery = "{latest} This is the latest of {count} occurrences since {first}, about {period} apart.",
+    LogsRepeated = "{latest} This has happened {count} times since {first}; only the latest occurrence is shown.",
+    LogsRepeatedEvery = "{latest} This has happened {count} times since {first}, about once every {period}; only the \
+        latest occurrence is shown.",
 
     // What happened.
     LogsNoMajority = "{mons} called an election {when}, but the logs show no winner after {count} rounds: too few \
@@ -49,8 +51,8 @@ phrases! {
         form a quorum together.",
     LogsOutside = "{mons} was running but out of quorum {when}: it was still probing for the other monitors.",
     LogsOutOfMemory = "The kernel killed {mons} {when} because its host ran out of memory.",
-    LogsLateLease = "Leases from {mons} had already expired when they arrived {when}. Either the leader was slow, or \
-        there was clock skew between the leader and a peon.",
+    LogsLateLease = "Leases from {mons} arrived {when} but had already expired. Either the leader was slow, or there \
+        was clock skew between the leader and a peon.",
     LogsComesAndGoes = "{mons} left and rejoined the quorum {count} times {when}. The logs do not show why.",
     LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum: the election \
         acknowledgments (acks) arrived too late or not at all.",
@@ -63,12 +65,12 @@ phrases! {
     LogsFreeze = "{mons} hung {when}, and later resumed without a restart.",
     LogsLost = "{mons} stopped responding {when}. The logs do not show whether the process, its host or the network \
         failed.",
-    LogsSlowStore = "The lease timeout fired on all peons of {mons} {when}, while the leader was still running and a \
+    LogsSlowStore = "The lease timeout fired on all peons {when}, while the leader, {mons}, was still running and a \
         write was in progress. This points to a slow store on the leader, not to a fault in a peon.",
     LogsClockSkew = "Ceph reported clock skew on {mons} {when}.",
-    LogsClockAhead = "The clock on {mons} is {span} ahead of {other}.",
-    LogsClockBehind = "The clock on {mons} is {span} behind {other}.",
-    LogsClockDiffers = "The clock on {mons} is off by {span} relative to {other}.",
+    LogsClockAhead = "The clock on {mons} is {span} ahead of the time on {other}.",
+    LogsClockBehind = "The clock on {mons} is {span} behind the time on {other}.",
+    LogsClockDiffers = "The clock on {mons} is off by {span} relative to the time on {other}.",
     LogsOtherMonitors = "the other monitors",
     LogsMeasured = "{skew} Ceph measured this {when}.",
     LogsRestart = "{mons} started {when}.",
@@ -78,7 +80,7 @@ phrases! {
     LogsMonmap = "The monmap was changed with `{command}` {when}.",
     LogsMonmapRequested = "The command `{command}` was received {when}, but these logs do not confirm that the monmap \
         changed.",
-    LogsJoined = "{mons} joined the monmap {when}.",
+    LogsJoined = "{mons} was added to the monmap {when}.",
     LogsRemoved = "{mons} was removed from the monmap {when}.",
     LogsNotInMap = "{mons} started {when}, but had already been removed from the monmap.",
     LogsWrites = "A burst of {count} commands of the same type started writing to the monitor store {when}.",

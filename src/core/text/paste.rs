@@ -21,8 +21,8 @@ phrases! {
 
     // Ceph output that is incomplete or malformed.
     GivenDamaged = "the output is malformed at this position ({what})",
-    GivenTornOut = "this is only a fragment of the output: the surrounding text is missing or malformed",
-    GivenHealth = "this is the output of `ceph health`, which lists the monitors only when one of them is down",
+    GivenTornOut = "this is only a fragment of the output: the beginning or end is missing or malformed",
+    GivenHealth = "the monitors are missing from this `ceph health` output, which lists them only when one is down",
     GivenNoMons = "this output of `{command}` does not list any monitors",
     GivenCounted = "`ceph orch ls` shows the number of monitors, but not their names",
 
@@ -31,7 +31,7 @@ phrases! {
     GivenNoAnswer = "the `ceph` command got no response, which can mean that there is no quorum",
     GivenNoSocket = "no monitor responded on this host: either the monitor is not running, or the command used the \
         wrong monitor name",
-    GivenOneMon = "this output describes only mon.{name}",
+    GivenOneMon = "this output describes only mon.{name}, but a description of the whole cluster is needed",
     GivenEmptyMap = "the monmap of mon.{name} is empty, so this output does not describe the cluster",
     GivenNotYet = "this output shows which monitors have not joined the quorum, but not why",
     GivenCorosync = "this output shows the Proxmox cluster's quorum (Corosync), not the Ceph monitors' quorum",
@@ -39,20 +39,21 @@ phrases! {
         `monmaptool --print`)",
     GivenHosts = "this output describes hosts and their services, not the quorum",
     GivenSummary = "this is a summary that does not include the monmap",
-    GivenProcess = "this output describes a single process, not the cluster",
+    GivenProcess = "this output describes a single process, but a description of the whole cluster is needed",
     GivenConf = "this is a configuration file, which does not show which monitors are running",
-    GivenLog = "this is one monitor's log, which mentions only some of the other monitors",
+    GivenLog = "this log is from a single monitor, so it is not enough to identify all the monitors in the cluster",
     GivenNothing = "the input is neither a scenario nor Ceph output that describes monitors",
 
     // What was assumed or ignored. These are complete sentences.
     GivenFrom = "Imported from the output of {command}.",
-    GivenLed = "In your cluster, {led} was elected leader based on connection scores, which the output does not \
-        include. In the simulation, the leader is {leads}.",
+    GivenLed = "In your cluster, {led} won the election because of the connection scores, which are not included in \
+        the input. In the simulation, the leader is {leads}.",
     GivenUnplaced = "Monitors that have never joined the cluster have no address yet, so the simulation uses \
         placeholder addresses.",
     GivenHidden = "Addresses that could not be parsed were replaced with placeholders.",
-    GivenUnnamed = "Monitors whose names are not in the input are named after their ranks.",
-    GivenQuorum = "The input does not show the quorum, so the simulated quorum may differ from the real one.",
+    GivenUnnamed = "If the input does not give a monitor's name, its rank is used as the name.",
+    GivenQuorum = "The input does not show which monitors are in the quorum, so the simulated quorum may differ from \
+        the real one.",
     GivenPastQuorum = "A log shows only past quorums. To see the elections in the log, use `monscope run --log`.",
     GivenClusters = "The input describes {count} clusters; only the first is used.",
     GivenHalves = "The monitors are split into two groups that report no contact with each other: ({some}) and \

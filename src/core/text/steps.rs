@@ -15,9 +15,9 @@ phrases! {
     StepTriage = "Run this on {host}. An error means that the monitor is down, and no response means that it is hung. \
         If the monitor responds, it is running, but its peers cannot reach it:",
     StepWhoIsDown = "List the monitors that are out of quorum:",
-    StepHung = "On {host}, check the process state. `T` means paused, and `D` means blocked on I/O:",
+    StepHung = "On {host}, check the process state (in the output, `T` means paused and `D` means blocked on I/O):",
     StepHealth = "Show the details of the health check:",
-    StepDiskSpace = "On {host}, check disk usage, then free up space. Do not delete files in `store.db`:",
+    StepDiskSpace = "On {host}, check disk usage, then free up space without deleting any files in `store.db`:",
     StepLoad = "On {host}, check the disk latency and the load:",
     StepMemory = "On {host}, check free memory and the kernel log. In a container, check the memory limit too:",
     StepStore = "On {host}, check that the store is mounted, and look for disk errors:",
@@ -26,47 +26,49 @@ phrases! {
     StepClock = "Show the measured skew, and check NTP on {host}:",
     StepAddresses = "On {host}, list the network addresses:",
     StepListener = "On {host}, find the process that is listening on port 3300 or 6789:",
-    StepPublicAddress = "On {host}, list the network addresses, and correct `public_addr` or `public_network` to \
-        match:",
+    StepPublicAddress = "On {host}, list the network addresses, and change `public_addr` or `public_network` to match \
+        one of them:",
     StepCompareAddress = "On {host}, compare the host's addresses with the monmap, and restore the address that the \
         monmap lists:",
     StepMonHost = "On {host}, check that every name in the `mon_host` setting of `ceph.conf` resolves.",
     StepMonmap = "List the monitors in the monmap:",
-    StepFsid = "On {host}, compare the monitor's fsid with the cluster's. Make sure that no other cluster needs this \
-        monitor, then correct `ceph.conf`:",
+    StepFsid = "Make sure that this monitor does not belong to another active cluster. Then, on {host}, compare the \
+        monitor's fsid with the cluster's, and correct `ceph.conf`:",
     StepKeys = "On each monitor's host, compare the keyrings and the Ceph versions:",
     StepKeyErrors = "If the ports are open, look for authentication errors in the log on {host}:",
     StepVersions = "On {host}, compare the monitor's Ceph version with that of the rest of the cluster:",
     StepPorts = "From another monitor's host, test this monitor's ports. Then repeat the test in the other direction:",
     StepPeerPorts = "If the other monitors are running, test their ports from this monitor's host, and check the \
         firewalls:",
-    StepLink = "From the host of {first}, test the ports of {mon}. Then repeat the test in the other direction:",
-    StepMtu = "From another monitor's host, test the connection with large packets. The second packet size is for an \
-        MTU of 9000:",
+    StepLink = "From {first}'s host, check that {mon}'s ports are reachable. Then repeat the test in the other \
+        direction:",
+    StepMtu = "From another monitor's host, test the connection with large packets (use the second packet size only if \
+        the MTU is 9000):",
     StepScores = "On {host}, look for monitor pairs with `\"peer_alive\": false` (Pacific or later):",
     StepNotParticipating = "On {host}, look for `not participating` in the log, which confirms that the monitor \
         received `quorum exit`:",
     StepWait = "Wait, then check on {host} that the monitor's state has changed:",
-    StepOkToStop = "Check that it is safe to stop the monitor. Without a quorum, this command times out. If the \
-        command reports that stopping is unsafe, do not stop any monitor:",
+    StepOkToStop = "Do not stop any monitor if the following command reports that doing so is unsafe. Without a \
+        quorum, the command times out. Check that it is safe to stop the monitor:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
-    StepKeepStore = "Check whether the other monitors have a quorum. If they do, add this command's output to the \
-        input and rerun the diagnosis, which will then show how to recreate the monitor. If there is no quorum, do not \
-        delete anything:",
+    StepKeepStore = "Do not delete anything unless the other monitors have a quorum. If they have one, add the output \
+        of the following command to the input and rerun the diagnosis to see how to recreate the monitor. To check for \
+        a quorum, run:",
 
     // These change the cluster.
-    StepStart = "After fixing the cause, start the monitor on {host}. Rejoining the quorum takes 1 to 30 s:",
-    StepStartIfDown = "First confirm that a monitor is down, and only then start it on its host. Rejoining the quorum \
-        takes 1 to 30 s:",
-    StepRestartHung = "If the monitor is still hung, restart it on {host}. Stopping it can take 90 s:",
-    StepRestoreAddress = "Restore the original address, then start the monitor. To keep the new address instead, see \
-        the troubleshooting guide \"A monitor is out of quorum\":",
+    StepStart = "After fixing the cause, start the `ceph-mon` daemon on {host} (rejoining the quorum takes 1 to 30 s):",
+    StepStartIfDown = "First confirm that a monitor is down, and only then start it on its host (rejoining the quorum \
+        takes 1 to 30 s):",
+    StepRestartHung = "If the monitor is still hung, restart it on {host} (the hung process can take 90 s to stop):",
+    StepRestoreAddress = "If you want to keep the new address, see the troubleshooting guide \"A monitor is out of \
+        quorum\". Otherwise, restore the original address, then start the monitor:",
     StepRestoreOwner = "Change the store's owner back to the daemon's user, and start the monitor:",
-    StepRestoreKey = "If this is the only monitor whose key differs, replace its key on {host}. Do not continue if a \
-        command fails:",
-    StepRebuild = "On {host}, stop the monitor and recreate it using data from the monitors in the quorum. Do not \
-        continue if a command fails:",
-    StepAddAgain = "If you still need this monitor, recreate it on {host}. Do not continue if a command fails:",
+    StepRestoreKey = "If this is the only monitor whose key differs, replace its key on {host}. Run the commands in \
+        order, and stop if any of them fails:",
+    StepRebuild = "On {host}, stop the monitor and recreate it so that it synchronizes from the quorum. Run the \
+        commands in order, and stop if any of them fails:",
+    StepAddAgain = "If you still need this monitor, recreate it on {host}. Run the commands in order, and stop if any \
+        of them fails:",
     StepQuorumEnter = "On {host}, tell the monitor to rejoin the quorum:",
     StepStopOneEnd = "If you cannot fix the link now and the remaining monitors form a majority, stop {mon} until the \
         link is fixed:",
