@@ -8,11 +8,11 @@ phrases! {
     DocOffsetLimit = "a clock offset of at most 1 hour in either direction",
     DocLeaseStateSuch = "`valid` or `expired`",
     DocLeaseState = "a lease state",
-    DidClockAhead = "{who} set the clock of {mons} to be {count} ahead",
-    DidClockBehind = "{who} set the clock of {mons} to be {count} behind",
+    DidClockAhead = "{who} set the clock of {mons} to {count} ahead of the correct time",
+    DidClockBehind = "{who} set the clock of {mons} to {count} behind the correct time",
     DidClockCorrect = "{who} corrected the clock of {mons}",
-    UndoClockAhead = "clock of {mons} {count} ahead",
-    UndoClockBehind = "clock of {mons} {count} behind",
+    UndoClockAhead = "set the clock of {mons} ahead by {count}",
+    UndoClockBehind = "set the clock of {mons} back by {count}",
     UndoClockCorrect = "correct the clock of {mons}",
     MenuClock = "Clock",
     ClockAhead = "{span} ahead",
@@ -20,8 +20,8 @@ phrases! {
     ClockCorrect = "correct",
     LogSkewFound = "{=fault}MON_CLOCK_SKEW{/}: clock skew detected on {mons}",
     LogSkewNone = "time check: no clock skew",
-    WhySkewFound = "The leader compared each peon's clock with its own. The difference exceeds {limit} for {mons}, so \
-        Ceph raises MON_CLOCK_SKEW. The warning never names the leader, even if the leader's clock is the wrong one.",
+    WhySkewFound = "The leader compared each peon's clock with its own. The skew on {mons} exceeds {limit}, so Ceph \
+        raises MON_CLOCK_SKEW. The warning never names the leader, even if it is the leader's clock that is wrong.",
     WhySkewNone = "The leader compared each peon's clock with its own. No difference exceeds {limit}, so there is no \
         MON_CLOCK_SKEW warning.",
     WhyLeaseExpired = "This lease had already expired when it arrived, because the clock of {mon} is {span} ahead of \
@@ -35,7 +35,7 @@ phrases! {
         releases, timers use the wall clock.",
     WhyJumpBack = "The clock of {mon} jumped back, which delayed its next lease renewal. In Pacific and earlier \
         releases, timers use the wall clock.",
-    FieldLeaseExpired = "expired by this monitor's clock",
+    FieldLeaseExpired = "expired according to this monitor's clock",
     RemarkTooNew = "{mons} will exit at startup: a monitor can be at most two releases newer than `min_mon_release`, \
         which is {release}. Set `min_mon_release` to a newer release.",
     SetGroupClocks = "Clocks",

@@ -19,7 +19,7 @@ phrases! {
     PasteFile = "Open a file …",
     PasteDrop = "Drop status output, logs or a scenario",
     BackTo = "back to “{title}”",
-    NoticeBad = "The document could not be opened. The previous simulation is still shown.",
+    NoticeBad = "The scenario could not be opened because of the errors above. The previous simulation is still shown.",
     NoticeNot = "The action failed: {what}",
 
     // Export.
@@ -39,7 +39,7 @@ phrases! {
     ExportFailed = "Your browser blocked this action.",
 
     // Long-running operations.
-    WayTo = "Going to {to} … {percent} %",
+    WayTo = "Seeking to {to}… {percent}%",
     WayStop = "Stop here",
     WayMaking = "Writing the trace … {percent} %",
     WayGiveUp = "Stop",

@@ -67,9 +67,9 @@ terms! {
         "A daemon (ceph-mon) that keeps the master copy of the cluster maps and authenticates clients. A cluster \
          usually has three or five monitors so that it can tolerate failures.",
     clients "Clients" ["client", "clients", "blocked"] "no-majority":
-        "Clients read and write data directly on the OSDs, so connected clients keep working while map updates are \
-         blocked. Without a quorum, new clients cannot connect and most ceph commands hang. A client's I/O stalls \
-         once it needs a new map (for example, after an OSD failure) or a new cephx ticket.",
+        "Clients exchange data directly with the OSDs, so connected clients keep working while map updates are \
+         blocked. Without a quorum, new clients cannot connect and most ceph commands hang. A client's I/O stalls once \
+         it needs a new map (for example, after an OSD failure) or a new cephx ticket.",
     skew "Clock skew" ["clock skew", "skew", "skewed"] "clock-skew":
         "The difference between the clocks of two monitors. By default, Ceph raises MON_CLOCK_SKEW when the skew \
          exceeds 50 ms. Steady skew does not cause elections, but a peon whose clock is far ahead of the leader's \
@@ -84,8 +84,8 @@ terms! {
         "A number from 0 to 1, based on pings, that shows how reliably one monitor has been able to reach another. The \
          connectivity strategy prefers the candidate with the highest total score.",
     defer "Defer" ["defer", "defers", "deferred"] "cold-start":
-        "To support another monitor in an election. A monitor that defers stops being a candidate, sends an ack to \
-         the other monitor, and waits for its victory message.",
+        "To vote for another monitor in an election. When a monitor defers, it withdraws its candidacy, sends an ack \
+         to the other monitor, and waits for that monitor's victory message.",
     election "Election" ["election", "elections"] "cold-start":
         "The process by which the monitors choose a leader and form a quorum. Map updates are blocked until the \
          election finishes.",
@@ -95,13 +95,13 @@ terms! {
     strategy "Election strategy" ["election strategy", "strategy", "strategies"] "disallowed-leader":
         "The rule that decides which candidate is preferred. The classic strategy (the default) prefers the lowest \
          rank; the disallow strategy does the same but excludes the monitors that you list. The connectivity strategy \
-         prefers the best connection score.",
+         prefers the monitor with the best connection score.",
     election_timeout "Election timeout" ["election timeout"] "leader-dies":
         "How long a candidate waits for votes: 5 s by default. A candidate wins immediately if every monitor in the \
          monmap acks it. Otherwise, the candidate waits for the timeout and wins if it has a majority.",
     epoch "Epoch" ["epoch", "epochs"] "cold-start":
-        "A counter that numbers the elections. It is an odd number during an election and an even number after a \
-         leader is elected. It never decreases but can skip values, and votes from older epochs do not count.",
+        "A number that identifies an election round. It is odd during an election and even after a leader is elected. \
+         The epoch never decreases, but it can skip values. Votes from older epochs do not count.",
     leader "Leader" ["leader", "leaders"] "leader-dies":
         "The monitor that won the election and coordinates the quorum. Every map update goes through the leader.",
     lease "Lease" ["lease", "leases"] "leader-dies":
@@ -118,7 +118,7 @@ terms! {
         "The monitor map: the list of all monitors in the cluster, with their names, addresses and ranks. Each monitor \
          has a copy. Changing the monmap while the cluster is running requires a quorum.",
     nak "Nak" ["nak", "naks"] "too-old":
-        "The message that rejects a candidate for lacking a feature that the other monitors require. A monitor that \
+        "A message that tells a candidate that it lacks a feature that the other monitors require. A monitor that \
          receives a nak shuts down.",
     partition "Network partition" ["network partition", "partition", "partitioned"] "minority-cut-off":
         "A network failure that splits the monitors into groups that cannot reach each other. Only a group that \

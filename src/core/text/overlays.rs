@@ -10,7 +10,8 @@ phrases! {
     OverlayScores = "Connection scores",
     OverlayScoresUnavailable = "Connection scores (modern edition only)",
     DocOverlay = "an overlay",
-    DocReplayTooEarly = "a replay cannot start before its question",
+    DocReplayTooEarly = "the replay starts before the question is asked; use a time at or after the time of the \
+        question",
     MonmapMembers = "{=strong}monmap e{epoch}{/}: {members} · majority {=strong}{majority} of {count}{/}",
     MonmapCount = "{=strong}monmap e{epoch}{/} · majority {=strong}{majority} of {count}{/}",
     PaxosCommitted = "committed {=strong}v{version}{/}",

@@ -32,9 +32,9 @@ phrases! {
     PageMonitorAcked = ", acked mon.{peer}",
     PageLink = "Link {mon} – {peer}",
     PageLinkCut = "Link {mon} – {peer}, cut",
-    PageLinkCutOneWay = "Link {mon} – {peer}, cut toward {to}",
-    PageLinkFilter = "Link {mon} – {peer}, drops {messages}",
-    PageLinkFilterOneWay = "Link {mon} – {peer}, drops {messages} toward {to}",
+    PageLinkCutOneWay = "Link {mon} – {peer}: messages to {to} are blocked",
+    PageLinkFilter = "Link {mon} – {peer}: dropping {messages}",
+    PageLinkFilterOneWay = "Link {mon} – {peer}: dropping {messages} sent to {to}",
     PageInFlight = "In flight",
     PageNone = "–",
     PageNoDocument = "the element is not attached to a document",
@@ -56,9 +56,10 @@ phrases! {
     PresentKeys = "PageDown, PageUp: next, previous · Space: play · B: blank · Esc: exit",
     PresentExit = "Exit presenter mode",
     ShareLinkItem = "Link",
-    ShareCluster = "This link contains your monitors' names and addresses and the quorum, but not the evidence, so the \
-        linked report may be less specific. To share the full report, use Copy as Markdown.",
-    ShareNoLink = "Links cannot contain logs. Use Copy as Markdown.",
+    ShareCluster = "This link contains the monitor names, addresses and quorum membership. It omits the output and \
+        logs that you provided, so the linked report may be less specific. To share the full report, click “Copy as \
+        Markdown”.",
+    ShareNoLink = "Logs cannot be included in a shared link. Click “Copy as Markdown” instead.",
     NavExample = "Example: {symptom}",
 
     StoryTitle = "Story",
@@ -167,7 +168,7 @@ phrases! {
     RefusedDown = "mon.{mon} is not running.",
     RefusedPaused = "mon.{mon} is paused and can't respond.",
     RefusedNoneRuns = "None of these monitors is running.",
-    RefusedEverybody = "At least one monitor must stay on the other side of the partition.",
+    RefusedEverybody = "A partition needs at least one monitor on each side.",
     RefusedNoRules = "Luminous does not support disallowed leaders.",
     RefusedClassic = "The classic strategy does not support disallowed leaders.",
     RefusedNoSeat = "This monitor is not in the monmap.",
@@ -177,12 +178,12 @@ phrases! {
     FlightWhat = "{=strong}{message}{/} from mon.{mon} to mon.{peer}",
     FlightShort = "{=strong}{message}{/} {from} → {to}",
     FlightLands = "Arrives in {left}.",
-    FlightLandsAnd = "Arrives in {left}: {what}.",
-    FlightLost = "Will be lost in {left}: {what}.",
-    FlightHeld = "Held until its session resumes.",
-    FlightHeldByCut = "Held until the link is healed.",
+    FlightLandsAnd = "Arrives in {left}. Result: {what}.",
+    FlightLost = "This message will be lost in {left} ({what}).",
+    FlightHeld = "This message is held until the connection is restored.",
+    FlightHeldByCut = "This message is held until the link is healed.",
     FlightArrived = "Waiting for mon.{peer}, which is paused.",
-    FlightWillWait = "Will be held before it is processed.",
+    FlightWillWait = "This message will be delayed because the link or the receiver is unavailable.",
     FlightNone = "No messages in flight.",
     FlightGone = "That message is no longer in flight.",
     RangeMillis = "{from}–{to} ms",
@@ -217,7 +218,7 @@ phrases! {
     TimeStopped = "stopped: {what}",
     StopWhen = "Stop when …",
     StopElected = "a leader is elected",
-    StopLost = "a leader is lost",
+    StopLost = "the cluster loses its leader",
     StopTwo = "there are two leaders",
     StopDecides = "mon.{mon} decides",
     StopAdd = "Add",
@@ -282,13 +283,13 @@ phrases! {
     TourQuorum = "The monitors must agree on every map update: mon.a proposes a change (diamonds), and the others \
         accept it. This requires a quorum: more than half of all monitors.",
     TourLeader = "One member of the quorum is the leader: mon.a, marked with a crown. Every 3 seconds it renews the \
-        others' leases, which also shows that the leader is still running.",
-    TourDeath = "What if the leader dies? Kill it and watch: the others detect the failure 10 seconds after their last \
-        lease arrives.",
-    TourVotes = "Now they hold an election. Each monitor proposes itself (triangles) and votes for (acks) a candidate \
-        with a lower rank (check marks). The boxes next to mon.b show its votes.",
-    TourVictory = "mon.b has a majority. It declares victory (stars), the others become its peons, and map updates \
-        resume.",
+        other members' leases. Each renewal also tells them that the leader is still running.",
+    TourDeath = "What if the leader dies? Kill it and watch: each peon detects the failure 10 seconds after its last \
+        lease renewal.",
+    TourVotes = "Now they hold an election. Each monitor sends proposals (triangles) and votes for a candidate with a \
+        lower rank by sending an ack (check mark). The boxes next to mon.b show the votes that it has received.",
+    TourVictory = "mon.b has a majority. It sends victory messages (stars), the other monitors become its peons, and \
+        map updates resume.",
     TourWhy = "Why mon.b? This panel shows each decision that mon.b made and traces the chain of events back to \
         mon.a's crash.",
     TourTime = "The timeline shows the whole simulation, with a row for each monitor and a line for each message. \
@@ -312,27 +313,29 @@ phrases! {
     HelpStep = "one event back / forward",
     HelpNext = "previous / next election event",
     HelpStory = "previous / next step of a story",
-    HelpPresent = "presenter mode: enlarge the cluster and the note; B blanks the screen",
+    HelpPresent = "presenter mode: enlarge the cluster and the narration (press B to blank the screen)",
     StoryPresent = "Present",
     HelpMarks = "next mark on the timeline (with Shift: the previous one)",
     HelpLoop = "start / end a loop here",
-    HelpStrip = "When the timeline has focus, use ← → to step, + − to zoom, 0 to show the whole run, Shift ← → to \
-        scroll, and Enter to select. With the mouse, drag to move through time, Shift-drag to scroll, Alt-drag to set \
-        a loop, and use the wheel to zoom.",
+    HelpStrip = "When the timeline has focus, press ←/→ to step, +/− to zoom, 0 to show the whole run, Shift+←/→ to \
+        scroll, and Enter to select. Drag to move through time, Shift-drag to scroll, and Alt-drag to select a range \
+        to loop. Use the mouse wheel to zoom.",
     HelpRestart = "back to the start",
     HelpSpeed = "slower / faster",
-    HelpTools = "tools: kill or restart, pause or resume, cut link, partition, quorum exit or enter, heal all",
+    HelpTools = "tools: kill/restart, pause/resume, cut a link, partition the network, exit/enter the quorum, heal all \
+        links",
     HelpUndo = "undo (also Ctrl Z)",
     HelpMonitors = "move between monitors, tools or panels",
     HelpMenu = "open the menu for a monitor and its links",
-    HelpFlights = "list the messages in flight and their actions",
+    HelpFlights = "list the messages in flight and the actions that you can apply to them",
     HelpLog = "in the log: move between lines and go to the selected event",
     HelpEscape = "deselect the tool, or close a menu or dialog",
     HelpFocused = "When a monitor has focus, K, R, P and E act on it directly.",
-    HelpLeader = "The leader is solid and has a crown. Wide arrows connect it to its peons.",
-    HelpElecting = "A monitor in an election is hollow. The boxes show its votes, and the mark shows how many votes it \
-        needs for a majority. A dashed arrow points to the candidate that it voted for.",
-    HelpProbing = "A probing monitor is dotted. A monitor that is down is dashed and gray.",
+    HelpLeader = "The leader is drawn as a filled circle with a crown. Thick arrows connect the leader to its peons.",
+    HelpElecting = "A monitor that is in an election is drawn as a hollow circle. The boxes show the votes that it has \
+        received, and the tick mark shows how many it needs for a majority. A dashed arrow points to the candidate \
+        that the monitor voted for.",
+    HelpProbing = "A probing monitor has a dotted outline. A monitor that is down is gray and has a dashed outline.",
     HelpArc = "The arc around a monitor shows the progress of its timer.",
     HelpLanes = "On the timeline, each monitor has a row: solid for leader, thin for peon, hollow for electing and \
         dotted for probing. Shading shows when map updates are blocked.",
@@ -341,7 +344,7 @@ phrases! {
 
     // The settings of a run.
     SetTitle = "Settings of this run",
-    SetOpen = "Settings of this run: {facts}",
+    SetOpen = "Settings for this run: {facts}",
     SetAnother = "Run again with seed {seed}",
     SetAnotherShort = "Another run",
     SetStart = "Restart with these settings",
@@ -349,7 +352,7 @@ phrases! {
     SetBefore = "Back to the previous run",
     SetByHandOne = "Repeat my action",
     SetByHand = "Repeat my {n} actions",
-    SetDoneAgain = "Your actions will be repeated at their original times.",
+    SetDoneAgain = "Your actions will be replayed at the same simulated times as before.",
     SetUsual = "default {value}",
     SetBack = "reset",
     SetModern = "modern only",
@@ -358,7 +361,7 @@ phrases! {
     SetWrongWhole = "Enter a whole number from {lowest} to {highest}.",
     SetWrongNumber = "Enter a number from {lowest} to {highest}.",
     SetWrongOrder = "The maximum latency can't be less than the minimum.",
-    SetWrongLoss = "Lossless sessions never lose a message.",
+    SetWrongLoss = "Message loss cannot be set for lossless sessions. Choose another session type first.",
     SetWrongDuplicate = "Messages can be duplicated only in lossy sessions.",
     SetWrongName = "“{name}” is not a valid name: use only letters, digits and -_.+",
     SetWrongNoName = "Enter at least one monitor name.",

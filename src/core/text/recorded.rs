@@ -8,12 +8,12 @@ phrases! {
     RecordedReading = "Reading {name}: {done} of {all} MB",
     RecordedStop = "Stop",
     RecordedOmitted = "Findings not shown: {count}. Run `monscope run --log` to see all of them.",
-    RecordedStopped = "Reading was stopped, so later events are missing.",
+    RecordedStopped = "Log parsing was stopped before the end of the logs, so later events are missing.",
     RecordedNothing = "This log contains no monitor messages. If Ceph was installed from packages, use \
         /var/log/ceph/ceph-mon.NAME.log on the monitor's host.",
     RecordedAdd = "Add logs",
     RecordedSimulate = "Simulate a run like this",
-    RecordedSimulated = "This simulation follows the timing of the events in your logs. Use it to test fixes.",
+    RecordedSimulated = "This simulation is based on the event times in your logs. Use the simulation to test fixes.",
     RecordedFindings = "Findings",
     RecordedCheck = "Check next",
     RecordedLine = "1 line",
@@ -43,7 +43,7 @@ phrases! {
     RecordedNoEvents = "The logs show no elections or faults here.",
     RecordedOnly = "Showing only events for mon.{mon}",
     RecordedCause = "Cause: {what}",
-    RecordedSection = "looping {from} to {to}",
+    RecordedSection = "looping from {from} to {to}",
     RecordedControls = "Time controls",
     RecordedOwnLog = "its own log",
 

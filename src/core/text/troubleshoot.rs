@@ -10,18 +10,18 @@ phrases! {
     CaseStartIntro = "Find your symptom and run the command shown. Replace NAME with the monitor's name.",
     SymptomHangs = "`ceph -s` hangs",
     SymptomHangsHow = "There may be no quorum. Run this command on every monitor host. It works without a quorum, and \
-        even its error messages help the diagnosis.",
+        even its error messages are useful for diagnosis.",
     SymptomOut = "One monitor is out of quorum",
     SymptomOutHow = "Save the cluster status. Then save the affected monitor's log on its host.",
     SymptomElections = "Repeated elections",
-    SymptomElectionsHow = "Save the log on every monitor host. Complete log files give better results and can be any \
-        size.",
+    SymptomElectionsHow = "Collect the monitor log from every monitor host. Complete log files give better results and \
+        can be any size.",
     CaseShowExample = "Show an example",
     CaseExampleOf = "Show an example: {symptom}",
     CaseStartPaste = "Paste the output, or drop files anywhere on the page",
     CasePlaceholder = "Status output, monitor logs or a monscope scenario",
     CaseDiagnose = "Diagnose",
-    CasePrivacy = "You can use logs and .gz or .tar.gz files. No data leaves your browser.",
+    CasePrivacy = "Log files can be plain text, .gz or .tar.gz. No data leaves your browser.",
     CaseMethod = "Commands for",
 
     // Reading.
@@ -32,24 +32,24 @@ phrases! {
     CaseStop = "Stop",
     CaseStopped = "Reading was stopped, so the report covers only part of the input.",
     CaseIncomplete = "Some of the input was skipped or only partly read.",
-    CaseRefused = "The input could not be read.",
-    CaseUnreadable = "Cannot read {file}. If it is a folder, drop the files that it contains instead. If the file has \
+    CaseRefused = "The input could not be read for the following reasons:",
+    CaseUnreadable = "Cannot read {file}. If it is a folder, open it and drag its files onto the page. If the file has \
         changed, open it again.",
     CaseOneScenario = "You selected {count} files, but only the first scenario was opened.",
     CaseNoWorker = "The diagnosis engine failed to load or run. Check your connection and try again, or use `monscope \
         why`.",
-    CaseNoServer = "Cannot fetch the files. Check that `monscope` is still running.",
+    CaseNoServer = "Cannot load the files from the local server. Check that `monscope` is still running.",
     CaseUnsaved = "This evidence will be lost if you reload the page. Either the evidence exceeds 2 MB, or your \
         browser has blocked storage.",
-    CaseLost = "The evidence was too large to keep when the page was reloaded. Open the files again.",
+    CaseLost = "The evidence was too large to save, so it was lost when the page was reloaded. Open the files again.",
 
     // The evidence of a case.
     CaseRead = "Read: {files}.",
     CaseReadLogs = "Read: {files}. {lines} lines, {from} to {to} UTC.",
     CaseFileCount = "{count} files",
     CaseIsExample = "This is an example, recorded on a test cluster.",
-    CaseAdded = "The evidence was added to this case.",
-    CaseStarted = "This is a new case.",
+    CaseAdded = "The new input was added to the current diagnosis.",
+    CaseStarted = "Started a new troubleshooting case.",
     CaseMerge = "Add the previous case's evidence",
     CaseEvidence = "Evidence",
     CaseEvidenceHint = "Output that you paste or drop is added to this case. To diagnose another cluster, start a new \
@@ -75,10 +75,11 @@ phrases! {
     CaseCopyMarkdown = "Copy as Markdown",
     CaseCopyFailed = "Cannot copy",
     CaseAnonymize = "Anonymize",
-    CaseAnonymizeTip = "Replace names, addresses and fsids on screen and in copied or printed reports",
+    CaseAnonymizeTip = "Replace names, addresses and fsids with placeholders, both on screen and in copied or printed \
+        reports",
     CasePrint = "Print",
-    CaseMixed = "Some of the evidence is from another cluster and was not diagnosed. Start a new case for that \
-        cluster.",
+    CaseMixed = "Some of the evidence is from another cluster and was excluded from the diagnosis. Start a new case \
+        for that cluster.",
     CaseNew = "New case",
     CaseReopen = "Reopen the previous case",
 
@@ -88,15 +89,15 @@ phrases! {
     CaseSimulateFix = "Simulate this fix",
     CaseSimulateLogs = "Simulate a run like this",
     CaseLabelled = "{label}: {text}",
-    CaseAssumesFixed = "This simulation assumes that the monitor is stopped but can start again because the original \
-        fault has been fixed.",
+    CaseAssumesFixed = "This simulation assumes that the original fault has been fixed, and that the monitor is \
+        stopped and ready to start.",
     CaseCluster = "A model of your cluster",
     CaseClusterResult = "Inject faults and test fixes in the sandbox.",
     CaseLikeLogs = "A run like your logs",
-    CaseLikeLogsResult = "This simulation follows the timing of the events in your logs. Use it to test fixes.",
+    CaseLikeLogsResult = "This simulation is based on the event times in your logs. Use the simulation to test fixes.",
     CaseSimulation = "Simulation of your cluster",
     CaseSimulationOf = "Simulation: {label}",
-    CaseSimulationNote = "This model is partly based on assumptions and may not include the reported fault.",
+    CaseSimulationNote = "This simulation is partly based on assumptions and may not reproduce the reported fault.",
     CaseObserved = "Observed:",
     CaseBack = "Back to the report",
 }
