@@ -75,23 +75,23 @@ class OneMonitorOutside(GuideTest):
 
     def test_restart_hung_monitor(self) -> None:
         faults.hang()
-        self.follow(OUTSIDE.block("it is hung"))
-        self.follow(OUTSIDE.block("it is down"))
+        self.follow(OUTSIDE.block("the monitor is hung"))
+        self.follow(OUTSIDE.block("the monitor is down"))
         self.assert_quorum("abc")
 
     def test_quorum_enter(self) -> None:
         faults.exit_quorum()
         self.assertIn('"state": "electing"', self.inspect())
         self.assertLess(cluster.mon_status("c")["election_epoch"], cluster.mon_status("a")["election_epoch"])
-        self.follow(OUTSIDE.block("address of each of the other monitors"))
-        self.follow(OUTSIDE.block("may have received `quorum exit`"))
+        self.follow(OUTSIDE.block("connection to each of the other monitors"))
+        self.follow(OUTSIDE.block("may have run `quorum exit`"))
         self.assert_quorum("abc")
 
     def test_fix_store_owner(self) -> None:
         faults.give_store_to_root()
         self.assertIn("error opening mon data directory", self.inspect({"mon_status": NO_SOCKET}))
         self.follow(OUTSIDE.block("error opening mon data directory"))
-        self.follow(OUTSIDE.block("it is down"))
+        self.follow(OUTSIDE.block("the monitor is down"))
         self.assert_quorum("abc")
 
     def test_rebuild_store_with_wrong_key(self) -> None:
