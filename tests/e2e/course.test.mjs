@@ -70,7 +70,7 @@ test("in front of a class, hands go up before the answer is revealed", () =>
     const { story, button } = lessonOf(page);
     await story.getByText("mon.a leads a quorum of five.").waitFor();
     await page.page.keyboard.press("PageDown");
-    await story.getByText("Ask for a show of hands for each answer.").waitFor();
+    await story.getByText("Read out each answer and ask for a show of hands.").waitFor();
     await button("Reveal").click();
     await story.getByText("Answer: in 7 to 10 s.").waitFor();
     await story.getByText("in 20 to 30 s: A lease").waitFor();

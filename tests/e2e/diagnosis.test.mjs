@@ -51,7 +51,8 @@ test("what can't be read is refused, and nothing on the stage is lost", () =>
     await page.region.getByRole("alert").filter({ hasText: "ceph daemon mon.X mon_status" }).waitFor();
     await page.monitor("a").waitFor();
     await submit(page, text);
-    const alert = page.region.getByRole("alert").filter({ hasText: "The input could not be read." });
+    const refusal = "The input could not be read for the following reasons:";
+    const alert = page.region.getByRole("alert").filter({ hasText: refusal });
     assert.match(await alert.innerText(), /ceph daemon mon\.X mon_status/);
     assert.doesNotMatch(await alert.innerText(), /`/);
     assert.equal(await page.region.getByRole("textbox", { name: "Document" }).inputValue(), text);
@@ -107,9 +108,9 @@ test("a bare monmap is not called healthy, also after a reload", () =>
   withPage({}, async (page) => {
     const diagnosis = await diagnose(page, await pasted("mon_dump.txt"));
     const verdict = diagnosis.getByRole("heading", { level: 2 });
-    assert.equal(await verdict.textContent(), "The input does not show the quorum.");
+    assert.equal(await verdict.textContent(), "The input does not show whether there is a quorum.");
     await page.page.reload();
-    assert.equal(await verdict.textContent(), "The input does not show the quorum.");
+    assert.equal(await verdict.textContent(), "The input does not show whether there is a quorum.");
     page.assertNoComplaints();
   }));
 
@@ -129,7 +130,8 @@ test("several status files are diagnosed together, and an empty one counts", () 
     await page.open("?autoplay=0");
     await openLogs(page, await recorded("frozen", /\.txt\.gz$/));
     const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
-    await diagnosis.getByRole("heading", { name: "Quorum: 2 of 3 (mon.b as leader, with mon.c)." }).waitFor();
+    const name = "Quorum: 2 of 3 (mon.b as leader, with mon.c in the peon role).";
+    await diagnosis.getByRole("heading", { name }).waitFor();
     await diagnosis.getByText("mon.a did not respond, and may be hung.").waitFor();
     page.assertNoComplaints();
   }));
@@ -139,7 +141,7 @@ test("status output and logs are diagnosed together", () =>
     await page.open("?autoplay=0");
     const logs = await openLogs(page, await recorded("wrong-key", /\.gz$/));
     await logs.getByText("mon.c is running but cannot authenticate with the other monitors.").waitFor();
-    await logs.getByText("Quorum: 2 of 3 (mon.a as leader, with mon.b).").waitFor();
+    await logs.getByText("Quorum: 2 of 3 (mon.a as leader, with mon.b in the peon role).").waitFor();
     page.assertNoComplaints();
   }));
 
@@ -169,7 +171,7 @@ test("evidence that is dropped outside its case starts a new one, which can take
     const report = await diagnose(page, monStat("0,1,2 a,b,c"));
     await page.region.getByRole("link", { name: "Stories" }).click();
     await page.drop(await pasted("mon_dump.txt"), "dump.txt");
-    await report.getByText("This is a new case.").waitFor();
+    await report.getByText("Started a new troubleshooting case.").waitFor();
     await report.getByText("Read: dump.txt.").waitFor();
     await page.button("Add the previous case's evidence").click();
     await report.getByText("Read: paste 1 and dump.txt.").waitFor();

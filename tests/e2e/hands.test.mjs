@@ -129,7 +129,7 @@ test("a link is cut one way, slowed and healed from its menu", () =>
     }
     await item("Cut c → b").click();
     await undo("cut c → b").waitFor();
-    await page.region.getByRole("button", { name: "Link b – c, cut toward b" }).waitFor();
+    await page.region.getByRole("button", { name: "Link b – c: messages to b are blocked" }).waitFor();
     await open();
     await item("Heal").click();
     await undo("heal b–c").waitFor();
@@ -142,7 +142,7 @@ test("a link is cut one way, slowed and healed from its menu", () =>
 
     const loss = choice("Loss 10 %");
     assert.equal(await loss.getAttribute("aria-disabled"), "true");
-    await page.region.getByText("Lossless sessions never lose a message.").waitFor();
+    await page.region.getByText("Message loss cannot be set for lossless sessions.").waitFor();
     await loss.click({ force: true });
     await undo("latency b–c 1–2 s").waitFor();
     page.assertNoComplaints();

@@ -50,7 +50,7 @@ test("what is wrong with a document is said in Chinese", () =>
     await region.getByRole("link", { name: "故障排查" }).click();
     await region.getByRole("textbox", { name: "文档" }).fill("Dear list, what is wrong?");
     await region.getByRole("button", { name: "诊断", exact: true }).click();
-    const alert = region.getByRole("alert").filter({ hasText: "无法读取输入。" });
+    const alert = region.getByRole("alert").filter({ hasText: "无法读取输入，原因如下：" });
     await alert.filter({ hasText: /quorum_status|是否想写|不是/ }).waitFor();
     page.assertNoComplaints();
   }));
@@ -138,7 +138,7 @@ test("a film that stands for a Chinese cluster moves, and says nothing in Englis
 const TEXTS = {
   en: {
     region: "Monitor cluster", leads: "mon.b leads in epoch 6", why: "Why", typo: "did you mean `kill`?",
-    branch: "reads its election epoch from its store.", reference: "in the reference", steps: "Every step",
+    branch: "reads its election epoch from its store.", reference: "in the election reference", steps: "Every step",
     export: "Share", animation: "Animation of the run (SVG)", title: "The leader dies", open: "Open a file",
     diagnosis: "Diagnosis", guide: "No quorum", advice: "A quorum needs more than half of the monitors listed in",
     summary: /5 elections in 65 s\./, recorded: /^mon\.c leads/, question: "Just show me",

@@ -104,7 +104,7 @@ test("a long log reports its progress, and can be stopped", () =>
     assert.ok(lines > 0 && lines < 90_000, `${lines} lines were read`);
     await view.getByText("This evidence will be lost if you reload the page").waitFor();
     await page.page.reload();
-    await page.region.getByRole("alert").filter({ hasText: "too large to keep when the page was reloaded" }).waitFor();
+    await page.region.getByRole("alert").filter({ hasText: "too large to save, so it was lost" }).waitFor();
     page.assertNoComplaints();
   }));
 

@@ -84,7 +84,7 @@ test("it opens a scenario file, shares it without the token, and rereads it on r
 
 test("it opens a lesson", () =>
   withServer([inRepository("www/course/01-who-leads/lesson.txt")], async (page) => {
-    await page.region.getByText("They elect one leader").first().waitFor();
+    await page.region.getByText("One monitor is elected leader").first().waitFor();
     page.assertNoComplaints();
   }));
 
@@ -157,7 +157,8 @@ test("why exits with 0 only if the input shows a quorum", async () => {
   const pods = await read("tests/pasted/advice/rook-timeout-and-pods.txt");
   const results = [truncated, monmap, pods].map((input) => run(["why"], input));
   assert.deepEqual(results.map(({ status }) => status), [2, 1, 1]);
-  for (const { stdout, stderr } of results) assert.match(stdout || stderr, /^.*input does not show the quorum/);
+  assert.match(results[0].stderr, /^.*output is incomplete and does not show the quorum/);
+  for (const { stdout } of results.slice(1)) assert.match(stdout, /^.*input does not show whether there is a quorum/);
 });
 
 test("control characters in the input do not reach the terminal", async () => {

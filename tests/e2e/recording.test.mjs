@@ -70,7 +70,7 @@ test("a recording plays at the chosen speed, stops at its end, and loops", () =>
 
     await timeline.press("PageDown");
     await timeline.press("[");
-    const loop = page.region.getByRole("button", { name: /^looping 03:2\d:\d\d to 03:2\d:\d\d$/ });
+    const loop = page.region.getByRole("button", { name: /^looping from 03:2\d:\d\d to 03:2\d:\d\d$/ });
     await loop.waitFor();
     await page.button("Play").click();
     await page.frames(30);

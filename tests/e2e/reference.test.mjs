@@ -8,7 +8,7 @@ const withPage = harness();
 
 const LANGUAGES = {
   en: {
-    file: "election.md", why: "Why", steps: "Every step", step: "HVIC-4 in the reference",
+    file: "election.md", why: "Why", steps: "Every step", step: "See HVIC-4 in the election reference",
     dialog: "How the election works", example: "Open an example of this step", note: "have moved to epoch 4",
   },
   zh: {

@@ -37,7 +37,7 @@ test("a link late in a long run leads there, and the page says how far it is", (
   withPage({ clock: "manual" }, async (page) => {
     await page.page.addInitScript(slowDownJobs);
     await page.open(`?t=14488215.1&autoplay=0${hash(`${CLUSTER}at 14488s kill 2 by user\n`)}`);
-    await page.region.getByRole("progressbar").filter({ hasText: "Going to 4 h 1 min" }).waitFor();
+    await page.region.getByRole("progressbar").filter({ hasText: "Seeking to 4 h 1 min" }).waitFor();
     await finishJobs(page);
     await clock(page, "14488.215 s");
     await page.expectMonitor("c", "down");
@@ -50,7 +50,7 @@ test("Escape stops on the way and says where, and the run goes on from there", (
   withPage({ clock: "manual" }, async (page) => {
     await page.page.addInitScript(slowDownJobs);
     await page.open(`?t=864000000&autoplay=0${hash(CLUSTER)}`);
-    await page.region.getByRole("progressbar").filter({ hasText: "Going to 240 h 0 min" }).waitFor();
+    await page.region.getByRole("progressbar").filter({ hasText: "Seeking to 240 h 0 min" }).waitFor();
     await page.page.keyboard.press("Escape");
     await page.region.getByText(/^Stopped at .*, before reaching 240 h 0 min\.$/).waitFor();
     assert.equal(await page.region.getByRole("progressbar").count(), 0);
@@ -138,7 +138,7 @@ test("a folder, a file that is too long, and several at once are named", async (
     await withPage({}, async (page) => {
       await page.open("?autoplay=0");
       await dropFiles(page, [folder]);
-      const advice = "If it is a folder, drop the files that it contains instead.";
+      const advice = "If it is a folder, open it and drag its files onto the page.";
       await page.region.getByRole("alert").getByText(advice).waitFor();
       await dropFiles(page, [folder, one, two]);
       await page.monitor("g").waitFor();

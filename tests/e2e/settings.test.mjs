@@ -73,7 +73,7 @@ test("bad input is explained beside its field, and nothing is lost", () =>
 
     await field(page, "Monitors").fill("3");
     await field(page, "Loss").fill("5");
-    await panel(page).getByText("Lossless sessions never lose a message.").waitFor();
+    await panel(page).getByText("Message loss cannot be set for lossless sessions.").waitFor();
     await panel(page).getByRole("button", { name: "Use messenger" }).click();
     await start(page).click();
     await expectFacts(page, "3 monitors · luminous · classic · seed 42");
@@ -116,7 +116,7 @@ test("what was done by hand is done again, and what no longer fits is named", ()
     await panel(page).getByRole("button", { name: "Back to the previous run" }).click();
     await expectFacts(page, "5 monitors · luminous · classic · seed 1");
     await page.region.getByRole("button", { name: "Run again with seed 2" }).first().click();
-    await page.region.getByText("Your actions will be repeated at their original times.").waitFor();
+    await page.region.getByText("Your actions will be replayed at the same simulated times as before.").waitFor();
     page.assertNoComplaints();
   }));
 

@@ -109,7 +109,7 @@ export const STATES = [
         await panel.getByText(group).click();
       }
       await panel.getByRole("textbox", { name: "Loss" }).fill("2");
-      await panel.getByText("Lossless sessions never lose a message.").waitFor();
+      await panel.getByText("Message loss cannot be set for lossless sessions.").waitFor();
     },
   },
   { name: "the gallery", part: ".gallery", enter: (page) => page.gallery() },
@@ -146,7 +146,7 @@ export const STATES = [
     part: "dialog",
     enter: async (page) => {
       await (await page.panel("Why")).getByText("Every step").click();
-      const ids = (await page.panel("Why")).getByRole("button", { name: "in the reference" });
+      const ids = (await page.panel("Why")).getByRole("button", { name: "in the election reference" });
       await ids.first().press("Enter");
     },
   },

@@ -108,7 +108,7 @@ test("evidence is added to the case, bad input changes nothing, and a reload kee
     await openLogs(page, await recorded("wrong-key", /^ceph-mon\.c/));
     const cause = report.getByText("mon.c is running but cannot authenticate with the other monitors.");
     await cause.waitFor();
-    await report.getByText("The evidence was added to this case.").waitFor();
+    await report.getByText("The new input was added to the current diagnosis.").waitFor();
 
     await submit(page, "hello");
     await page.region.getByRole("alert").filter({ hasText: "neither a scenario nor Ceph output" }).waitFor();

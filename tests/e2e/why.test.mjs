@@ -81,8 +81,8 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
     await tab(page, "Why").click();
     await panel(page, "Why").getByRole("heading", { name: "mon.c received propose 5 from mon.b" }).waitFor();
     const said = await rows(page, "HANDLE-PROPOSE");
-    assert.match(said.at(-2), /7a\s+I have not deferred to a rank below the sender's\s+yes/);
-    assert.match(said.at(-1), /7b\s+I have deferred to a lower rank\s+–/);
+    assert.match(said.at(-2), /7a\s+I have not deferred to a candidate with a lower rank than the sender\s+yes/);
+    assert.match(said.at(-1), /7b\s+I have deferred to a candidate with a lower rank than the sender\s+–/);
     await panel(page, "Why").getByRole("button", { name: /no lease for/ }).first().click();
     await panel(page, "Why").getByRole("heading", { name: "mon.b: no lease for 10 s" }).waitFor();
     assert.match(await clock(page).textContent(), /^19\.34/);
@@ -104,7 +104,7 @@ test("an id leads to its entry in the reference, and back", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
     await panel(page, "Why").getByText("Every step").click();
-    await panel(page, "Why").getByRole("button", { name: "HVIC-4 in the reference" }).click();
+    await panel(page, "Why").getByRole("button", { name: "See HVIC-4 in the election reference" }).click();
     const reference = page.region.getByRole("dialog", { name: "How the election works" });
     await reference.waitFor();
     const entry = reference.locator(".here");
@@ -114,7 +114,7 @@ test("an id leads to its entry in the reference, and back", () =>
     assert.ok(close.y > 0 && close.y < 100, "the way out stands in sight, too");
     await page.page.keyboard.press("Escape");
     await reference.waitFor({ state: "detached" });
-    await panel(page, "Why").getByRole("button", { name: "HVIC-4 in the reference" }).click();
+    await panel(page, "Why").getByRole("button", { name: "See HVIC-4 in the election reference" }).click();
     await reference.waitFor();
     await page.page.mouse.click(40, 400);
     await reference.waitFor({ state: "detached" });
@@ -217,7 +217,8 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
     const row = whatIf.getByRole("row", { name: /^mon\.a/ });
     await page.expectVisible(row.getByText("1 2 3"));
     assert.match(await row.innerText(), /mon\.a\s*leader\s+b\s+1 2 3\s+1\d\.\d s/);
-    const pair = whatIf.getByRole("button", { name: "Open the run without mon.b and mon.d: no leader, 2 left" });
+    const pairName = "Open the simulation of losing mon.b and mon.d (no leader; monitors remaining: 2)";
+    const pair = whatIf.getByRole("button", { name: pairName });
     await page.expectVisible(pair);
     await tab(page, "Why").click();
     await page.monitor("d").click();
@@ -225,7 +226,8 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
     await page.expectVisible(whatIf.getByRole("row", { name: /^mon\.d/ }).and(page.region.locator(".here")));
 
     await page.hurry();
-    await row.getByRole("button", { name: /Open the run without mon\.a: mon\.b is the leader after/ }).click();
+    const name = /Open the simulation of losing mon\.a \(mon\.b is the leader after/;
+    await row.getByRole("button", { name }).click();
     await page.expectMonitor("a", "down");
     await page.expectVerdict("mon.b leads in epoch");
     await page.expectVisible(whatIf.getByText("There is no monitor to spare"));

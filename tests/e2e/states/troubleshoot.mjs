@@ -91,7 +91,8 @@ const CASES = [
     part: ".column",
     enter: async (page) => {
       await submit(page, "hello");
-      await page.region.getByRole("alert").getByText("The input could not be read.").waitFor();
+      const refusal = "The input could not be read for the following reasons:";
+      await page.region.getByRole("alert").getByText(refusal).waitFor();
     },
   },
   {
