@@ -22,7 +22,7 @@ test("a clock that is ahead expires the monitor's lease and raises MON_CLOCK_SKE
     await page.monitor("c").click();
     const clocks = page.region.getByRole("menu").getByRole("group", { name: "Clock" });
     assert.ok(await clocks.getByRole("menuitemradio", { name: "correct" }).isChecked());
-    await clocks.getByRole("menuitemradio", { name: "8 s ahead" }).click();
+    await clocks.getByRole("menuitemradio", { name: "+8 s" }).click();
     await page.expectMonitor("c", "clock \\+8 s, lease expired");
 
     // The leader compares the clocks after an election, and every 300 s.

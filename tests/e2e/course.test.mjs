@@ -73,10 +73,10 @@ test("in front of a class, hands go up before the answer is revealed", () =>
     await story.getByText("Read out each answer and ask for a show of hands.").waitFor();
     await button("Reveal").click();
     await story.getByText("Answer: in 7 to 10 s.").waitFor();
-    await story.getByText("in 20 to 30 s: A lease").waitFor();
+    await story.getByText("Why not “in 20 to 30 s”? A lease").waitFor();
     await page.page.keyboard.press("PageDown");
     await button("Reveal").click();
-    await story.getByText(/mon\.c, .*mon\.d, .*mon\.e:/).waitFor();
+    await story.getByText(/mon\.c, .*mon\.d, .*mon\.e”\?/).waitFor();
     assert.equal(await story.getByText("is running and has a lower").count(), 1);
   }));
 

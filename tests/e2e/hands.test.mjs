@@ -171,7 +171,7 @@ test("a monitor's menu goes by keyboard: pause, commits, a link; and what can't 
       await keys.press(key);
       seen.push(await focused());
     }
-    const way = "Kill, Pause, Wipe, Disallow as leader, 1000, 8 s behind, 1, Kill";
+    const way = "Kill, Pause, Wipe, Disallow as leader, 1000, −8 s, 1, Kill";
     assert.equal(seen.join(", "), way);
     await item("Pause").press("Enter");
     await undo("pause mon.b").waitFor();

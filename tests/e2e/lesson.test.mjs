@@ -95,12 +95,12 @@ test("a task is solved only by actions that it allows", () =>
     await story.getByText("The simulation stops when the task is solved.").waitFor();
     await (await page.tool("Kill")).click();
     await page.monitor("a").click();
-    await story.getByText("Not solved: this task does not allow kill.").waitFor();
+    await story.getByText("Not solved: this task does not allow the “Kill” action.").waitFor();
     await page.expectMonitor("b", "leader");
     assert.equal(await story.getByText("Solved.", { exact: true }).count(), 0);
     await button("Try again").click();
     await page.page.keyboard.press("z");
-    await story.getByText("Not solved: this task does not allow kill.").waitFor();
+    await story.getByText("Not solved: this task does not allow the “Kill” action.").waitFor();
     await button("Try again").click();
     await (await page.tool("Quorum exit")).click();
     await page.monitor("a").click();

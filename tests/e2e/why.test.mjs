@@ -87,7 +87,7 @@ test("a line of the log is gone to and explained; so is a cause of it", () =>
     await panel(page, "Why").getByRole("heading", { name: "mon.b: no lease for 10 s" }).waitFor();
     assert.match(await clock(page).textContent(), /^19\.34/);
     const step = panel(page, "Why").getByRole("list", { name: "LEASE-TIMEOUT" }).getByRole("listitem");
-    assert.match(await step.innerText(), /no new lease from mon\.a: go back to probing\s+LEASE-TIMEOUT/);
+    assert.match(await step.innerText(), /no new lease from mon\.a: probe again\s+LEASE-TIMEOUT/);
     assert.ok((await step.boundingBox()).height < 36, "a decision of one step stands in one line");
     // What was known of the future is known still: the next event of this monitor is one step away.
     await page.button("Next event on mon.b").click();

@@ -213,7 +213,7 @@ fn the_menu_sets_a_clock_and_undo_restores_it() {
         groups.into_iter().find(|group| group.title == "Clock").expect("a group").items
     };
     let items = choices(&player);
-    assert!(items.iter().map(|item| &item.words).eq(["8 s behind", "correct", "8 s ahead"]));
+    assert!(items.iter().map(|item| &item.words).eq(["−8 s", "correct", "+8 s"]));
     let menu::Does::Act(action) = items[2].does.clone() else { panic!("an action") };
     player.apply(action).expect("a valid action");
     assert!(choices(&player)[2].in_force);

@@ -72,14 +72,15 @@ pub struct Verdict {
 impl Verdict {
     pub fn new(scenario: &Scenario, ask: usize, chosen: Option<usize>, lang: Lang) -> Self {
         let labels = answer_labels(scenario, ask, lang);
-        let join = |is_included: &dyn Fn(usize) -> bool| {
+        let join_with = |separator: Phrase, is_included: &dyn Fn(usize) -> bool| {
             let included = labels.iter().enumerate().filter(|(index, _)| is_included(*index));
-            included.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(Phrase::AnswerSeparator))
+            included.map(|(_, label)| label.text.as_str()).collect::<Vec<_>>().join(lang.say(separator))
         };
+        let join = |is_included: &dyn Fn(usize) -> bool| join_with(Phrase::AnswerSeparator, is_included);
         let is_right = |answer: usize| scenario.asks[ask].answers[answer].right;
         let because = |answer: usize| scenario.because_in(ask, answer, lang);
         let chosen = chosen.filter(|answer| *answer < labels.len());
-        let (right, rights) = (chosen.is_some_and(is_right), join(&is_right));
+        let (right, rights) = (chosen.is_some_and(is_right), join_with(Phrase::AnswerAlternative, &is_right));
         let phrase = match chosen {
             _ if right => Phrase::VerdictCorrect,
             None if rights.is_empty() => Phrase::QuestionWatch,
@@ -87,11 +88,17 @@ impl Verdict {
             Some(_) if rights.is_empty() => Phrase::VerdictUngraded,
             Some(_) => Phrase::VerdictIncorrect,
         };
-        let summary = phrase.with("answer", join(&|answer| Some(answer) == chosen)).with("right", rights).text(lang);
+        let summary = phrase.with("answer", join(&|answer| Some(answer) == chosen)).with("right", &rights).text(lang);
         let grouped = |answer: usize| {
             let text = because(answer).filter(|text| (0..answer).all(|earlier| because(earlier) != Some(text)))?;
             let answers = join(&|other| because(other) == Some(text));
-            Some(Phrase::VerdictExplanation.with("answers", answers).with("because", text).text(lang))
+            let is_wrong = !(0..labels.len()).any(|other| because(other) == Some(text) && is_right(other));
+            let phrase = if is_wrong && !rights.is_empty() {
+                Phrase::VerdictWrongExplanation
+            } else {
+                Phrase::VerdictExplanation
+            };
+            Some(phrase.with("answers", answers).with("because", text).text(lang))
         };
         let explanations = match chosen {
             Some(answer) => because(answer).map(str::to_owned).into_iter().collect(),

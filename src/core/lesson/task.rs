@@ -61,7 +61,10 @@ impl Attempt {
         let used: Vec<&Action> = by_user.map(|scripted| &scripted.action).collect();
         let is_allowed = |name| !rules.forbid.contains(&name) && (rules.only.is_empty() || rules.only.contains(&name));
         if let Some(action) = used.iter().find(|action| !is_allowed(action.name())) {
-            return Some(Phrase::TaskForbidden.with("action", action.name().replace('_', " ")));
+            let [.., menu_label] = action.told();
+            // The label of a one-way cut names its monitors.
+            let label = if menu_label == Phrase::MenuCutTo { Phrase::ToolCut } else { menu_label };
+            return Some(Phrase::TaskForbidden.with("action", label));
         }
         if let Some(limit) = rules.limit.filter(|limit| used.len() > *limit as usize) {
             return Some(Phrase::TaskOverLimit.with("limit", u64::from(limit)));

@@ -258,7 +258,7 @@ fn a_task_is_solved_only_by_allowed_actions() {
     session.send(Command::StartTask(2));
     session.act(Action::Kill(vec![MonId(0)]));
     session.play();
-    assert_eq!(session.task_status(), "Not solved: this task does not allow `kill`.");
+    assert_eq!(session.task_status(), "Not solved: this task does not allow the “Kill” action.");
     assert_eq!(session.lesson.take_reports(), []);
     session.player.undo();
     assert_eq!(session.task_status(), "Open");
@@ -287,7 +287,10 @@ fn a_task_can_allow_or_require_actions() {
         session.play();
         session.task_status()
     };
-    assert_eq!(status_after(Action::QuorumExit(MonId(2))), "Not solved: this task does not allow `quorum exit`.");
+    assert_eq!(
+        status_after(Action::QuorumExit(MonId(2))),
+        "Not solved: this task does not allow the “Quorum exit” action."
+    );
     assert_eq!(status_after(Action::Pause(vec![MonId(0)])), "Not solved: this task requires `pause 2`.");
     assert_eq!(status_after(Action::Pause(vec![MonId(2)])), "Solved");
 }

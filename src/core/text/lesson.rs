@@ -30,6 +30,8 @@ phrases! {
     VerdictRevealed = "Answer: {right}.",
     VerdictUngraded = "You chose: {answer}.",
     VerdictExplanation = "{answers}: {because}",
+    VerdictWrongExplanation = "Why not “{answers}”? {because}",
+    AnswerAlternative = " or ",
     // Tasks.
     TaskList = "Try it yourself",
     TaskStart = "Start",
@@ -38,7 +40,7 @@ phrases! {
     TaskSolved = "Solved.",
     TaskRetry = "Try again",
     TaskLeave = "Back to the lesson",
-    TaskForbidden = "Not solved: this task does not allow `{action}`.",
+    TaskForbidden = "Not solved: this task does not allow the “{action}” action.",
     TaskOverLimit = "Not solved: you used too many actions. The limit is {limit}.",
     TaskRequired = "Not solved: this task requires `{action}`.",
     TaskBadGoal = "The goal of this task is not a valid condition: {error}",

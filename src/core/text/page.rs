@@ -346,7 +346,7 @@ phrases! {
     SetTitle = "Settings of this run",
     SetOpen = "Settings for this run: {facts}",
     SetAnother = "Run again with seed {seed}",
-    SetAnotherShort = "Another run",
+    SetAnotherShort = "Run again",
     SetStart = "Restart with these settings",
     SetDrop = "Discard changes",
     SetBefore = "Back to the previous run",

@@ -92,8 +92,8 @@ phrases! {
     VerdictTooFew = "Monitors running: {up} of {all}. A quorum needs {need}.",
     VerdictCandidate = "One candidate; a leader needs {need} of {all} votes.",
     VerdictCandidates = "{count} candidates; a leader needs {need} of {all} votes.",
-    VerdictElecting = "A leader needs {need} of {all} votes (monitors voting: {count}).",
-    VerdictProbing = "An election needs {need} of {all} monitors (currently probing: {count}).",
+    VerdictElecting = "{count} voting; a leader needs {need} of {all} votes.",
+    VerdictProbing = "{count} probing; an election needs {need} of {all} monitors.",
     VerdictUnnoticed = "The peons of mon.{mon} will not detect the failure until their lease timeouts fire.",
     VerdictWon = "mon.{mon} won the election in epoch {epoch}; its victory message has reached {have} of {all} \
         monitors.",

@@ -169,7 +169,8 @@ pub fn App(props: &AppProps) -> Html {
             ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.name()}
             data-view={mode_of(page.view).unwrap_or("run")}
             data-story={quiet.then(|| if run.tells_story() || run.task_open() { "told" } else { "left" })}
-            data-asks={flag(asks)} data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
+            data-course={flag(run.asks())} data-asks={flag(asks)}
+            data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
             data-tab={if panels::shows_tools(&page) { "tools" } else { "panel" }}
             data-over={page.settings.then_some("settings")} data-stops={flag(page.stops)}
             data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)} data-blank={flag(page.blank)}

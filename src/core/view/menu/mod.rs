@@ -302,7 +302,9 @@ impl Look<'_> {
     }
 
     fn clocks(&self, m: &Monitor) -> Group {
-        self.choice(m.clock, &CLOCKS, |offset| (self.lang.clock_offset(offset), Action::Clock { mon: m.id, offset }))
+        self.choice(m.clock, &CLOCKS, |offset| {
+            (self.lang.signed_clock_offset(offset), Action::Clock { mon: m.id, offset })
+        })
     }
 
     /// By keyboard and thumb a link is found by its ends.

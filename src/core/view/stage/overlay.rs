@@ -1,6 +1,6 @@
 //! The facts that overlays show, and how they are read from a player.
 
-use crate::mon::{LeaseState, MonId, Monitor, Rank, Time, Timer};
+use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, Time, Timer};
 use crate::player::Player;
 use crate::scenario::{Action, Overlay};
 use crate::view::inspect::ten_thousandths;
@@ -29,8 +29,8 @@ pub struct MonitorOverlay {
     pub lease: Option<LeaseStatus>,
     /// Its total connection score as it knows it, in ten-thousandths.
     pub score: Option<u32>,
-    /// How far its wall clock is ahead, in milliseconds. `Some` if the script sets its clock at any time.
-    pub clock_offset_ms: Option<i64>,
+    /// `Some` if the script sets its clock at any time.
+    pub clock: Option<ClockOffset>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ impl MonitorOverlay {
             paxos: overlays.contains(Overlay::Paxos).then(paxos),
             lease: overlays.contains(Overlay::Leases).then(|| lease_state(player, monitor)),
             score: tracker.map(|it| ten_thousandths(it.logic.peer_tracker.total(monitor.rank).0.billionths())),
-            clock_offset_ms: clocks_set(player).any(|mon| mon == monitor.id).then(|| monitor.clock.as_ms().into()),
+            clock: clocks_set(player).any(|mon| mon == monitor.id).then_some(monitor.clock),
         }
     }
 
@@ -84,7 +84,7 @@ impl MonitorOverlay {
             paxos: self.paxos.map(|_| PaxosVersions { committed: 88, accepted: Some(88) }),
             lease: self.lease.map(|_| LeaseStatus::TimedOut),
             score: self.score.map(|_| 88_888),
-            clock_offset_ms: self.clock_offset_ms.map(|_| 88_800),
+            clock: self.clock.map(|_| ClockOffset::from_ms(-888)),
         }
     }
 

@@ -4,7 +4,7 @@ use super::label::{Around, Detail};
 use super::layout::Layout;
 use super::overlay::LeaseStatus;
 use super::scene::{MonScene, Scene};
-use crate::mon::{RankSet, Span};
+use crate::mon::{ClockOffset, RankSet};
 use crate::scenario::StateName;
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
@@ -30,17 +30,9 @@ pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) ->
     let is_terse = detail >= Detail::Tiny && !is_roomy(around);
     let either = |full: Phrase, terse: Phrase| if is_terse { terse } else { full };
     let mut lines = Vec::new();
-    if let Some(offset) = overlay.clock_offset_ms.filter(|offset| *offset != 0) {
-        let sign = if offset < 0 { "−" } else { "+" };
-        let size = match offset.unsigned_abs() {
-            millis @ ..1_000 => Phrase::Millis.with("n", millis).text(lang),
-            millis => lang.span_whole(Span::from_ms(millis)),
-        };
-        lines.push(
-            either(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse)
-                .with("offset", [sign, &size].concat())
-                .line(lang),
-        );
+    if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
+        let phrase = either(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
+        lines.push(phrase.with("offset", lang.signed_clock_offset(offset)).line(lang));
     }
     if let Some(lease) = overlay.lease.filter(|_| is_up) {
         let said = match lease.at(around.scene.now) {

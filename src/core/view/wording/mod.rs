@@ -141,6 +141,16 @@ impl Lang {
         phrase.with("span", self.span_fine(offset.distance(ClockOffset::ZERO))).text(self)
     }
 
+    /// The same in less room: `+8 s`, `−200 ms`, `correct`.
+    pub(crate) fn signed_clock_offset(self, offset: ClockOffset) -> String {
+        let sign = match offset.as_ms() {
+            0 => return self.owned(Phrase::ClockCorrect),
+            1.. => "+",
+            _ => "−",
+        };
+        [sign, &self.span_fine(offset.distance(ClockOffset::ZERO))].concat()
+    }
+
     /// What is left of a timer: `5.0 s`.
     pub fn span_left(self, span: Span) -> String {
         Phrase::Seconds.with("n", tenths(span.0)).text(self)
