@@ -344,7 +344,7 @@ phrases! {
 
     // The settings of a run.
     SetTitle = "Settings of this run",
-    SetOpen = "Settings for this run: {facts}",
+    SetOpen = "Settings of this run: {facts}",
     SetAnother = "Run again with seed {seed}",
     SetAnotherShort = "Run again",
     SetStart = "Restart with these settings",
