@@ -14,12 +14,12 @@ use monscope_core::scenario::links::share_link::read_in_part;
 use monscope_core::scenario::syntax::value::DEPTH_MAX;
 use monscope_core::scenario::{Action, read};
 
-/// A number as people read it: `10 000`.
+/// A number as people read it: `10,000`.
 fn grouped(n: u64) -> String {
     let digits = n.to_string();
     let parts: Vec<&str> =
         digits.as_bytes().rchunks(3).rev().map(|part| std::str::from_utf8(part).expect("digits")).collect();
-    parts.join(" ")
+    parts.join(",")
 }
 
 /// The table of the manual.

@@ -469,9 +469,9 @@ fn the_figures_of_the_readme_stand_in_the_manual() {
     let chapter = chapter.split("\n## ").next().unwrap_or_default();
     let manual: String =
         ["accuracy", "performance", "scenarios"].map(|page| source(&format!("docs/{page}.md"))).concat();
-    let is_part = |c: char| c.is_ascii_digit() || matches!(c, ' ' | '.');
+    let is_part = |c: char| c.is_ascii_digit() || matches!(c, ' ' | '.' | ',');
     let figures = chapter.split(|c| !is_part(c));
-    let figures = figures.map(|figure| figure.trim_matches([' ', '.']));
+    let figures = figures.map(|figure| figure.trim_matches([' ', '.', ',']));
     let figures: Vec<&str> = figures.filter(|figure| !figure.is_empty()).collect();
     assert!(figures.len() > 4, "{figures:?}");
     for figure in figures {
