@@ -21,7 +21,7 @@ pub(crate) struct Args {
     /// Write the SVG to this file instead of standard output
     #[arg(short, long, value_name = "FILE", conflicts_with = "steps")]
     pub(super) output: Option<PathBuf>,
-    /// Simulation time to draw; for an animation, shown if it cannot play [default: during an election]
+    /// Simulation time shown in the image, or in an animation's fallback frame [default: during an election]
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     pub(super) at: Option<Time>,
     /// Size in pixels; --whole makes the image taller [default: 864x564 for an image]

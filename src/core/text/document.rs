@@ -195,7 +195,7 @@ phrases! {
     // Actions.
     DocAction = "an action",
     DocWay = "a failure mode for this action",
-    DocCommits = "a number of commits",
+    DocCommits = "a commit count",
     DocKind = "a message type",
     DocSomeKind = "at least one message type",
     DocOrdinal = "a message number",
@@ -221,7 +221,7 @@ phrases! {
     DocState = "a monitor state",
     DocEpoch = "an election epoch",
     DocVictories = "a number of victories",
-    DocLeaders = "a number of leaders",
+    DocLeaders = "a leader count",
     DocOutage = "an outage duration",
     DocElections = "a number of elections",
     DocMessages = "a number of messages",
@@ -251,6 +251,6 @@ phrases! {
     CallEventsOption = "a valid option for the `events` method",
     CallEvent = "an event number",
     CallNumber = "expected a finite number within the supported range, found `{number}`",
-    CallPlain = "expected plain data, found a value of type {kind}",
+    CallPlain = "expected a JSON-compatible value, found a value of type {kind}",
     CallUndrawable = "this browser could not create the elements needed to draw the cluster; try another browser",
 }

@@ -22,7 +22,7 @@ phrases! {
     OtherCheck = "the health check {code} is failing",
 
     // Clocks.
-    Skew = "the clock on {mons} is {offset} compared with the leader's clock",
+    Skew = "the clock on {mons} is {offset} relative to the leader's clock",
     SkewLikely = "Time synchronization (NTP) has failed on this monitor's host or on the leader's.",
     SkewUnknown = "skewed",
     SkewBy = "off by {span}",
@@ -31,7 +31,7 @@ phrases! {
     SkewBetween = "the clock on {mons} is {span} ahead of the clock on {peer}",
     SkewBetweenLikely = "Time synchronization (NTP) has failed on one of the two hosts.",
     LeaderSkew = "the clock on the leader, {mons}, is probably {offset} compared with the peons' clocks",
-    LeaderSkewUnnamed = "the leader's clock is probably {offset} compared with the peons' clocks",
+    LeaderSkewUnnamed = "the leader's clock is probably {offset} relative to the peons' clocks",
     LeaderSkewLikely = "Ceph measures skew relative to the leader. Several peons show skew, so NTP has probably failed \
         on the leader's host.",
     ExpiredLeases = "leases from {peer} expire before they reach {mons}, because of clock skew or a slow leader",

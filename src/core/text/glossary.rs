@@ -100,8 +100,8 @@ terms! {
         "How long a candidate waits for votes: 5 s by default. A candidate wins immediately if every monitor in the \
          monmap acks it. Otherwise, the candidate waits for the timeout and wins if it has a majority.",
     epoch "Epoch" ["epoch", "epochs"] "cold-start":
-        "A number that identifies an election round. It is odd during an election and even after a leader is elected. \
-         The epoch never decreases, but it can skip values. Votes from older epochs do not count.",
+        "A number that identifies an election round. It is an odd number during an election, and an even number once a \
+         leader is elected. The epoch never decreases, but it can skip values. Votes from older epochs do not count.",
     leader "Leader" ["leader", "leaders"] "leader-dies":
         "The monitor that won the election and coordinates the quorum. Every map update goes through the leader.",
     lease "Lease" ["lease", "leases"] "leader-dies":
@@ -118,8 +118,8 @@ terms! {
         "The monitor map: the list of all monitors in the cluster, with their names, addresses and ranks. Each monitor \
          has a copy. Changing the monmap while the cluster is running requires a quorum.",
     nak "Nak" ["nak", "naks"] "too-old":
-        "A message that tells a candidate that it lacks a feature that the other monitors require. A monitor that \
-         receives a nak shuts down.",
+        "A message sent to a candidate that lacks a feature required by the other monitors. A monitor that receives a \
+         nak shuts down.",
     partition "Network partition" ["network partition", "partition", "partitioned"] "minority-cut-off":
         "A network failure that splits the monitors into groups that cannot reach each other. Only a group that \
          contains a majority can form a quorum.",

@@ -24,8 +24,8 @@ phrases! {
         changes.",
     LogsNotNormal = "This is not normal: a healthy cluster holds an election only when an operator starts or stops a \
         monitor, or changes the monmap.",
-    LogsMaybeNormal = "The logs do not show the cause. An election is normal only if an operator started or stopped a \
-        monitor, or changed the monmap.",
+    LogsMaybeNormal = "The logs do not show the cause. An election is expected if an operator started or stopped a \
+        monitor or changed the monmap; otherwise, it indicates a fault.",
     LogsFaults = "The logs also show a fault: see the findings.",
     LogsStillOut = "The elections were caused by monitors starting or stopping, or by commands. However, the last \
         quorum does not include {mons}.",
@@ -54,8 +54,8 @@ phrases! {
     LogsLateLease = "Leases from {mons} arrived {when} but had already expired. Either the leader was slow, or there \
         was clock skew between the leader and a peon.",
     LogsComesAndGoes = "{mons} left and rejoined the quorum {count} times {when}. The logs do not show why.",
-    LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum: the election \
-        acknowledgments (acks) arrived too late or not at all.",
+    LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum, because the votes (acks) \
+        arrived too late or not at all.",
     LogsLeftOutOften = "{mons} called {count} elections {when} but was left out of the quorum each time: the election \
         acknowledgments (acks) arrived too late or not at all.",
     LogsStop = "{mons} stopped {when}. The logs contain no shutdown or crash message.",

@@ -173,7 +173,7 @@ phrases! {
     RefusedClassic = "The classic strategy does not support disallowed leaders.",
     RefusedNoSeat = "This monitor is not in the monmap.",
     RefusedLast = "At least one monitor must be allowed to lead.",
-    RefusedLossless = "Lossless sessions never lose a message.",
+    RefusedLossless = "Messages cannot be dropped in a lossless session.",
     RefusedArrived = "The message has already arrived.",
     FlightWhat = "{=strong}{message}{/} from mon.{mon} to mon.{peer}",
     FlightShort = "{=strong}{message}{/} {from} → {to}",
@@ -270,7 +270,7 @@ phrases! {
     EmbedFrame = "iframe",
     EmbedHtmlHint = "For any web page. Include the script once, and add the element wherever you want a cluster.",
     EmbedSphinxHint = "Requires the sphinx_monscope extension. To install it, run “monscope embed --sphinx docs/_ext”.",
-    EmbedMdBookHint = "Requires monscope-blocks.js in theme/head.hbs.",
+    EmbedMdBookHint = "Add a script tag for monscope-blocks.js to theme/head.hbs.",
     EmbedFrameHint = "For sites that don't allow scripts.",
     EmbedPreview = "Preview",
     NoticeOlder = "This run was saved by an older version of monscope, so some details may differ.",
@@ -280,14 +280,14 @@ phrases! {
     TourTitle = "What am I looking at?",
     TourMonitors = "Each circle is a monitor: a daemon that maintains the maps of a Ceph cluster. There are five, so \
         the cluster can tolerate the loss of two.",
-    TourQuorum = "The monitors must agree on every map update: mon.a proposes a change (diamonds), and the others \
-        accept it. This requires a quorum: more than half of all monitors.",
+    TourQuorum = "The monitors must agree on every map update: mon.a proposes a change, and the others accept it \
+        (these messages are shown as diamonds). This requires a quorum: more than half of all monitors.",
     TourLeader = "One member of the quorum is the leader: mon.a, marked with a crown. Every 3 seconds it renews the \
         other members' leases. Each renewal also tells them that the leader is still running.",
     TourDeath = "What if the leader dies? Kill it and watch: each peon detects the failure 10 seconds after its last \
         lease renewal.",
-    TourVotes = "Now they hold an election. Each monitor sends proposals (triangles) and votes for a candidate with a \
-        lower rank by sending an ack (check mark). The boxes next to mon.b show the votes that it has received.",
+    TourVotes = "Now they hold an election. Each monitor sends proposals (triangles). To vote for a candidate with a \
+        lower rank, it sends an ack (check mark). The boxes next to mon.b show the votes that it has received.",
     TourVictory = "mon.b has a majority. It sends victory messages (stars), the other monitors become its peons, and \
         map updates resume.",
     TourWhy = "Why mon.b? This panel shows each decision that mon.b made and traces the chain of events back to \
@@ -340,7 +340,7 @@ phrases! {
     HelpLanes = "On the timeline, each monitor has a row: solid for leader, thin for peon, hollow for electing and \
         dotted for probing. Shading shows when map updates are blocked.",
     HelpShapes = "Hollow shapes are requests, and filled shapes are replies. Each message is labeled with its epoch. \
-        Messages travel on the right-hand side of a link.",
+        Messages keep to the right of a link, relative to their direction of travel.",
 
     // The settings of a run.
     SetTitle = "Settings of this run",

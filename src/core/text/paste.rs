@@ -15,14 +15,14 @@ phrases! {
     GivenPacked = "this is an archive or a compressed file, which you must extract first",
     GivenDocument = "this is a formatted document, such as a Word or Excel file, so you must copy its contents as \
         plain text",
-    GivenPdf = "this is a PDF file, so you must copy its contents as plain text",
+    GivenPdf = "this is a PDF file, which is not supported, so you must copy its text and paste that instead",
     GivenMonmap = "this is a binary monmap, which you must convert to text with `monmaptool --print`",
     GivenBinary = "this is a binary file, not text",
 
     // Ceph output that is incomplete or malformed.
     GivenDamaged = "the output is malformed at this position ({what})",
     GivenTornOut = "this is only a fragment of the output: the beginning or end is missing or malformed",
-    GivenHealth = "the monitors are missing from this `ceph health` output, which lists them only when one is down",
+    GivenHealth = "this `ceph health` output does not list the monitors (it does so only when a monitor is down)",
     GivenNoMons = "this output of `{command}` does not list any monitors",
     GivenCounted = "`ceph orch ls` shows the number of monitors, but not their names",
 

@@ -389,15 +389,15 @@ phrases! {
     WhatIfNever = "{=fault}no leader{/}, although {left} of {all} monitors remain",
     WhatIfOpen = "Open",
     WhatIfOpenSays = "Open the simulation of losing {mons} ({leader} is the leader after an outage of {span})",
-    WhatIfOpenNobody = "Open the simulation of losing {mons} (no leader; monitors remaining: {left})",
+    WhatIfOpenNobody = "Open the simulation in which the cluster loses {mons} (no leader; monitors remaining: {left})",
     WhatIfRange = "{least} to {most} s",
     WhatIfRun = "Losing {mons}",
     WhatIfPairs = "Pairs",
     WhatIfLeft = "{n} left",
     WhatIfNote = "Each simulation starts from the current moment, waits for the cluster to settle, and then kills the \
-        monitor being tested. Later scripted actions are skipped. The tick marks the median outage duration across \
-        three simulations, in which the failure occurs at different points in the lease cycle. The bar spans the \
-        shortest to the longest outage, on a scale from 0 to 20 s.",
+        monitor being tested. Later scripted actions are skipped. The vertical line shows the median outage duration \
+        across three simulations, each with the failure at a different point in the lease cycle. The bar extends from \
+        the shortest outage to the longest, on a scale of 0 to 20 s.",
     FieldAbsent = "absent",
     FieldOdd = "odd: election in progress",
     FieldEven = "even: election finished",

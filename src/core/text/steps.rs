@@ -13,7 +13,7 @@ phrases! {
     StepAskPeers = "Also query the other monitors, each on its own host. An error means that the monitor is down, and \
         no response means that the monitor is hung:",
     StepTriage = "Run this on {host}. An error means that the monitor is down, and no response means that it is hung. \
-        If the monitor responds, it is running, but its peers cannot reach it:",
+        A response means that the monitor is running but that its peers cannot reach it:",
     StepWhoIsDown = "List the monitors that are out of quorum:",
     StepHung = "On {host}, check the process state (in the output, `T` means paused and `D` means blocked on I/O):",
     StepHealth = "Show the details of the health check:",
@@ -23,7 +23,7 @@ phrases! {
     StepStore = "On {host}, check that the store is mounted, and look for disk errors:",
     StepOwner = "On {host}, check who owns the store:",
     StepSecondProcess = "On {host}, look for a monitor or tool that is already running:",
-    StepClock = "Show the measured skew, and check NTP on {host}:",
+    StepClock = "View the measured skew, then check NTP on {host}:",
     StepAddresses = "On {host}, list the network addresses:",
     StepListener = "On {host}, find the process that is listening on port 3300 or 6789:",
     StepPublicAddress = "On {host}, list the network addresses, and change `public_addr` or `public_network` to match \
@@ -51,13 +51,13 @@ phrases! {
     StepOkToStop = "Do not stop any monitor if the following command reports that doing so is unsafe. Without a \
         quorum, the command times out. Check that it is safe to stop the monitor:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
-    StepKeepStore = "Do not delete anything unless the other monitors have a quorum. If they have one, add the output \
-        of the following command to the input and rerun the diagnosis to see how to recreate the monitor. To check for \
-        a quorum, run:",
+    StepKeepStore = "Do not delete anything unless the other monitors have a quorum. If they have a quorum, add the \
+        output of the following command to the input and rerun the diagnosis. The report will then explain how to \
+        recreate the monitor. To check for a quorum, run:",
 
     // These change the cluster.
     StepStart = "After fixing the cause, start the `ceph-mon` daemon on {host} (rejoining the quorum takes 1 to 30 s):",
-    StepStartIfDown = "First confirm that a monitor is down, and only then start it on its host (rejoining the quorum \
+    StepStartIfDown = "Before you start a monitor on its host, confirm that the monitor is down (rejoining the quorum \
         takes 1 to 30 s):",
     StepRestartHung = "If the monitor is still hung, restart it on {host} (the hung process can take 90 s to stop):",
     StepRestoreAddress = "If you want to keep the new address, see the troubleshooting guide \"A monitor is out of \
