@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::text::{load, read};
 
-const UNKNOWN: &str = "input does not show the quorum";
+const UNKNOWN: &str = "input does not show whether there is a quorum";
 const INCOMPLETE: &str = "output is incomplete and does not show the quorum";
 const UUID: &str = "40864e9f-4722-4c6a-9b2f-6b5ab26346aa";
 

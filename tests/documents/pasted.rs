@@ -157,7 +157,8 @@ fn what_is_guessed_or_left_out_is_said() {
         (
             ["epoch 3\nfsid f\n0: 10.1.0.1:6789/0 mon.a\n", "epoch 2\nfsid g\n0: 10.1.0.2:6789/0 mon.a\n"].concat(),
             vec![
-                "The input does not show the quorum, so the simulated quorum may differ from the real one.",
+                "The input does not show which monitors are in the quorum, so the simulated quorum may differ from \
+                 the real one.",
                 "The input describes 2 clusters; only the first is used.",
             ],
         ),

@@ -156,7 +156,7 @@ fn a_damaged_status_is_refused_where_the_damage_is() {
         (
             "{ \"election_epoch\": 18,\n",
             "",
-            "line 2, column 1: this is only a fragment of the output: the surrounding text is missing or malformed",
+            "line 2, column 1: this is only a fragment of the output: the beginning or end is missing or malformed",
         ),
         (
             "\"monmap\": {",

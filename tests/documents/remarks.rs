@@ -53,7 +53,7 @@ fn what_changes_nothing_is_named() {
         ),
         (
             "edition modern\nstrategy connectivity\ntiebreaker 2\nmon 0 location dc1",
-            "mon.c is a tiebreaker, but the cluster does not have two sites for the tiebreaker to choose between. \
+            "mon.c is the tiebreaker, but the other monitors are not split across two other sites. \
              Assign monitors \
              to sites with lines such as `mon 0 location dc1`.",
         ),

@@ -363,7 +363,10 @@ fn mistakes_in_text_are_named_with_line_and_column() {
         ("# nothing\n", "the document is empty"),
         ("title t\n", "line 1, column 1: `monitors` is missing"),
         ("monitors a b a\n", "line 1, column 14: two monitors are named `a`"),
-        ("monitors\n", "line 1, column 9: expected the number of monitors or their names, found the end of the line"),
+        (
+            "monitors\n",
+            "line 1, column 9: expected a monitor count or a list of monitor names, found the end of the line",
+        ),
     ] {
         assert_eq!(error(document).to_string(), says, "{document}");
     }
@@ -374,7 +377,7 @@ fn mistakes_in_text_are_named_with_line_and_column() {
         ("1.5", "from 1 to 31), found `1.5`"),
         ("a 1", number),
         ("a <b>", "`<b>` is not valid as a monitor name"),
-        ("-", "or their names, found `-`"),
+        ("-", "or a list of monitor names, found `-`"),
     ] {
         let error = error(&format!("monitors {monitors}\n"));
         let text = error.text(Lang::En);

@@ -85,8 +85,8 @@ fn a_broken_link_names_its_ends() {
 #[test]
 fn an_outage_is_no_longer_than_the_period_beside_it() {
     let summary = sentences(&run_of("link-cut"));
-    let expected = "13 elections in 84 s. Map updates were blocked for 83 s during this period, and for about \
-                    6.3 s before the period began.";
+    let expected = "13 elections in 84 s. Map updates were blocked for 83 s during this period, and had already \
+        been blocked for about 6.3 s when it began.";
     assert!(summary.starts_with(expected), "{summary}");
 }
 
@@ -103,7 +103,7 @@ fn a_lone_survivor_has_no_quorum_from_its_timeout_on() {
 #[test]
 fn measured_skew_names_the_clock_and_orders_events() {
     for (fault, sentence) in [
-        ("clock-leader-behind", "The clock on mon.a is 60 s behind the other monitors."),
+        ("clock-leader-behind", "The clock on mon.a is 60 s behind the time on the other monitors."),
         ("clock-peon-ahead", "The clock on mon.c is 8.0 s ahead of mon.a."),
         ("clock-slight", "The clock on mon.c is 0.2 s ahead of mon.a."),
     ] {

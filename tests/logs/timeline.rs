@@ -93,7 +93,11 @@ fn a_wrapped_victory_is_found_and_an_old_call_is_no_outage() {
 fn skew_that_is_measured_by_rank_gets_the_name() {
     let run = input("skew-by-rank.log");
     assert_eq!(findings(&run), ["clock_skew stork"]);
-    assert!(sentences(&run).contains("mon.stork is off by 0.3 s relative to mon.heron"), "{}", sentences(&run));
+    assert!(
+        sentences(&run).contains("mon.stork is off by 0.3 s relative to the time on mon.heron"),
+        "{}",
+        sentences(&run)
+    );
 }
 
 #[test]
@@ -161,7 +165,7 @@ fn repeated_incidents_are_one_finding_with_dates_in_the_assumed_zone() {
     assert_eq!((run.findings[1].count, run.incidents().count()), (30, 60));
     let text = sentences(&run);
     assert!(text.contains("between 2026-12-22 05:24:42 and 05:24:47 +02:00"), "{text}");
-    assert!(text.contains("30 occurrences since 2026-11-23 05:24:42 +02:00, about 24 h apart"), "{text}");
+    assert!(text.contains("30 times since 2026-11-23 05:24:42 +02:00, about once every 24 h"), "{text}");
 }
 
 #[test]

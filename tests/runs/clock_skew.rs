@@ -199,7 +199,7 @@ fn the_log_and_why_explain_the_skew() {
     let player = play("at 0s clock 2 +8s", 10);
     let check = events(&player, EventKind::Timecheck).next().expect("a check");
     assert_eq!(log::line(&player, check, Lang::En).words.text(), "MON_CLOCK_SKEW: clock skew detected on mon.c");
-    assert!(story(&player, check).contains("exceeds 50 ms for mon.c"));
+    assert!(story(&player, check).contains("skew on mon.c exceeds 50 ms"));
     let is_lease = |event: &&Event| event.mon == Some(MonId(2)) && event.active;
     let lease = events(&player, EventKind::Deliver).find(is_lease).expect("a lease");
     assert!(story(&player, lease).contains("had already expired"), "{}", story(&player, lease));
@@ -300,7 +300,7 @@ fn inspect_shows_the_clock_the_lease_and_the_warning() {
     let memory = inspect::inspect(&player, MonId(2), None, Lang::En).memory;
     let field = |name| memory.iter().find(|field| field.name == name).expect("a field");
     assert_eq!(field("clock").value, "8 s ahead");
-    assert_eq!(field("lease_expire").note, "expired by this monitor's clock");
+    assert_eq!(field("lease_expire").note, "expired according to this monitor's clock");
     player.advance_to(at(50));
     assert_eq!(health(&player)[0], "HEALTH_WARN clock skew detected on mon.c; 1/3 mons down, quorum a,c");
     player.advance_to(at(90));

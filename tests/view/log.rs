@@ -45,7 +45,7 @@ fn modern_runs_have_outcomes_too() {
         (scenario.edition, scenario.strategy) = (Edition::Modern, strategy);
         scenario.rank_order = scenario.usual_rank_order();
         let told = lines(&played(scenario), true);
-        for outcome in [" acked ", " vote 2 of 3 ", " now a peon "] {
+        for outcome in [" acked ", " 2 of 3 votes ", " now a peon "] {
             let says = |line: &String| line.contains(outcome);
             assert!(told.iter().any(says), "{strategy:?},{outcome}: {told:#?}");
         }
@@ -63,7 +63,7 @@ fn a_death_is_told_line_by_line() {
     has("12.000 a you: kill mon.a");
     has("no lease for 10 s");
     has("acked");
-    has("vote 2 of 3");
+    has("2 of 3 votes");
     has("now a peon");
     assert!(!told.iter().any(|line| line.contains("lease ack from")));
     assert!(lines(&player, false).len() > told.len());

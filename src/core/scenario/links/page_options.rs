@@ -388,7 +388,7 @@ mod tests {
                 "theme: `blue` is not a theme; expected one of: auto, light, dark",
                 "embed: expected `true` or `false`, found `maybe`",
                 "sped: `sped` is not a page option; did you mean `seed`?",
-                "s: this link is corrupt or incomplete, so its scenario cannot be loaded",
+                "s: this URL is corrupt or incomplete, so its scenario cannot be loaded",
             ]
         );
         let (options, _) = read_url(query, "");
@@ -396,7 +396,10 @@ mod tests {
         assert_eq!(options.autoplay, Some(false));
         for (query, fragment) in [("?seed=%E4%B8", ""), ("?seed=%4", ""), ("", "t=%zz")] {
             let problems = problems(query, fragment);
-            assert!(problems[0].ends_with("this part of the link is corrupt"), "{problems:?}");
+            assert!(
+                problems[0].ends_with("this part of the URL is corrupt; copy the complete URL again"),
+                "{problems:?}"
+            );
         }
     }
 }
