@@ -91,13 +91,13 @@ impl Verdict {
         let summary = phrase.with("answer", join(&|answer| Some(answer) == chosen)).with("right", &rights).text(lang);
         let grouped = |answer: usize| {
             let text = because(answer).filter(|text| (0..answer).all(|earlier| because(earlier) != Some(text)))?;
-            let answers = join(&|other| because(other) == Some(text));
             let is_wrong = !(0..labels.len()).any(|other| because(other) == Some(text) && is_right(other));
-            let phrase = if is_wrong && !rights.is_empty() {
-                Phrase::VerdictWrongExplanation
+            let (phrase, separator) = if is_wrong && !rights.is_empty() {
+                (Phrase::VerdictWrongExplanation, Phrase::AnswerAlternative)
             } else {
-                Phrase::VerdictExplanation
+                (Phrase::VerdictExplanation, Phrase::AnswerSeparator)
             };
+            let answers = join_with(separator, &|other| because(other) == Some(text));
             Some(phrase.with("answers", answers).with("because", text).text(lang))
         };
         let explanations = match chosen {

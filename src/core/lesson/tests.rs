@@ -344,7 +344,7 @@ fn verdicts_explain_the_choice_or_each_distinct_mistake() {
     assert_eq!(verdict(Some(0), Lang::Zh)[1], "它宕机了。");
     assert_eq!(
         verdict(None, Lang::En),
-        ["Answer: mon.b.", "Why not “mon.a”? It is down.", "Why not “mon.c, none of them”? Its rank is higher."]
+        ["Answer: mon.b.", "Why not “mon.a”? It is down.", "Why not “mon.c or none of them”? Its rank is higher."]
     );
 }
 

@@ -30,7 +30,7 @@ phrases! {
     SkewBehind = "{span} behind",
     SkewBetween = "the clock on {mons} is {span} ahead of the clock on {peer}",
     SkewBetweenLikely = "Time synchronization (NTP) has failed on one of the two hosts.",
-    LeaderSkew = "the clock on the leader, {mons}, is probably {offset} compared with the peons' clocks",
+    LeaderSkew = "the clock on the leader, {mons}, is probably {offset} relative to the peons' clocks",
     LeaderSkewUnnamed = "the leader's clock is probably {offset} relative to the peons' clocks",
     LeaderSkewLikely = "Ceph measures skew relative to the leader. Several peons show skew, so NTP has probably failed \
         on the leader's host.",

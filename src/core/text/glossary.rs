@@ -101,7 +101,7 @@ terms! {
          monmap acks it. Otherwise, the candidate waits for the timeout and wins if it has a majority.",
     epoch "Epoch" ["epoch", "epochs"] "cold-start":
         "A number that identifies an election round. It is an odd number during an election, and an even number once a \
-         leader is elected. The epoch never decreases, but it can skip values. Votes from older epochs do not count.",
+         leader is elected. The epoch never decreases, but it can skip values; votes from older epochs do not count.",
     leader "Leader" ["leader", "leaders"] "leader-dies":
         "The monitor that won the election and coordinates the quorum. Every map update goes through the leader.",
     lease "Lease" ["lease", "leases"] "leader-dies":

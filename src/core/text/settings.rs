@@ -65,7 +65,7 @@ phrases! {
     SetDoesMonInitialMembers = "Initial members of a new cluster. Empty means all.",
     SetDoesMonForceQuorumJoin = "Start a monitor even if it is not in the monmap.",
     SetDoesMonStretchRecoveryMinWait = "Minimum recovery time after a site returns.",
-    SetDoesMonStretchClusterRecoveryRatio = "Fraction of OSDs that must be up to recover (1: never).",
+    SetDoesMonStretchClusterRecoveryRatio = "Fraction of OSDs needed for recovery (1: never).",
     SetDoesMonElectionDefaultStrategy = "Affects only new monmaps; use “Strategy” above.",
     SetDoesMonCompactOnBootstrap = "Compact the store on every bootstrap.",
     SetDoesMonClockDriftAllowed = "Largest clock skew that raises no warning.",
@@ -73,5 +73,5 @@ phrases! {
     SetDoesMonTimecheckInterval = "How often the leader compares the clocks.",
     SetDoesMonTimecheckSkewInterval = "Delay before rechecking a skewed clock.",
     SetDoesPaxosProposeInterval = "How long updates are batched before a proposal.",
-    SetDoesPaxosMinWait = "Delay before proposing an update if Paxos was idle.",
+    SetDoesPaxosMinWait = "Delay before proposing an update if Paxos is idle.",
 }
