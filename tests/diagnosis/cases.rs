@@ -24,14 +24,14 @@ fn each_case_gets_its_cause_and_next_step() {
         (
             "joining second",
             &["joins automatically", "does not show whether there is a quorum"],
-            &["mon add", "as leader"],
+            &["mon add", "the leader, "],
         ),
         ("store_missing d", &["recreate the monitor", "Do not delete anything unless"], &["--replicas=0"]),
         ("address_missing hut3", &["10.55.8.23", "ip addr", "systemctl reset-failed ceph-mon@hut3"], &[]),
         ("loopback lab1", &["127.0.0.1", "public_addr", "public_network"], &[]),
         ("disk_full shed2", &["4%", "df -h", "12:14:22 UTC"], &[]),
         ("slow otter", &["65 s", "slow operations", "iostat"], &["normal"]),
-        ("absent rank 0", &["mon.q as leader, with mon.r", "14:41:40", "leader at 2012-08-02 14:41:03"], &[]),
+        ("absent rank 0", &["the leader, mon.q, plus mon.r", "14:41:40", "leader at 2012-08-02 14:41:03"], &[]),
         ("flapping h", &["2 times", "left and rejoined", "logs deploy/rook-ceph-mon-h"], &[]),
         ("clock_skew stork", &["0.34 s", "NTP"], &[]),
     ];

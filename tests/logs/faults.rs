@@ -104,8 +104,8 @@ fn a_lone_survivor_has_no_quorum_from_its_timeout_on() {
 fn measured_skew_names_the_clock_and_orders_events() {
     for (fault, sentence) in [
         ("clock-leader-behind", "The clock on mon.a is 60 s behind the time on the other monitors."),
-        ("clock-peon-ahead", "The clock on mon.c is 8.0 s ahead of mon.a."),
-        ("clock-slight", "The clock on mon.c is 0.2 s ahead of mon.a."),
+        ("clock-peon-ahead", "The clock on mon.c is 8.0 s ahead of the time on mon.a."),
+        ("clock-slight", "The clock on mon.c is 0.2 s ahead of the time on mon.a."),
     ] {
         let run = run_of(fault);
         assert!(sentences(&run).contains(sentence), "{}", sentences(&run));

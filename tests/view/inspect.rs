@@ -57,11 +57,15 @@ fn a_candidate_learns_late_that_its_votes_moved_on() {
     let player = playing("leader-dies", 19_500);
     // mon.c got no vote; mon.b has two of others.
     let view = of(&player, 1);
-    assert_eq!(belief(&view, "votes held").0, "3 of 3 needed");
+    assert_eq!(belief(&view, "votes held").0, "3 received, 3 needed");
     assert_eq!(field(&view.memory, "acked_me").value, "{1 2 4}");
     assert_eq!(view.memory.iter().filter(|known| known.changed).count(), 1);
     let acked = field(&view.memory, "acked_me");
-    assert!(acked.changed && acked.note.starts_with("was {1 4}, "), "{}", acked.note);
+    assert!(
+        acked.changed && acked.note.starts_with("changed ") && acked.note.ends_with(" ago (previously {1 4})"),
+        "{}",
+        acked.note
+    );
     let coming = &view.wire[0];
     assert_eq!(coming.words, "ack 5 from mon.d");
     assert_eq!(coming.branch, Some(Branch::Hack6));

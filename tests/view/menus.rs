@@ -163,7 +163,7 @@ fn what_can_not_be_done_says_why() {
     assert_eq!(item(&dead, "Restart").refused, "");
     assert!(item(&dead, "Disallow as leader").refused.starts_with("Luminous"));
     let link = menu::link(&player, MonId(1), MonId(2), Lang::En);
-    assert!(item(&link, "10 %").refused.contains("cannot be set for lossless sessions"));
+    assert!(item(&link, "10 %").refused.contains("cannot be dropped in a lossless session"));
     assert!(item(&link, "0 %").in_force && item(&link, "20–60 ms").in_force);
 
     let mut scenario = read("leader-dies");

@@ -41,7 +41,7 @@ fn a_link_that_loses_kinds_of_messages_says_so() {
         let link = picture.links.iter().find(|link| (link.a.0, link.b.0) == (a, b));
         link.map(|link| (link.name.as_str(), link.shapes.len()))
     };
-    assert_eq!(names(0, 2), Some(("Link a – c, drops begin and sync", 3)));
+    assert_eq!(names(0, 2), Some(("Link a – c: dropping begin and sync", 3)));
     assert_eq!(names(0, 4), Some(("Link a – e", 1)));
 }
 

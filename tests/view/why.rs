@@ -126,8 +126,14 @@ fn a_vote_that_moves_is_told_with_its_values() {
     assert_eq!(said("5"), ("message epoch 5 < my epoch 5".into(), Reached::Tested, no));
     assert_eq!(said("6"), ("my rank 4 < sender's rank 1, so I would win".into(), Reached::Tested, no));
     assert_eq!(said("7"), ("the sender has the lower rank".into(), Reached::Tested, yes));
-    assert_eq!(said("7a"), ("I have not deferred to a rank below the sender's: 2 ≥ 1".into(), Reached::Taken, yes));
-    assert_eq!(said("7b"), ("I have deferred to a lower rank".into(), Reached::Never, Answer::None));
+    assert_eq!(
+        said("7a"),
+        ("I have not deferred to a candidate with a lower rank than the sender: 2 ≥ 1".into(), Reached::Taken, yes)
+    );
+    assert_eq!(
+        said("7b"),
+        ("I have deferred to a candidate with a lower rank than the sender".into(), Reached::Never, Answer::None)
+    );
     assert_eq!(row(&why, "7a").effect.text(), "send an ack to mon.b in epoch 5; restart the election timer");
     assert!(row(&why, "7a").end);
     let (who, changes) = why.changes.clone().expect("a monitor handled it");
