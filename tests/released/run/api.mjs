@@ -54,7 +54,11 @@ async function packed(browser, origin, site) {
 
 /** What page.html prints. */
 async function printed(browser, origin) {
-  const page = await open(browser, `${origin}/site/page.html`);
+  const page = await open(browser, `${origin}/site/blank.html`);
+  // The page assumes that its own scripts run before the wasm arrives, which a busy machine does not guarantee.
+  const scriptsRan = page.waitForEvent("domcontentloaded");
+  await page.route("**/*.wasm", (route) => scriptsRan.then(() => route.continue()));
+  await page.goto(`${origin}/site/page.html`);
   await page.waitForFunction(() => document.title === "done", null, { timeout: 180_000 }).catch(() => undefined);
   const text = await page.locator("#results").textContent();
   await page.context().close();
