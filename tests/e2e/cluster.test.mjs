@@ -41,7 +41,7 @@ test("a cluster opens as it was printed, and says what it would lose with each m
     await page.expectMonitor("e", "down");
 
     await page.region.getByRole("tab", { name: "What if" }).click();
-    const name = /^Open the simulation of losing mon\.a \(mon\.b is the leader/;
+    const name = /^Open the simulation in which the cluster loses mon\.a \(mon\.b leads/;
     const answer = page.region.getByRole("button", { name });
     await page.expectVisible(answer);
     await answer.click();

@@ -76,7 +76,7 @@ test("in front of a class, hands go up before the answer is revealed", () =>
     await story.getByText("Why not “in 20 to 30 s”? A lease").waitFor();
     await page.page.keyboard.press("PageDown");
     await button("Reveal").click();
-    await story.getByText(/mon\.c, .*mon\.d, .*mon\.e”\?/).waitFor();
+    await story.getByText(/mon\.c or .*mon\.d or .*mon\.e”\?/).waitFor();
     assert.equal(await story.getByText("is running and has a lower").count(), 1);
   }));
 
@@ -179,7 +179,7 @@ test("the list says why it cannot be loaded, and tries again", () =>
     await page.page.route("**/lessons.txt", (route) => route.fulfill({ status: 503 }), { times: 1 });
     await page.open();
     await page.mode("Learn").click();
-    await page.region.getByRole("alert").getByText("Could not load course/lessons.txt: 503").waitFor();
+    await page.region.getByRole("alert").getByText("Could not load a course file: course/lessons.txt: 503").waitFor();
     await page.button("Try again").click();
     await page.region.getByRole("link", { name: "Electing a leader" }).click();
     await expectFirstLesson(page);

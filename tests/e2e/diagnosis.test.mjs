@@ -87,7 +87,7 @@ test("a log says who called elections and why, and a run like it stands on the s
     const logs = reportOf(page);
     await logs.getByRole("heading", { level: 2, name: /elections? in/ }).waitFor();
     await logs.getByRole("button", { name: "Simulate a run like this" }).click();
-    await logs.getByText("Simulation: A run like your logs").waitFor();
+    await logs.getByText("Simulation: Faults similar to those in your logs").waitFor();
     await page.monitor("oak0").waitFor();
     page.assertNoComplaints();
   }));
@@ -130,7 +130,7 @@ test("several status files are diagnosed together, and an empty one counts", () 
     await page.open("?autoplay=0");
     await openLogs(page, await recorded("frozen", /\.txt\.gz$/));
     const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
-    const name = "Quorum: 2 of 3 (mon.b as leader, with mon.c in the peon role).";
+    const name = "Quorum: 2 of 3 (the leader, mon.b, plus mon.c).";
     await diagnosis.getByRole("heading", { name }).waitFor();
     await diagnosis.getByText("mon.a did not respond, and may be hung.").waitFor();
     page.assertNoComplaints();
@@ -141,7 +141,7 @@ test("status output and logs are diagnosed together", () =>
     await page.open("?autoplay=0");
     const logs = await openLogs(page, await recorded("wrong-key", /\.gz$/));
     await logs.getByText("mon.c is running but cannot authenticate with the other monitors.").waitFor();
-    await logs.getByText("Quorum: 2 of 3 (mon.a as leader, with mon.b in the peon role).").waitFor();
+    await logs.getByText("Quorum: 2 of 3 (the leader, mon.a, plus mon.b).").waitFor();
     page.assertNoComplaints();
   }));
 

@@ -44,7 +44,7 @@ test("a message is dropped by keyboard, and undo puts it back", () =>
     await keys.press("ArrowDown");
     await keys.press("Enter");
     await menu("Actions on propose 5 from mon.c to mon.e").waitFor();
-    await page.region.getByText(/^Arrives in \d+ ms: .+\.$/).waitFor();
+    await page.region.getByText(/^Arrives in \d+ ms\. Result: .+\.$/).waitFor();
     await keys.press("Enter");
     await undo("drop propose #2 c → e").waitFor();
     assert.equal((await flights()).length, before.length - 1);
@@ -63,7 +63,7 @@ test("a message is caught by mouse while it flies; time waits for the menu, and 
     const point = () => [x1 + (x2 - x1) * place, y1 + (y2 - y1) * place + 6];
     for (; place < 0.9 && !(await tip.isVisible()); place += 0.03) await mouse.move(...point());
     assert.ok(await tip.isVisible(), "it says what it is");
-    await page.region.getByText(/Arrives in 30 ms: ignored\./).waitFor();
+    await page.region.getByText(/Arrives in 30 ms\. Result: ignored\./).waitFor();
     place -= 0.03;
 
     await keys.press("Space");
@@ -142,7 +142,7 @@ test("a link is cut one way, slowed and healed from its menu", () =>
 
     const loss = choice("Loss 10 %");
     assert.equal(await loss.getAttribute("aria-disabled"), "true");
-    await page.region.getByText("Message loss cannot be set for lossless sessions.").waitFor();
+    await page.region.getByText("Messages cannot be dropped in a lossless session.").waitFor();
     await loss.click({ force: true });
     await undo("latency b–c 1–2 s").waitFor();
     page.assertNoComplaints();

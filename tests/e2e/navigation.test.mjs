@@ -258,7 +258,7 @@ test("a run made from logs stays a simulation after a reload, and after its case
     const entries = await page.page.evaluate(() => history.length);
     await reload(page);
     await page.region.getByRole("heading", { name: /^Quorum at the end of the logs/ }).waitFor();
-    await page.region.getByText("Simulation: A run like your logs").waitFor();
+    await page.region.getByText("Simulation: Faults similar to those in your logs").waitFor();
     assert.equal(await page.page.evaluate(() => history.length), entries);
     await page.button("Back to the report").click();
     await page.button("New case").click();

@@ -29,7 +29,7 @@ test("time stops at each note until its reader goes on", () =>
     await page.frames(20);
     assert.equal(await page.now(), first, "nothing moves before somebody goes on");
     await goOn.click();
-    await note.getByText("its rank number is the lowest").waitFor();
+    await note.getByText("it has the lowest number").waitFor();
     await goOn.click();
     await note.getByText("has crashed").waitFor();
     await page.until(async () => (await page.now()) === 12_000, "it stops at the note's own instant");
@@ -61,7 +61,7 @@ test("the bare address plays at once, and waits at the second note", () =>
   withPage({}, async (page) => {
     await page.open("?speed=100");
     const { note } = storyOf(page);
-    await note.getByText("its rank number is the lowest").waitFor();
+    await note.getByText("it has the lowest number").waitFor();
     await page.frames(20);
     assert.equal(await page.now(), 6_000);
   }));

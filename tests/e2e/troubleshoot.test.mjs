@@ -73,7 +73,7 @@ test("text that is pasted on a story is diagnosed, with commands for the deploym
     await paste(`> Hi all,\n> ceph mon stat says:\n> ${monStat("0,1 a,b")}\n> Any idea?`);
     const report = reportOf(page);
     await report.getByRole("heading", { name: /^No quorum: only 2 of 5 monitors responded/ }).waitFor();
-    const advice = "If the missing monitors are down, start mon.c, mon.d or mon.e; any one of them is enough.";
+    const advice = "If the missing monitors are down, you only need to start one: mon.c, mon.d or mon.e.";
     await report.getByText(advice).waitFor();
     await report.getByText("systemctl status ceph-mon@c").waitFor();
     await report.getByRole("combobox", { name: "Commands for" }).selectOption("cephadm");
@@ -162,7 +162,7 @@ test("a case that was closed can be reopened, as anonymous as it was", () =>
     await page.button("Anonymize").click();
     await page.button("New case").click();
     await report.waitFor({ state: "detached" });
-    await page.button("Reopen the previous case").click();
+    await page.button("Reopen the previous report").click();
     await report.getByRole("heading", { name: "Findings" }).waitFor();
     assert.equal(await page.button("Anonymize").getAttribute("aria-pressed"), "true");
     page.assertNoComplaints();

@@ -98,7 +98,7 @@ fn the_death_of_a_leader_is_told_with_its_waits() {
     assert_eq!(
         said(13_000),
         [
-            "Map updates are blocked because mon.a is unavailable. Its peons' leases expire at 14.2 s, and their lease \
+            "Map updates are blocked because mon.a is unavailable. Its last lease is valid until 14.2 s, and the lease \
              timeout fires at 19.3 s.",
             "The outage began at 12.0 s because the scenario killed mon.a."
         ]

@@ -163,7 +163,7 @@ phrases! {
     MenuDrop = "Drop",
     MenuDuplicate = "Duplicate",
     MenuDeliver = "Deliver now",
-    MenuDeliverWith = "Deliver now, with the {n} ahead of it",
+    MenuDeliverWith = "Deliver now, with all earlier messages ({n})",
     MenuDelay = "Delay by",
     RefusedDown = "mon.{mon} is not running.",
     RefusedPaused = "mon.{mon} is paused and can't respond.",

@@ -92,8 +92,10 @@ phrases! {
     VerdictTooFew = "Monitors running: {up} of {all}. A quorum needs {need}.",
     VerdictCandidate = "One candidate; a leader needs {need} of {all} votes.",
     VerdictCandidates = "{count} candidates; a leader needs {need} of {all} votes.",
-    VerdictElecting = "{count} voting; a leader needs {need} of {all} votes.",
-    VerdictProbing = "{count} probing; an election needs {need} of {all} monitors.",
+    VerdictElecting = "{count} monitors are voting; a leader needs {need} of {all} votes.",
+    VerdictElectingOne = "One monitor is voting; a leader needs {need} of {all} votes.",
+    VerdictProbing = "{count} monitors are probing; an election needs {need} of {all}.",
+    VerdictProbingOne = "One monitor is probing; an election needs {need} of {all}.",
     VerdictUnnoticed = "The peons of mon.{mon} will not detect the failure until their lease timeouts fire.",
     VerdictWon = "mon.{mon} won the election in epoch {epoch}; its victory message has reached {have} of {all} \
         monitors.",
@@ -255,8 +257,8 @@ phrases! {
     NoneVote = "a quorum needs {need} of the {all} monitors, but only {n} can take part in elections",
     NoneReach = "the monitors that can reach each other do not form a majority ({need} of {all})",
     NoneMissed = "{mon} is unavailable, and its peons will not notice until the lease timeout fires at {at} s",
-    NoneMissedLease = "{mon} is unavailable. Its peons' leases expire at {expiry} s, and their lease timeout fires at \
-        {at} s",
+    NoneMissedLease = "{mon} is unavailable. Its last lease is valid until {expiry} s, and the lease timeout fires \
+        at {at} s",
     NoneLost = "{mon} has lost contact with {mons} but has not detected this yet",
     NoneFollow = "{mon} is still waiting for every member of its quorum to accept it as leader",
     NoneWaits = "{mon} has enough votes but will wait until {at} s for {mons} to vote",
@@ -327,7 +329,7 @@ phrases! {
     ManualLoading = "Loading the explanation…",
     ManualUnavailable = "The explanation could not be loaded. Check your connection, then reopen this dialog.",
     ManualExample = "Open an example of this step",
-    ReferenceTitle = "Every branch, by procedure",
+    ReferenceTitle = "All branches, grouped by function",
     ReferenceHint = "This reference lists each decision that a monitor makes and the Ceph function that implements it. \
         The Log and Why panels refer to these IDs.",
     TabsLabel = "Panels",
@@ -388,8 +390,8 @@ phrases! {
     WhatIfNobody = "{=fault}no leader{/}: {left} of {all} monitors left, {need} needed",
     WhatIfNever = "{=fault}no leader{/}, although {left} of {all} monitors remain",
     WhatIfOpen = "Open",
-    WhatIfOpenSays = "Open the simulation of losing {mons} ({leader} is the leader after an outage of {span})",
-    WhatIfOpenNobody = "Open the simulation in which the cluster loses {mons} (no leader; monitors remaining: {left})",
+    WhatIfOpenSays = "Open the simulation in which the cluster loses {mons} ({leader} leads after {span})",
+    WhatIfOpenNobody = "Open the simulation in which the cluster loses {mons} (no leader, {left} left)",
     WhatIfRange = "{least} to {most} s",
     WhatIfRun = "Losing {mons}",
     WhatIfPairs = "Pairs",

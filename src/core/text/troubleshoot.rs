@@ -81,7 +81,7 @@ phrases! {
     CaseMixed = "Some of the evidence is from another cluster and was excluded from the diagnosis. Start a new case \
         for that cluster.",
     CaseNew = "New case",
-    CaseReopen = "Reopen the previous case",
+    CaseReopen = "Reopen the previous report",
 
     // Simulations.
     CaseSimulations = "Simulations",
@@ -93,7 +93,7 @@ phrases! {
         stopped and ready to start.",
     CaseCluster = "A model of your cluster",
     CaseClusterResult = "Inject faults and test fixes in the sandbox.",
-    CaseLikeLogs = "A run like your logs",
+    CaseLikeLogs = "Faults similar to those in your logs",
     CaseLikeLogsResult = "This simulation is based on the event times in your logs. Use the simulation to test fixes.",
     CaseSimulation = "Simulation of your cluster",
     CaseSimulationOf = "Simulation: {label}",

@@ -165,7 +165,9 @@ impl Look<'_> {
             (0, 0, 0) => return self.unnoticed(),
             (1, _, _) => (Phrase::VerdictCandidate, 1),
             (2.., _, _) => (Phrase::VerdictCandidates, candidates),
+            (0, 0, 1) => (Phrase::VerdictProbingOne, 1),
             (0, 0, _) => (Phrase::VerdictProbing, probing),
+            (0, 1, _) => (Phrase::VerdictElectingOne, 1),
             (0, _, _) => (Phrase::VerdictElecting, electing),
         };
         phrase
