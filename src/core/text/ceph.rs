@@ -54,6 +54,6 @@ phrases! {
     CephCopy = "Copy",
     CephCopied = "Copied",
     CephNobody = "{mon} is not running, so it cannot respond.",
-    CephNote = "The simulator does not model timestamps or release feature bits, so they are omitted.",
+    CephNote = "Timestamps and release feature bits are omitted because the simulator does not model them.",
     CephCommand = "Command",
 }

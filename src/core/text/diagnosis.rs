@@ -80,8 +80,8 @@ phrases! {
     NoteStatusIsNewer = "The logs end at {time}. The status output has no timestamp, so it is assumed to be current.",
     NoteJournal = "If Ceph was installed from packages, the systemd journal contains only errors. Elections are logged \
         in /var/log/ceph/ceph-mon.NAME.log.",
-    NoteOtherCluster = "The input also shows a quorum of {mons} with a different fsid. Diagnose each cluster \
-        separately.",
+    NoteOtherCluster = "The input also shows another quorum ({mons}), which has a different fsid. Diagnose each \
+        cluster separately.",
     NoteUnrelated = "The output from {mons} was ignored because it comes from another cluster: both the fsid and the \
         monmap members differ. Diagnose each cluster separately.",
     InputTruncated = "the compressed file is truncated, so only the first part was read",

@@ -79,8 +79,8 @@ phrases! {
     Stopped = "{mons} is not running",
     StoppedPlural = "{mons} are not running",
     StoppedOrderly = "The monitor was stopped cleanly, which is normal during maintenance.",
-    StoppedAbruptly = "The process crashed or was killed. The monitor's admin socket still exists, whereas a clean \
-        shutdown would have removed it.",
+    StoppedAbruptly = "The process crashed or was killed. The monitor's admin socket still exists; a clean shutdown \
+        would have removed it.",
     NoSocket = "{mons} has no admin socket, so it is probably not running",
     NoSocketNoMember = "{mons} is not in the monmap and has no admin socket, so it may have been removed",
     NoSocketLikely = "The monitor has exited, or the command was run on another host or with the wrong monitor name.",
@@ -103,7 +103,7 @@ phrases! {
         monitors may therefore still be running and have a quorum.",
     ClientTimeout = "a client such as `ceph` got no response from the monitors",
     ClientTimeoutLikely = "Either there is no quorum, or this client cannot reach the monitors in the quorum.",
-    ClientDenied = "the monitors rejected the key of a client such as `ceph`",
+    ClientDenied = "the monitors rejected a client's key (for example, the key used by the `ceph` command)",
     ClientDeniedLikely = "The client's keyring is wrong. This does not indicate a problem with the monitors.",
 
     // Monitors that are not accepted.
@@ -118,8 +118,8 @@ phrases! {
         monitor see a separate cluster, which is usually empty.",
     WrongKey = "{mons} is running but cannot authenticate with the other monitors",
     WrongKeySuspected = "{mons} is out of quorum, and may be unable to authenticate with the other monitors",
-    WrongKeyLikely = "This monitor's `mon.` key differs from that of the other monitors. Less commonly, the monitors \
-        are running incompatible Ceph releases.",
+    WrongKeyLikely = "This monitor's `mon.` key differs from that of the other monitors. A less common cause is that \
+        the monitors are running incompatible Ceph releases.",
     Loopback = "{mons} is listening on a loopback address such as 127.0.0.1, which other hosts cannot reach",
     AddressChanged = "{mons} is listening on {own}, but the other monitors expect it at {expected}",
     AddressMismatch = "the address of {mons} in `ceph.conf` differs from its address in the monmap",
@@ -137,7 +137,7 @@ phrases! {
     // The network.
     BrokenLink = "{mons} are running but cannot reach each other: the link between them is broken",
     BrokenLinkSuspected = "the link between {mons} may be broken",
-    BrokenLinkLikely = "A firewall, routing or MTU problem affects only this pair of monitors. The other monitors can \
+    BrokenLinkLikely = "There is a firewall, routing or MTU problem between these two monitors. The other monitors can \
         still reach both monitors in the pair, so whichever of the two is left out of the quorum keeps triggering new \
         elections.",
     EarlierBrokenLink = "the link between {mons} was broken earlier",
@@ -145,8 +145,8 @@ phrases! {
     MtuLikely = "Small packets are getting through but large ones are not, or the network failed just after the \
         monitor started.",
     LeftElection = "{mons} is running but is not participating in elections, possibly because of `quorum exit`",
-    LeftElectionLikely = "The monitor's election epoch is lower than the quorum's. Unless an operator told the monitor \
-        to leave the quorum, it is cut off from the other monitors.",
+    LeftElectionLikely = "The monitor's election epoch is lower than the quorum's. Either the monitor is cut off from \
+        the other monitors, or an operator told it to leave the quorum.",
     StaleMonmap = "{mons} is out of quorum and has an outdated monmap: epoch {own} instead of {newest}",
     StaleMonmapLikely = "This monitor has not reached the other monitors since the monmap changed, and may not know \
         their current addresses.",

@@ -112,8 +112,8 @@ terms! {
          about 5 s after that lease expired. The peon then bootstraps, which leads to an election if a majority is \
          reachable.",
     majority "Majority" ["majority", "majorities"] "joining":
-        "More than half of the monitors in the monmap, whether or not they are running. For example, a majority is 2 \
-         of 3, 3 of 4, or 3 of 5.",
+        "More than half of the monitors in the monmap. The total includes monitors that are not running. For \
+         example, a majority is 2 of 3, 3 of 4, or 3 of 5.",
     monmap "Monmap" ["monmap", "monmaps"] "joining":
         "The monitor map: the list of all monitors in the cluster, with their names, addresses and ranks. Each monitor \
          has a copy. Changing the monmap while the cluster is running requires a quorum.",

@@ -43,7 +43,7 @@ phrases! {
     LogsNoMajority = "{mons} called an election {when}, but the logs show no winner after {count} rounds: too few \
         monitors responded.",
     LogsQuorumLost = "{mons} dropped out of quorum {when}, and could not reach a majority of the monitors after that.",
-    LogsCrashLoop = "{mons} started {count} times {when}. Each start can trigger an election.",
+    LogsCrashLoop = "{mons} started {count} times {when}. Each restart can trigger an election.",
     LogsBrokenLink = "{mons} were running but could not reach each other. The link between them failed {when}.",
     LogsCutOff = "{mons} kept running but could no longer reach a majority of the monitors. The connection was lost \
         {when}.",
@@ -83,7 +83,7 @@ phrases! {
     LogsJoined = "{mons} was added to the monmap {when}.",
     LogsRemoved = "{mons} was removed from the monmap {when}.",
     LogsNotInMap = "{mons} started {when}, but had already been removed from the monmap.",
-    LogsWrites = "A burst of {count} commands of the same type started writing to the monitor store {when}.",
+    LogsWrites = "A burst of {count} commands of the same type began {when}, causing writes to the monitor store.",
 
     // Files that cannot be decoded. These are clauses of a longer message.
     DecodeArchive = "this file is in {format} format, which monscope cannot read",

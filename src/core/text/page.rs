@@ -286,8 +286,9 @@ phrases! {
         other members' leases. Each renewal also tells them that the leader is still running.",
     TourDeath = "What if the leader dies? Kill it and watch: each peon detects the failure 10 seconds after its last \
         lease renewal.",
-    TourVotes = "Now they hold an election. Each monitor sends proposals (triangles). To vote for a candidate with a \
-        lower rank, it sends an ack (check mark). The boxes next to mon.b show the votes that it has received.",
+    TourVotes = "Now they hold an election. Each monitor sends proposals (triangles). An ack (check mark) is a vote \
+        for a candidate with a lower rank than the voter. The boxes next to mon.b show the votes that it has \
+        received.",
     TourVictory = "mon.b has a majority. It sends victory messages (stars), the other monitors become its peons, and \
         map updates resume.",
     TourWhy = "Why mon.b? This panel shows each decision that mon.b made and traces the chain of events back to \

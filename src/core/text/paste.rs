@@ -15,7 +15,7 @@ phrases! {
     GivenPacked = "this is an archive or a compressed file, which you must extract first",
     GivenDocument = "this is a formatted document, such as a Word or Excel file, so you must copy its contents as \
         plain text",
-    GivenPdf = "this is a PDF file, which is not supported, so you must copy its text and paste that instead",
+    GivenPdf = "this is a PDF file, which is not supported; copy its text and paste that instead",
     GivenMonmap = "this is a binary monmap, which you must convert to text with `monmaptool --print`",
     GivenBinary = "this is a binary file, not text",
 
@@ -39,9 +39,9 @@ phrases! {
         `monmaptool --print`)",
     GivenHosts = "this output describes hosts and their services, not the quorum",
     GivenSummary = "this is a summary that does not include the monmap",
-    GivenProcess = "this output describes a single process, but a description of the whole cluster is needed",
+    GivenProcess = "this output describes a single process, not the whole cluster",
     GivenConf = "this is a configuration file, which does not show which monitors are running",
-    GivenLog = "this log is from a single monitor, so it is not enough to identify all the monitors in the cluster",
+    GivenLog = "this log is from a single monitor, so it does not identify all the monitors in the cluster",
     GivenNothing = "the input is neither a scenario nor Ceph output that describes monitors",
 
     // What was assumed or ignored. These are complete sentences.

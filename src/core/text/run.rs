@@ -49,7 +49,7 @@ phrases! {
     LabelVotes = "{votes} of {all} votes · timeout in {left}",
     LabelVotesAlone = "{votes} of {all} votes",
     LabelVotesMore = "{votes} votes · timeout in {left}",
-    LabelVotesMoreAlone = "{votes} votes, {need} needed",
+    LabelVotesMoreAlone = "{votes} votes (minimum {need})",
     LabelAcked = "acked mon.{mon} · {left} left",
     LabelAckedAlone = "acked mon.{mon}",
     LabelWaits = "timeout in {left}",
@@ -90,7 +90,7 @@ phrases! {
     VerdictOutside = "{mons} are out of quorum.",
     VerdictNothingRuns = "No monitor is running.",
     VerdictTooFew = "Monitors running: {up} of {all}. A quorum needs {need}.",
-    VerdictCandidate = "One candidate; a leader needs {need} of {all} votes.",
+    VerdictCandidate = "The only candidate needs {need} of {all} votes to win.",
     VerdictCandidates = "{count} candidates; a leader needs {need} of {all} votes.",
     VerdictElecting = "{count} monitors are voting; a leader needs {need} of {all} votes.",
     VerdictElectingOne = "One monitor is voting; a leader needs {need} of {all} votes.",
@@ -101,7 +101,7 @@ phrases! {
         monitors.",
     VerdictWithout = "mon.{mon} is the leader in epoch {epoch}, but its quorum is missing {mons}.",
     VerdictTwoLeaders = "There are two leaders, but each is missing quorum members.",
-    VerdictLeaders = "{count} monitors act as leader, but each is missing some quorum members.",
+    VerdictLeaders = "{count} monitors are acting as leader, but each has an incomplete quorum.",
     VerdictLost = "mon.{mon} still thinks it is the leader in epoch {epoch}.",
     VerdictSplit = "Ceph warns that {mons} can't reach each other.",
     VerdictSplits = "Ceph warns that {n} pairs of monitors can't reach each other.",
@@ -261,7 +261,7 @@ phrases! {
         at {at} s",
     NoneLost = "{mon} has lost contact with {mons} but has not detected this yet",
     NoneFollow = "{mon} is still waiting for every member of its quorum to accept it as leader",
-    NoneWaits = "{mon} has enough votes but will wait until {at} s for {mons} to vote",
+    NoneWaits = "{mon} has enough votes but is waiting for {mons} (timeout at {at} s)",
     NoneElecting = "an election is in progress, and the winner needs {need} of {all} votes",
     NoneProbing = "the monitors are still probing for each other",
 
@@ -376,7 +376,7 @@ phrases! {
     WhatIfHead = "What if I lose a monitor?",
     WhatIfSettles = "Waiting for the cluster to settle …",
     WhatIfHopeless = "In its current state, this cluster cannot reach a stable quorum.",
-    WhatIfNoSpare = "There is no monitor to spare: losing {=strong}one more{/} can break the quorum.",
+    WhatIfNoSpare = "There is no monitor to spare: if {=strong}one{/} fails, the cluster may lose quorum.",
     WhatIfSpareOne = "You can lose {=strong}one more{/} monitor and keep a quorum. Losing {=strong}two more{/} \
         monitors can break the quorum.",
     WhatIfSpare = "You can lose {=strong}{spare} more{/} monitors and keep a quorum. Losing {=strong}{fatal} more{/} \
@@ -398,8 +398,8 @@ phrases! {
     WhatIfLeft = "{n} left",
     WhatIfNote = "Each simulation starts from the current moment, waits for the cluster to settle, and then kills the \
         monitor being tested. Later scripted actions are skipped. The vertical line shows the median outage duration \
-        across three simulations, each with the failure at a different point in the lease cycle. The bar extends from \
-        the shortest outage to the longest, on a scale of 0 to 20 s.",
+        across three simulations. In each simulation, the failure occurs at a different point in the lease cycle. The \
+        bar extends from the shortest outage to the longest, on a scale of 0 to 20 s.",
     FieldAbsent = "absent",
     FieldOdd = "odd: election in progress",
     FieldEven = "even: election finished",
@@ -415,7 +415,7 @@ phrases! {
     BrokenParity = "its epoch is odd when it should be even, or vice versa",
     BrokenMajority = "its quorum differs from the set of monitors that acked it, or is not a majority",
     BrokenAcksOfTheRound = "it counted a vote that was not cast in this round",
-    BrokenOneVote = "it voted for a candidate that it is not allowed to vote for",
+    BrokenOneVote = "it voted for a candidate in violation of the voting rules",
     BrokenOneLeaderFollowed = "it is following a second leader in this epoch",
     BrokenOneLeaderActive = "a second leader is active in this epoch",
     BrokenOneVictory = "a second victory was declared in this epoch, even though all monitors can reach each other",

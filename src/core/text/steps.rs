@@ -22,7 +22,8 @@ phrases! {
     StepMemory = "On {host}, check free memory and the kernel log. In a container, check the memory limit too:",
     StepStore = "On {host}, check that the store is mounted, and look for disk errors:",
     StepOwner = "On {host}, check who owns the store:",
-    StepSecondProcess = "On {host}, look for a monitor or tool that is already running:",
+    StepSecondProcess = "On {host}, check whether another process, such as a second monitor, is already using the \
+        store:",
     StepClock = "View the measured skew, then check NTP on {host}:",
     StepAddresses = "On {host}, list the network addresses:",
     StepListener = "On {host}, find the process that is listening on port 3300 or 6789:",
@@ -44,10 +45,11 @@ phrases! {
         direction:",
     StepMtu = "From another monitor's host, test the connection with large packets (use the second packet size only if \
         the MTU is 9000):",
-    StepScores = "On {host}, look for monitor pairs with `\"peer_alive\": false` (Pacific or later):",
+    StepScores = "On {host}, look for monitors whose entry for a peer shows `\"peer_alive\": false` (Pacific or \
+        later):",
     StepNotParticipating = "On {host}, look for `not participating` in the log, which confirms that the monitor \
         received `quorum exit`:",
-    StepWait = "Wait, then check on {host} that the monitor's state has changed:",
+    StepWait = "Wait a while. Then, on {host}, check that the monitor's state has changed:",
     StepOkToStop = "Do not stop any monitor if the following command reports that doing so is unsafe. Without a \
         quorum, the command times out. Check that it is safe to stop the monitor:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
@@ -57,8 +59,8 @@ phrases! {
 
     // These change the cluster.
     StepStart = "After fixing the cause, start the `ceph-mon` daemon on {host} (rejoining the quorum takes 1 to 30 s):",
-    StepStartIfDown = "Before you start a monitor on its host, confirm that the monitor is down (rejoining the quorum \
-        takes 1 to 30 s):",
+    StepStartIfDown = "A running monitor takes 1 to 30 s to rejoin the quorum. Confirm that the monitor is down, then \
+        start it on its host:",
     StepRestartHung = "If the monitor is still hung, restart it on {host} (the hung process can take 90 s to stop):",
     StepRestoreAddress = "If you want to keep the new address, see the troubleshooting guide \"A monitor is out of \
         quorum\". Otherwise, restore the original address, then start the monitor:",
