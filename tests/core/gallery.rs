@@ -214,7 +214,7 @@ fn what_is_said_of_an_outage_is_true_at_every_second() {
             let crowns = player.world().monitors().iter().filter(|m| m.state == State::Leader);
             if scene.unwritable_since.is_some() && crowns.count() == 2 {
                 let paused = scene.monitors.iter().any(|m| m.paused);
-                assert!(paused || said[2] == "There are two leaders, but each is missing quorum members.", "{here}");
+                assert!(paused || said[2] == "There are two leaders, but neither has its whole quorum.", "{here}");
             }
         }
     }

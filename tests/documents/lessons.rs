@@ -81,7 +81,7 @@ fn mistakes_have_a_line_and_a_column() {
         (CHOICE, "on x at 6s disallow 0", 12, "modern"),
         (CHOICE, "limit 1", 7, "`limit` applies only to tasks"),
         (TASK, "forbid kill kil", 13, "did you mean `kill`?"),
-        (TASK, "limit 0", 7, "a number of actions"),
+        (TASK, "limit 0", 7, "an action count"),
         (TASK, "on \"leader 1\" at 6s kill 0", 1, "the answer to a task cannot have scripted actions; remove them"),
         ("note 1s \"x\"\nin zh \"甲\"\n", "in zh \"乙\"", 4, "`zh` is specified more than once"),
     ] {

@@ -61,7 +61,7 @@ phrases! {
     DocQuestionId = "an id of up to 64 letters, digits, `-` and `_`, such as `next-leader`",
     DocDuplicateId = "another question already has the id `{id}`",
     DocQuestionKind = "a question type",
-    DocActionLimit = "a number of actions",
+    DocActionLimit = "an action count",
     DocRuleOfChoice = "`{name}` applies only to tasks, but this is a multiple-choice question",
     DocTaskAnswers = "a task needs exactly one answer: its goal, marked as correct",
     DocTaskScript = "the answer to a task cannot have scripted actions; remove them",

@@ -100,7 +100,7 @@ phrases! {
     VerdictWon = "mon.{mon} won the election in epoch {epoch}; its victory message has reached {have} of {all} \
         monitors.",
     VerdictWithout = "mon.{mon} is the leader in epoch {epoch}, but its quorum is missing {mons}.",
-    VerdictTwoLeaders = "There are two leaders, but each is missing quorum members.",
+    VerdictTwoLeaders = "There are two leaders, but neither has its whole quorum.",
     VerdictLeaders = "{count} monitors are acting as leader, but each has an incomplete quorum.",
     VerdictLost = "mon.{mon} still thinks it is the leader in epoch {epoch}.",
     VerdictSplit = "Ceph warns that {mons} can't reach each other.",
