@@ -8,12 +8,12 @@ phrases! {
     DocOffsetLimit = "a clock offset of at most 1 hour in either direction",
     DocLeaseStateSuch = "`valid` or `expired`",
     DocLeaseState = "a lease state",
-    DidClockAhead = "{who} set the clock of {mons} to run {count} ahead of the correct time",
-    DidClockBehind = "{who} set the clock of {mons} to run {count} behind the correct time",
-    DidClockCorrect = "{who} corrected the clock of {mons}",
-    UndoClockAhead = "set the clock of {mons} ahead by {count}",
-    UndoClockBehind = "set the clock of {mons} back by {count}",
-    UndoClockCorrect = "correct the clock of {mons}",
+    DidClockAhead = "{who} set the clock on {mons} to run {count} ahead of the correct time",
+    DidClockBehind = "{who} set the clock on {mons} to run {count} behind the correct time",
+    DidClockCorrect = "{who} corrected the clock on {mons}",
+    UndoClockAhead = "set the clock on {mons} ahead by {count}",
+    UndoClockBehind = "set the clock on {mons} back by {count}",
+    UndoClockCorrect = "correct the clock on {mons}",
     MenuClock = "Clock",
     ClockAhead = "{span} ahead",
     ClockBehind = "{span} behind",
@@ -24,17 +24,17 @@ phrases! {
         raises MON_CLOCK_SKEW. The warning never names the leader, even if it is the leader's clock that is wrong.",
     WhySkewNone = "The leader compared each peon's clock with its own. No difference exceeds {limit}, so there is no \
         MON_CLOCK_SKEW warning.",
-    WhyLeaseExpired = "This lease had already expired when it arrived, because the clock of {mon} is {span} ahead of \
+    WhyLeaseExpired = "This lease had already expired when it arrived, because the clock on {mon} is {span} ahead of \
         the leader's. {mon} still acks the lease and stays in the quorum, but it cannot serve reads.",
-    WhyLeaseShort = "The clock of {mon} is {span} ahead of the leader's, so this lease is valid for only {left}.",
-    WhyLeaseLong = "The clock of {mon} is {span} behind the leader's, so the peon treats this lease as valid for \
-        longer than the leader intended.",
+    WhyLeaseShort = "The clock on {mon} is {span} ahead of the leader's, so this lease is valid for only {left}.",
+    WhyLeaseLong = "The clock on {mon} is {span} behind the leader's, so {mon} treats this lease as valid for longer \
+        than the leader intended.",
     WhyCommandHeld = "{mon} has no valid lease, because its clock is ahead of the leader's. The command waits until \
         {mon} has a valid lease.",
-    WhyJumpForward = "This timer fired early because the clock of {mon} jumped forward. In Pacific and earlier \
+    WhyJumpForward = "This timer fired early because the clock on {mon} jumped forward. In Pacific and earlier \
         releases, timers use the wall clock.",
-    WhyJumpBack = "The clock of {mon} jumped back, which delayed its next lease renewal. In Pacific and earlier \
-        releases, timers use the wall clock.",
+    WhyJumpBack = "The clock on {mon} jumped back, which delayed the monitor's next lease renewal. In Pacific and \
+        earlier releases, timers use the wall clock.",
     FieldLeaseExpired = "expired according to this monitor's clock",
     RemarkTooNew = "{mons} will exit at startup: a monitor can be at most two releases newer than `min_mon_release`, \
         which is {release}. Set `min_mon_release` to a newer release.",

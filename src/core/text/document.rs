@@ -68,7 +68,7 @@ phrases! {
     DocMonsOrNames = "a monitor count or a list of monitor names",
     DocMonFieldSuch = "a monitor field such as `addr`",
     DocMonSuch = "a monitor's name or initial rank",
-    DocQuotedNote = "the note in quotes",
+    DocQuotedNote = "the text of the note in quotes",
     DocQuotedQuestion = "the question in quotes",
     DocQuotedReason = "the explanation in quotes",
     DocQuotedCommand = "a command in quotes",

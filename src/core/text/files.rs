@@ -41,7 +41,7 @@ phrases! {
     // Long-running operations.
     WayTo = "Seeking to {to}… {percent}%",
     WayStop = "Stop here",
-    WayMaking = "Writing the trace … {percent} %",
+    WayMaking = "Writing the trace… {percent}%",
     WayGiveUp = "Stop",
     WayStopped = "Stopped at {at}, before reaching {to}.",
     LongHours = "{h} h {min} min",

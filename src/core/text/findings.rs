@@ -11,7 +11,7 @@ phrases! {
     DiskLow = "{mons} is low on disk space",
     DiskLowPlural = "{mons} are low on disk space",
     DiskLowLikely = "The file system that holds the monitor's store is filling up; this warning is not about the OSDs. \
-        A monitor refuses to start with 5% or less free space.",
+        A monitor refuses to start if 5% or less of the file system is free.",
     DiskLowThreshold = "Free space is above the default threshold of 30%, so check whether the `mon_data_avail_warn` \
         option has been raised.",
     StoreLarge = "the store on {mons} is using a lot of disk space",

@@ -58,7 +58,7 @@ phrases! {
     DocQuotedTranslation = "a translation in quotes",
     DocNothingToTranslate = "`in` must follow a `title`, `note`, `ask` or `because` line",
     DocNoQuestionAbove = "`{word}` needs an `ask` line above it",
-    DocQuestionId = "an id of up to 64 letters, digits, `-` and `_`, such as `next-leader`",
+    DocQuestionId = "an id of up to 64 letters, digits, hyphens or underscores, such as `next-leader`",
     DocDuplicateId = "another question already has the id `{id}`",
     DocQuestionKind = "a question type",
     DocActionLimit = "an action count",

@@ -45,7 +45,7 @@ phrases! {
     LogsQuorumLost = "{mons} dropped out of quorum {when}, and could not reach a majority of the monitors after that.",
     LogsCrashLoop = "{mons} started {count} times {when}. Each restart can trigger an election.",
     LogsBrokenLink = "{mons} were running but could not reach each other. The link between them failed {when}.",
-    LogsCutOff = "{mons} kept running but could no longer reach a majority of the monitors. The connection was lost \
+    LogsCutOff = "{mons} kept running but could no longer reach a majority of the monitors. Connectivity was lost \
         {when}.",
     LogsOtherCluster = "{mons} received probes with a different fsid {when}. Monitors with different fsids cannot \
         form a quorum together.",
@@ -54,10 +54,10 @@ phrases! {
     LogsLateLease = "Leases from {mons} arrived {when} but had already expired. Either the leader was slow, or there \
         was clock skew between the leader and a peon.",
     LogsComesAndGoes = "{mons} left and rejoined the quorum {count} times {when}. The logs do not show why.",
-    LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum, because the votes (acks) \
-        arrived too late or not at all.",
-    LogsLeftOutOften = "{mons} called {count} elections {when} but was left out of the quorum each time: the election \
-        acknowledgments (acks) arrived too late or not at all.",
+    LogsLeftOut = "{mons} called an election {when} but was left out of the resulting quorum. Votes (acks) between it \
+        and the other monitors arrived too late or not at all.",
+    LogsLeftOutOften = "{mons} called {count} elections {when} but was left out of the quorum each time. Votes (acks) \
+        between it and the other monitors arrived too late or not at all.",
     LogsStop = "{mons} stopped {when}. The logs contain no shutdown or crash message.",
     LogsCrash = "{mons} crashed {when}.",
     LogsDiskFull = "{mons} shut down {when} because its disk was full.",

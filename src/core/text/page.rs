@@ -126,7 +126,7 @@ phrases! {
     UndoDelay = "delay {mons} by {count}",
     UndoDuplicate = "duplicate {mons}",
     UndoDeliver = "deliver {mons}",
-    HintSelect = "Click a monitor, link or message to see its actions. To select several monitors, drag to enclose \
+    HintSelect = "Click a monitor, link or message to see its actions. To select several monitors, drag a loop around \
         them.",
     HintKill = "Click a running monitor to kill it, or a stopped one to restart it.",
     HintRestart = "Click a monitor to restart it.",
@@ -325,7 +325,7 @@ phrases! {
     HelpSpeed = "slower / faster",
     HelpTools = "tools: kill/restart, pause/resume, cut a link, partition the network, exit/enter the quorum, heal all \
         links",
-    HelpUndo = "undo (also Ctrl Z)",
+    HelpUndo = "undo (also Ctrl+Z)",
     HelpMonitors = "move between monitors, tools or panels",
     HelpMenu = "open the menu for a monitor and its links",
     HelpFlights = "list the messages in flight and the actions that you can apply to them",
@@ -341,7 +341,7 @@ phrases! {
     HelpLanes = "On the timeline, each monitor has a row: solid for leader, thin for peon, hollow for electing and \
         dotted for probing. Shading shows when map updates are blocked.",
     HelpShapes = "Hollow shapes are requests, and filled shapes are replies. Each message is labeled with its epoch. \
-        Messages keep to the right of a link, relative to their direction of travel.",
+        Messages travel on the right-hand side of a link, like cars that drive on the right.",
 
     // The settings of a run.
     SetTitle = "Settings of this run",

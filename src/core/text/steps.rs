@@ -10,8 +10,8 @@ phrases! {
     StepAskAgain = "On {host}, check the service:",
     StepAskEach = "Query each monitor on its own host, then run the diagnosis on the combined output. This works \
         without a quorum:",
-    StepAskPeers = "Also query the other monitors, each on its own host. An error means that the monitor is down, and \
-        no response means that the monitor is hung:",
+    StepAskPeers = "Also query the other monitors, each on its own host. If the command fails, that monitor is down. \
+        If the command does not return, that monitor is hung:",
     StepTriage = "Run this on {host}. An error means that the monitor is down, and no response means that it is hung. \
         A response means that the monitor is running but that its peers cannot reach it:",
     StepWhoIsDown = "List the monitors that are out of quorum:",
@@ -59,8 +59,8 @@ phrases! {
 
     // These change the cluster.
     StepStart = "After fixing the cause, start the `ceph-mon` daemon on {host} (rejoining the quorum takes 1 to 30 s):",
-    StepStartIfDown = "A running monitor takes 1 to 30 s to rejoin the quorum. Confirm that the monitor is down, then \
-        start it on its host:",
+    StepStartIfDown = "Once started, a monitor takes 1 to 30 s to rejoin the quorum. Confirm that the monitor is down, \
+        then start it on its host:",
     StepRestartHung = "If the monitor is still hung, restart it on {host} (the hung process can take 90 s to stop):",
     StepRestoreAddress = "If you want to keep the new address, see the troubleshooting guide \"A monitor is out of \
         quorum\". Otherwise, restore the original address, then start the monitor:",
@@ -85,7 +85,7 @@ phrases! {
     // The restart plan.
     StepPlanCheck = "Before each restart, check that there are no monitor warnings and that it is safe to stop the \
         monitor:",
-    StepPlanRestart = "Restart the monitor on {host}, and wait until the monitor has rejoined the quorum:",
+    StepPlanRestart = "Restart the monitor on {host}, and wait for it to rejoin the quorum:",
 
     // Collecting input.
     StepCollectStatus = "On {host}, save the monitor's state. This works without a quorum:",

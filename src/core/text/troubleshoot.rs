@@ -12,7 +12,7 @@ phrases! {
     SymptomHangsHow = "There may be no quorum. Run this command on every monitor host. It works without a quorum, and \
         even its error messages are useful for diagnosis.",
     SymptomOut = "One monitor is out of quorum",
-    SymptomOutHow = "Save the cluster status. Then save the affected monitor's log on its host.",
+    SymptomOutHow = "Save the cluster status. Then go to the affected monitor's host and save the monitor's log.",
     SymptomElections = "Repeated elections",
     SymptomElectionsHow = "Collect the monitor log from every monitor host. Complete log files give better results and \
         can be any size.",
