@@ -45,7 +45,7 @@ test("a cluster elects a leader, and a diagnosis opens", () =>
 
     await page.drop(readFileSync(path.join(ROOT, "tests/pasted/quorum_status.peon_down.json"), "utf8"));
     const diagnosis = page.region.getByRole("region", { name: "Diagnosis" });
-    await diagnosis.getByRole("heading", { name: /^Quorum: 4 of 5 \(mon\.a as leader/ }).waitFor();
+    await diagnosis.getByRole("heading", { name: /^Quorum: 4 of 5 \(the leader, mon\.a/ }).waitFor();
     assert.ok(loaded.includes(`${url}monscope-files_bg.wasm`), loaded.join("\n"));
     page.assertNoComplaints();
   }));

@@ -91,7 +91,7 @@ test("it opens a lesson", () =>
 test("it diagnoses status output from standard input, even when quoted in an email", async () => {
   const quoted = (await read("tests/pasted/mon_status.leader_down.json")).replace(/^/gm, "> ");
   const check = async (page) => {
-    await page.region.getByText("Quorum: 4 of 5 (mon.b as leader").first().waitFor();
+    await page.region.getByText("Quorum: 4 of 5 (the leader, mon.b").first().waitFor();
     page.assertNoComplaints();
   };
   await withServer(["-"], check, quoted);

@@ -217,7 +217,7 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
     const row = whatIf.getByRole("row", { name: /^mon\.a/ });
     await page.expectVisible(row.getByText("1 2 3"));
     assert.match(await row.innerText(), /mon\.a\s*leader\s+b\s+1 2 3\s+1\d\.\d s/);
-    const pairName = "Open the simulation in which the cluster loses mon.b and mon.d (no leader, 2 left)";
+    const pairName = "Open the simulation in which the cluster loses mon.b and mon.d: no leader, 2 left";
     const pair = whatIf.getByRole("button", { name: pairName });
     await page.expectVisible(pair);
     await tab(page, "Why").click();

@@ -391,7 +391,7 @@ phrases! {
     WhatIfNever = "{=fault}no leader{/}, although {left} of {all} monitors remain",
     WhatIfOpen = "Open",
     WhatIfOpenSays = "Open the simulation in which the cluster loses {mons} ({leader} leads after {span})",
-    WhatIfOpenNobody = "Open the simulation in which the cluster loses {mons} (no leader, {left} left)",
+    WhatIfOpenNobody = "Open the simulation in which the cluster loses {mons}: no leader, {left} left",
     WhatIfRange = "{least} to {most} s",
     WhatIfRun = "Losing {mons}",
     WhatIfPairs = "Pairs",

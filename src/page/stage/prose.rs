@@ -37,7 +37,7 @@ pub fn view(page: &PageHandle, text: &str) -> Html {
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
     let piece = |piece: Piece<'_>| match piece {
         Piece::Text(words) => html! { { words.to_owned() } },
-        Piece::Code(words) => html! { <b>{ words.to_owned() }</b> },
+        Piece::Code(words) => html! { <b class="command-name">{ words.to_owned() }</b> },
         Piece::Mon(mon, words) => {
             let mon = scene.mon(mon);
             let state = mon.and_then(|mon| mon.state).map(state_class);

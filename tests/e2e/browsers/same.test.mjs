@@ -36,9 +36,11 @@ function look() {
   };
 }
 
-/** The text of an element of the page. Runs in the page. */
+/** The text of an element, without the definition of a term that the pointer happens to rest on. Runs in the page. */
 function textOf(selector) {
-  return document.querySelector("mon-scope").shadowRoot.querySelector(selector).textContent;
+  const copy = document.querySelector("mon-scope").shadowRoot.querySelector(selector).cloneNode(true);
+  for (const tooltip of copy.querySelectorAll("[role=tooltip]")) tooltip.remove();
+  return copy.textContent;
 }
 
 /** Whether the cluster has replaced its preview. Runs in the page. */
