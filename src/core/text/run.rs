@@ -424,5 +424,5 @@ phrases! {
     BrokenProposalNumbers = "its proposal number belongs to another monitor, or has decreased",
     BrokenQuorumsMeet = "two quorums have no member in common",
     BrokenScores = "its scores are out of range, or have reverted to an older version",
-    BrokenAssertion = "an assertion that must always hold has failed",
+    BrokenAssertion = "an assertion failed unexpectedly",
 }
