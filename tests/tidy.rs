@@ -19,7 +19,8 @@ const IN_CORE: Arrows = &[
     ("scenario", &["mon", "sim", "text"]),
     ("sim", &["mon"]),
     ("input", &["mon", "scenario", "shell", "text"]),
-    ("diagnosis", &["input", "mon", "player", "scenario", "shell", "text"]),
+    ("experiment", &["mon", "player", "scenario", "sim", "text"]),
+    ("diagnosis", &["experiment", "input", "mon", "player", "scenario", "shell", "text"]),
     ("player", &["mon", "scenario", "sim", "text"]),
     ("lesson", &["mon", "player", "scenario", "text"]),
 ];

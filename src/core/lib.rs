@@ -59,10 +59,12 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-// Dependencies point one way: mon <- sim <- scenario <- player <- view. See docs/architecture.md.
+// Dependencies point one way: mon <- sim <- scenario <- player <- experiment <- view. See docs/architecture.md.
 mod compat;
 #[doc(hidden)]
 pub mod diagnosis;
+#[doc(hidden)]
+pub mod experiment;
 #[doc(hidden)]
 pub mod input;
 #[doc(hidden)]

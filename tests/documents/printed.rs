@@ -5,11 +5,11 @@
 
 use std::fs;
 
+use monscope_core::experiment::as_printed;
 use monscope_core::mon::MonId;
 use monscope_core::mon::{Span, Time};
 use monscope_core::paste;
 use monscope_core::player::Player;
-use monscope_core::player::what_if::as_printed;
 use monscope_core::scenario;
 use monscope_core::scenario::syntax::json;
 use monscope_core::scenario::syntax::value::{Data, Value};

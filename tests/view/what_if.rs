@@ -2,9 +2,9 @@
 
 use std::fs;
 
+use monscope_core::experiment::{Case, RUNS, WhatIf, as_printed};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
-use monscope_core::player::what_if::{Case, RUNS, WhatIf, as_printed};
 use monscope_core::scenario::{self, Led, Origin, Scenario};
 
 fn pasted(file: &str) -> Scenario {

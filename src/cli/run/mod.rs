@@ -69,7 +69,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     };
     let (scenario, evidence) = input::load_with_evidence(path, lang)?;
     let mut player = Player::new(scenario);
-    let until = args.until.or(args.until_ms).unwrap_or_else(|| simulation::default_end(&player));
+    let until = args.until.or(args.until_ms).unwrap_or_else(|| player.scenario().default_end());
     // A progress line would garble events that are streamed to the same terminal.
     let streams = args.format == Format::Json && io::stdout().is_terminal();
     let progress = if streams { Progress::hidden() } else { Progress::start("Simulating", Some(until.0)) };

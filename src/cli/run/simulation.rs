@@ -1,6 +1,6 @@
 //! Plays a scenario to its end and checks its expectations.
 
-use monscope_core::mon::{Span, Time};
+use monscope_core::mon::Time;
 use monscope_core::player::expectations::holds;
 use monscope_core::player::{FLIGHTS_MAX, Met, Player};
 use monscope_core::scenario::Expect;
@@ -9,9 +9,6 @@ use monscope_core::text::{Lang, Phrase};
 
 use crate::output;
 use crate::progress::Progress;
-
-/// How long a run continues after its last scripted time by default.
-const SETTLE_TIME: Span = Span::from_secs(30);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Status {
@@ -30,15 +27,6 @@ pub(super) struct Outcome {
     pub expectations: Vec<(String, Status)>,
     end: Time,
     limit_warning: Option<String>,
-}
-
-pub(super) fn default_end(player: &Player) -> Time {
-    let scenario = player.scenario();
-    let actions = player.script().iter().map(|action| action.at);
-    let notes = scenario.notes.iter().map(|note| note.at);
-    let questions = scenario.asks.iter().map(|ask| ask.at);
-    let expectations = scenario.expects.iter().map(|expect| expect.when.time());
-    actions.chain(notes).chain(questions).chain(expectations).max().unwrap_or_default() + SETTLE_TIME
 }
 
 /// Passes the events of each step to `observe` at once, because the player discards old events in a long run.

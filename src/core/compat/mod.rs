@@ -29,11 +29,14 @@ pub mod logs;
 pub mod paste;
 
 // The modules that these items belonged to still exist, and re-export them.
+mod experiment;
 pub(crate) mod mon;
 mod retired;
 pub(crate) mod scenario;
 pub(crate) mod sim;
 pub(crate) mod text;
+
+pub use experiment::{trial, what_if};
 
 #[cfg(test)]
 mod tests {

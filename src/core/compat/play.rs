@@ -76,5 +76,5 @@ pub mod tour {
 }
 
 pub mod whatif {
-    pub use crate::player::what_if::{Answer, Case, RUNS, Run, WhatIf, as_printed};
+    pub use crate::experiment::{Answer, Case, RUNS, Run, WhatIf, as_printed};
 }

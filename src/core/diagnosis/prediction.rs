@@ -5,8 +5,8 @@ use serde::Serialize;
 use super::quorum::QuorumState;
 use super::report::Report;
 use super::wording::{name, names};
+use crate::experiment::{Baseline, Recovery};
 use crate::mon::{MonId, Span};
-use crate::player::trial::{Calm, Outcome};
 use crate::scenario::{Action, Origin, Scenario};
 use crate::text::{Lang, Phrase, Said};
 
@@ -56,12 +56,12 @@ pub(crate) fn restart(monitor: MonId) -> Actions {
 
 pub(crate) struct Simulator<'a> {
     pub scenario: &'a Scenario,
-    pub baseline: Calm,
+    pub baseline: Baseline,
 }
 
 impl<'a> Simulator<'a> {
     pub fn new(scenario: &'a Scenario) -> Self {
-        Self { scenario, baseline: Calm::new(scenario) }
+        Self { scenario, baseline: Baseline::new(scenario) }
     }
 
     pub fn id(&self, name: &str) -> Option<MonId> {
@@ -76,7 +76,7 @@ impl<'a> Simulator<'a> {
     pub fn outage(&self, actions: &[(Span, Action)]) -> Option<Outage> {
         let run = |phase: &Span| {
             let delayed: Actions = actions.iter().map(|(after, action)| (*after + *phase, action.clone())).collect();
-            let Outcome { leads, outage, .. } = self.baseline.try_out(&delayed);
+            let Recovery { leads, outage, .. } = self.baseline.simulate(&delayed);
             // Without a quorum, the delay itself would count as part of the outage.
             let delay = if self.baseline.leader().is_some() { 0 } else { phase.0 };
             Some((leads?, outage.0.saturating_sub(delay) / 1_000))

@@ -104,31 +104,51 @@ impl Clock {
 
     /// Lets `real_us` microseconds pass for the one who watches, and the player go on accordingly.
     pub fn play(&mut self, real_us: u64, player: &mut Player) {
+        self.play_beside(real_us, player, None);
+    }
+
+    /// Like [`Self::play`], with a second run at the same time. Messages in either run slow the clock down.
+    pub fn play_beside(&mut self, real_us: u64, player: &mut Player, mut second: Option<&mut Player>) {
+        self.play_events(real_us, player, second.as_deref_mut());
+        if let Some(second) = second {
+            second.advance_to(player.now());
+        }
+    }
+
+    fn play_events(&mut self, real_us: u64, player: &mut Player, mut second: Option<&mut Player>) {
         let mut left_us = real_us;
         for _ in 0..STEPS_MAX {
-            let stretch = self.stretch_for(player);
+            let stretch = self.stretch_for(player, second.as_deref());
             // The rest keeps its length when its unit changes.
             self.rest = self.rest * stretch / self.stretch;
             self.stretch = stretch;
             let target = player.now() + self.virtual_span(left_us);
-            let next = player.next_at().filter(|at| *at <= target);
+            let (own, other) = (player.next_at(), second.as_deref().and_then(Player::next_at));
+            let next = own.into_iter().chain(other).min().filter(|at| *at <= target);
             if player.stop_by(next.unwrap_or(target)) {
                 return;
             }
+            let Some(at) = next else {
+                return self.pass(left_us, target, player);
+            };
             // When messages start to fly midway, the rest of this call's time is stretched.
-            match player.next_at() {
-                Some(at) if at <= target => {
-                    let used = self.use_up(at.since(player.now())).min(left_us);
-                    left_us -= used;
-                    self.ease(used);
+            let used = self.use_up(at.since(player.now())).min(left_us);
+            left_us -= used;
+            self.ease(used);
+            match second.as_deref_mut().filter(|_| own != next) {
+                Some(second) => {
+                    player.advance_to(at);
+                    // The first run waits at a question.
+                    if player.now() < at {
+                        return;
+                    }
+                    second.go_on();
+                }
+                None => {
                     player.go_on();
                     if player.stopped().is_some() {
                         return;
                     }
-                }
-                _ => {
-                    self.pass(left_us, target, player);
-                    return;
                 }
             }
         }
@@ -190,11 +210,11 @@ impl Clock {
     }
 
     /// Slowing down is immediate (a flight lasts milliseconds and would be over); the way back is eased.
-    fn stretch_for(&mut self, player: &Player) -> u64 {
+    fn stretch_for(&mut self, player: &Player, second: Option<&Player>) -> u64 {
         if !self.slow_down {
             return 1;
         }
-        let flight_us = shortest_watched(player);
+        let flight_us = shortest_watched(player).into_iter().chain(second.and_then(shortest_watched)).min();
         let now = player.now();
         if now < self.flown || now.since(self.flown) >= QUIET {
             self.slowed_us = 0;

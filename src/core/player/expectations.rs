@@ -92,7 +92,7 @@ impl Score {
 }
 
 /// Conditions about a whole stretch of time are decided at its end only: early on they hold of nothing.
-fn waits_for_the_end(what: &[Condition]) -> bool {
+pub(crate) fn waits_for_the_end(what: &[Condition]) -> bool {
     what.iter().any(|condition| {
         matches!(
             condition,
@@ -119,14 +119,21 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
         Condition::Victories(least) => world.victories() >= *least,
         Condition::BranchTaken(branch, mon) => world.has_taken(*branch, *mon),
         Condition::TwoLeaders => {
-            let leading: Vec<u32> = leaders(world).map(|mon| world.monitor(mon).elector.epoch()).collect();
-            leading.iter().enumerate().any(|(i, epoch)| leading[..i].contains(epoch))
+            let epoch = |mon| world.monitor(mon).elector.epoch();
+            leaders(world).any(|mon| leaders(world).any(|other| other != mon && epoch(other) == epoch(mon)))
         }
         Condition::Leaders(least) => leaders(world).count() >= *least as usize,
         Condition::Outage(most) => world.longest_outage_by(at) <= *most,
         Condition::Unwritable(most) => world.longest_unwritable_by(at) <= *most,
         Condition::Serving => world.serving().is_some(),
         Condition::Elections { count, .. } => counted(condition, world, trace) == *count,
+        Condition::ElectionsAtLeast { count, .. } => counted(condition, world, trace) >= *count,
+        Condition::AllUp => {
+            world.newest_map().is_some_and(|map| world.members(map).all(|(_, mon)| world.is_running(mon)))
+        }
+        Condition::LeftOut => world.leader().map(|leader| world.monitor(leader)).is_some_and(|leader| {
+            world.members(&leader.monmap).any(|(rank, mon)| !leader.quorum.contains(rank) && world.is_running(mon))
+        }),
         Condition::Messages { most, .. } => counted(condition, world, trace) <= *most,
         Condition::Violation(None) => world.violations().is_empty(),
         Condition::Violation(Some(id)) => world.violations().iter().any(|(_, property)| property.id() == id),
@@ -138,9 +145,11 @@ pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> b
     }
 }
 
-pub(super) fn stretch(condition: &Condition) -> Option<Stretch> {
+pub(crate) fn stretch(condition: &Condition) -> Option<Stretch> {
     let (kind, message, from, to) = match *condition {
-        Condition::Elections { from, to, .. } => (EventKind::Victory, None, from, to),
+        Condition::Elections { from, to, .. } | Condition::ElectionsAtLeast { from, to, .. } => {
+            (EventKind::Victory, None, from, to)
+        }
         Condition::Messages { kind, from, to, .. } => (EventKind::Send, Some(kind), from, to),
         _ => return None,
     };

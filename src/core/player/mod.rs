@@ -5,7 +5,6 @@
 //! * [`history`]: going to any instant, and the keyframes that make it quick; `rerun`: the same with other settings.
 //! * [`clock`]: how virtual time follows the viewer's.
 //! * [`expectations`] are met or not; [`leadership`] is who led when; [`breakpoints`] stop the clock.
-//! * [`what_if`]: what the loss of a monitor would come to.
 //! * [`api`]: what programs call; `link_position`: how a link names an instant.
 //! * `story`: the notes as steps, at which time waits for its reader.
 
@@ -19,11 +18,9 @@ mod link_position;
 mod rerun;
 pub mod script;
 mod story;
-pub mod trial;
-pub mod what_if;
 
-#[allow(deprecated, reason = "a released path")]
-pub use crate::compat::tour;
+#[allow(deprecated, reason = "released paths")]
+pub use crate::compat::{tour, trial, what_if};
 use crate::mon::{MonId, Rank, Time};
 use crate::scenario::{Action, BadAction, By, ENGINE, Note, Overlay, Scenario, Scripted};
 use crate::sim::world::Watched;
@@ -163,6 +160,11 @@ impl Player {
     /// Everything that is done in this run, in order: the author's script and what people did.
     pub fn script(&self) -> &[Scripted] {
         &self.timeline.entries
+    }
+
+    /// How many actions of [`Self::script`] have been performed.
+    pub(crate) const fn actions_done(&self) -> usize {
+        self.timeline.done
     }
 
     /// The events up to the present, without gaps: all of them, or in a long run the latest; never less than an hour of

@@ -16,6 +16,7 @@ pub const VERSION_MAX: u64 = 1_000_000_000;
 pub const COMMITS_MAX: u64 = 10_000;
 pub const SCRIPT_MAX: usize = 10_000;
 pub const LINES_MAX: usize = 2_000;
+pub const CHANGES_MAX: usize = 8;
 pub const TITLE_MAX: usize = 200;
 pub const NOTE_MAX: usize = 2_000;
 pub const NAME_MAX: usize = 64;

@@ -21,6 +21,7 @@ mod refused;
 mod remarks;
 pub mod settings;
 pub mod syntax;
+mod variant;
 
 pub use crate::compat::scenario::*;
 pub use format::read::read_action;
@@ -28,6 +29,7 @@ pub use model::*;
 pub use overlays::{Overlay, Overlays};
 pub use rank_order::*;
 pub use syntax::error::{DocError, Mistake, Place};
+pub use variant::Change;
 
 use syntax::cursor::Cursor;
 use syntax::{Node, Value};
@@ -79,5 +81,12 @@ pub(crate) fn first_statement(document: &str) -> Option<&str> {
 pub fn read_conditions(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let line = ["expect by 0s ", &text.replace('\n', " ")].concat();
     let read = format::text::parse(&line).and_then(|value| format::read::conditions(&value, scenario));
+    read.map_err(|error| error.without_path().at(Place::NOWHERE))
+}
+
+/// Reads what follows `compare` in a line of this scenario, such as `option mon_lease 2s` or `at 12s kill 0`.
+pub fn read_change(text: &str, scenario: &Scenario) -> Result<Change, DocError> {
+    let line = ["compare ", &text.replace('\n', " ")].concat();
+    let read = format::text::parse(&line).and_then(|value| format::read::change(&value, scenario));
     read.map_err(|error| error.without_path().at(Place::NOWHERE))
 }

@@ -1,7 +1,7 @@
 //! The scenario as a value, whatever form it was written in.
 
-use super::Overlays;
 use super::lesson_spec::LessonSpec;
+use super::{Change, Overlays};
 pub use crate::mon::Edition;
 pub use crate::mon::State as StateName;
 pub use crate::mon::elector::modern::Strategy;
@@ -75,6 +75,9 @@ pub struct Scenario {
     /// The overlays that the stage shows.
     #[doc(hidden)]
     pub overlays: Overlays,
+    /// The changes that make a second run to compare with this one. Empty: there is no comparison.
+    #[doc(hidden)]
+    pub compare: Vec<Change>,
     #[doc(hidden)]
     pub origin: Origin,
     /// What of a printed cluster was not understood, or guessed; for whoever opens it, and no part of the document.
@@ -244,6 +247,16 @@ pub enum Condition {
     Lease(MonId, LeaseState),
     /// `clock_warning M`: `MON_CLOCK_SKEW` names this monitor; `None`: there is no such warning.
     ClockWarning(Option<MonId>),
+    /// `all_up`: every monitor in the newest monmap is running, and none is paused.
+    AllUp,
+    /// `left_out`: a quorum exists, and a running monitor of its monmap is not in it.
+    LeftOut,
+    /// `elections >= N from T to T`: at least this many elections were won in that period.
+    ElectionsAtLeast {
+        count: u32,
+        from: Time,
+        to: Time,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -325,6 +338,17 @@ impl Scenario {
             network: self.network,
             seed: self.seed,
         }
+    }
+
+    /// Where a run ends unless another time is given: 30 s after the last time in the scenario.
+    pub fn default_end(&self) -> Time {
+        let actions = self.timeline().last().map(|action| action.at);
+        let changes = self.compare.iter().filter_map(|change| change.action()).map(|(at, _)| at);
+        let notes = self.notes.iter().map(|note| note.at);
+        let questions = self.asks.iter().map(|ask| ask.at);
+        let expectations = self.expects.iter().map(|expect| expect.when.time());
+        let times = actions.into_iter().chain(changes).chain(notes).chain(questions).chain(expectations);
+        times.max().unwrap_or_default() + Span::from_secs(30)
     }
 
     /// Everything that is done, in order of time, with what is done again and again written out. At equal times

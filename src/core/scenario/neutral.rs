@@ -1,6 +1,6 @@
 //! The same cluster under other names, for tickets and mailing lists that anybody can read.
 
-use super::{MonSpec, Scenario, addr_key};
+use super::{Change, MonSpec, Scenario, addr_key};
 use crate::sim::Action;
 
 #[doc(hidden)]
@@ -51,8 +51,12 @@ impl Scenario {
             words.push((std::mem::replace(from, to.clone()), to));
         };
         neutral.monitors.iter_mut().filter_map(|mon| mon.location.as_mut()).for_each(&mut site);
-        for scripted in &mut neutral.script {
-            if let Action::SetLocation { location, .. } = &mut scripted.action {
+        let compared = neutral.compare.iter_mut().filter_map(|change| match change {
+            Change::With(_, action) | Change::Without(_, action) => Some(action),
+            _ => None,
+        });
+        for action in neutral.script.iter_mut().map(|scripted| &mut scripted.action).chain(compared) {
+            if let Action::SetLocation { location, .. } = action {
                 site(location);
             }
         }

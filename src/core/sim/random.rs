@@ -31,6 +31,12 @@ impl Chance {
         Self(Pcg32::new(scatter(seed ^ scatter(label)), label))
     }
 
+    /// The stream for one run of an experiment. It is independent of the streams of all links.
+    pub(crate) fn of_run(seed: u64, run: u32) -> Self {
+        let label = u64::from(u32::MAX) << 32 | u64::from(run);
+        Self(Pcg32::new(scatter(seed ^ scatter(label)), label))
+    }
+
     /// Those of all links, in the order in which links are kept.
     pub fn of_links(seed: u64, purpose: Purpose, monitors: usize) -> Vec<Self> {
         all_links(monitors).map(|(from, to)| Self::of_link(seed, purpose, from, to)).collect()

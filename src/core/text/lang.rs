@@ -9,8 +9,8 @@ use crate::compat::text::override_english;
 /// Embeds the catalogs in `locales/<tag>/`. They are parsed on first use.
 macro_rules! catalogs {
     ($tag:literal) => {
-        catalogs!($tag: branches ceph cli clock diagnosis document files findings gallery glossary lesson logs outcomes
-            overlays page paste recorded run settings steps troubleshoot)
+        catalogs!($tag: branches ceph cli clock comparison diagnosis document experiment experiment_forms files findings
+            gallery glossary lesson logs outcomes overlays page paste recorded run settings steps troubleshoot)
     };
     ($tag:literal: $($file:ident)+) => {
         LazyLock::new(|| catalog::load(&[$(include_str!(concat!("locales/", $tag, "/", stringify!($file), ".txt"))),+]))

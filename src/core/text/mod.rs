@@ -30,8 +30,11 @@ mod catalog;
 mod ceph;
 mod cli;
 mod clock;
+mod comparison;
 mod diagnosis;
 mod document;
+mod experiment;
+mod experiment_forms;
 mod files;
 mod findings;
 pub mod glossary;
@@ -72,6 +75,9 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("recorded", recorded::ALL),
     ("cli", cli::ALL),
     ("clock", clock::ALL),
+    ("comparison", comparison::ALL),
+    ("experiment", experiment::ALL),
+    ("experiment_forms", experiment_forms::ALL),
     ("findings", findings::ALL),
     ("steps", steps::ALL),
     ("lesson", lesson::ALL),

@@ -6,8 +6,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_render::{AnimationFrame, request_animation_frame};
+use monscope_core::experiment::{Answer, Case, WhatIf};
 use monscope_core::mon::{MonId, Span, Time};
-use monscope_core::player::what_if::{Answer, Case, WhatIf};
 use monscope_core::scenario::Origin;
 use monscope_core::view::wording::{Lang, Phrase, tenths};
 use web_sys::Element;

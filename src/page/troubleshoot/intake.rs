@@ -1,9 +1,8 @@
 //! Receives pasted text and files. A written scenario opens in the player; everything else goes to the worker.
 
 use js_sys::Array;
+use monscope_core::experiment::{NO_LEADER_AT, as_printed};
 use monscope_core::mon::Time;
-use monscope_core::player::trial::NOBODY_LEADS;
-use monscope_core::player::what_if::as_printed;
 use monscope_core::scenario::limits::DOCUMENT_MAX;
 use monscope_core::scenario::{ENGINE, Origin, Scenario, read};
 use monscope_core::view::wording::{Lang, Line, Phrase};
@@ -113,5 +112,5 @@ pub fn opened(scenario: &mut Scenario, lang: Lang) -> (Time, Option<Notice>) {
     }
     let notice = (!lines.is_empty()).then_some(Notice { bad: false, lines });
     let is_new = matches!(scenario.origin, Origin::Ceph { .. }) && scenario.engine.is_none();
-    (at.unwrap_or(if is_new { NOBODY_LEADS } else { Time::ZERO }), notice)
+    (at.unwrap_or(if is_new { NO_LEADER_AT } else { Time::ZERO }), notice)
 }

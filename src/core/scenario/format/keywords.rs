@@ -20,7 +20,8 @@ pub const MODERN_ACTIONS: &[&str] =
 pub const MESSAGE_ACTIONS: &[&str] = &["drop", "delay", "duplicate", "deliver"];
 
 /// Conditions that came when there were documents already: a monitor may have such a name.
-pub const LATER_CONDITIONS: &[&str] = &["clock_warning", "lease", "messages", "serving", "unwritable"];
+pub const LATER_CONDITIONS: &[&str] =
+    &["all_up", "clock_warning", "lease", "left_out", "messages", "serving", "unwritable"];
 
 pub const MON_FIELDS: &[&str] = &[
     "addr",

@@ -5,7 +5,9 @@ use super::{Setting, Settings, words};
 use crate::mon::release::options::{OPTIONS, Unit};
 use crate::mon::{Edition, Span, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
-use crate::scenario::{Action, By, Condition, Every, Led, Origin, Scenario, Scripted, Share, Strategy, Then, limits};
+use crate::scenario::{
+    Action, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
+};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Left {
@@ -67,6 +69,7 @@ impl Settings {
         }
         fit_script(&mut scenario, &members, &mut left);
         fit_story(&mut scenario, &members, &mut left);
+        fit_comparison(&mut scenario, &members);
         Some((scenario, left))
     }
 
@@ -187,6 +190,22 @@ fn fit(action: &Action, members: &Members) -> Option<Action> {
         }
     }
     Some(action)
+}
+
+/// Ends a comparison that no longer applies.
+fn fit_comparison(scenario: &mut Scenario, members: &Members) {
+    let applies = |change: &Change| match change {
+        Change::Strategy(_) => scenario.edition == Edition::Modern,
+        Change::Loss(_) => scenario.network.session.may_lose(),
+        Change::With(_, action) | Change::Without(_, action) => {
+            fit_action(action, scenario, members).as_ref() == Some(action)
+        }
+        _ => true,
+    };
+    let is_compared = !scenario.compare.is_empty();
+    if is_compared && (!scenario.compare.iter().all(applies) || scenario.variant(&scenario.compare).is_err()) {
+        scenario.compare.clear();
+    }
 }
 
 /// What is expected stays, unless it is about somebody who is gone; what is told goes with it.

@@ -11,6 +11,10 @@ use crate::sim::World;
 pub(crate) struct Outages {
     pub(super) since: Option<Time>,
     longest: Span,
+    /// When the one that began at 0 s ended.
+    pub(super) first_end: Option<Time>,
+    /// The longest of the later ones, the running one left out.
+    longest_later: Span,
     /// All of them together, the running one left out.
     before: Span,
 }
@@ -18,7 +22,13 @@ pub(crate) struct Outages {
 /// One begins at 0 s.
 impl Default for Outages {
     fn default() -> Self {
-        Self { since: Some(Time::ZERO), longest: Span::ZERO, before: Span::ZERO }
+        Self {
+            since: Some(Time::ZERO),
+            longest: Span::ZERO,
+            first_end: None,
+            longest_later: Span::ZERO,
+            before: Span::ZERO,
+        }
     }
 }
 
@@ -26,6 +36,8 @@ impl Outages {
     fn note(&mut self, missing: bool, now: Time) {
         if !missing {
             (self.longest, self.before) = (self.longest(now), self.all(now));
+            self.longest_later = self.first_end.map_or(Span::ZERO, |_| self.longest_after_first(now));
+            self.first_end.get_or_insert(now);
             self.since = None;
         } else if self.since.is_none() {
             self.since = Some(now);
@@ -38,6 +50,11 @@ impl Outages {
 
     pub(super) fn longest(&self, at: Time) -> Span {
         self.longest.max(self.running(at))
+    }
+
+    /// Leaves out the one that began at 0 s, unless it has not ended.
+    pub(super) fn longest_after_first(&self, at: Time) -> Span {
+        self.longest_later.max(self.running(at))
     }
 
     pub(crate) fn all(&self, at: Time) -> Span {
@@ -56,6 +73,9 @@ impl World {
     pub(in crate::sim) fn find_serving(&mut self) {
         let serves = |m: &&Monitor| self.leads(m) && self.has_quorum_in_reach(m);
         self.serving = self.monitors.iter().find(serves).map(|m| m.id);
+        if self.unwritable.first_end.is_none() {
+            self.startup_victories = self.victories;
+        }
         self.unwritable.note(self.serving.is_none(), self.now);
     }
 

@@ -111,6 +111,32 @@ impl World {
         self.unwritable.all(self.now)
     }
 
+    /// When maps could first be updated.
+    pub(crate) const fn first_quorum_at(&self) -> Option<Time> {
+        self.unwritable.first_end
+    }
+
+    /// The longest time with map updates blocked after the first quorum. Until there is one, it is the whole run.
+    pub(crate) fn longest_unwritable_after_startup(&self) -> Span {
+        self.unwritable.longest_after_first(self.now)
+    }
+
+    pub(crate) fn victories_after_startup(&self) -> u32 {
+        self.first_quorum_at().map_or(0, |_| self.victories - self.startup_victories)
+    }
+
+    /// Whether the monitor's daemon is up and not paused.
+    pub(crate) fn is_running(&self, mon: MonId) -> bool {
+        let process = self.process(mon);
+        process.up && process.paused_by.is_none()
+    }
+
+    /// The monitors in a monmap, with their ranks.
+    pub(crate) fn members<'a>(&'a self, map: &'a MonMap) -> impl Iterator<Item = (Rank, MonId)> + 'a {
+        let ranked = map.members.iter().enumerate();
+        ranked.filter_map(|(rank, member)| Some((Rank(rank as u8), self.owner(member.addr)?)))
+    }
+
     /// The place of the last action in the run's list, a boot left out, and for how long no map could be updated
     /// since then.
     pub fn last_deed(&self) -> Option<(u32, Span)> {

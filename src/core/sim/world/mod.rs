@@ -93,6 +93,8 @@ pub struct World {
     pub(super) next_value: u32,
     hash: u64,
     victories: u32,
+    /// The victories that it took to form the first quorum.
+    startup_victories: u32,
     violations: Vec<(EventId, Property)>,
     /// Room for what the checker finds, reused.
     broken: Vec<Broken>,
@@ -136,6 +138,11 @@ impl World {
 
     pub fn location(&self, site: Site) -> Option<&str> {
         self.sites.get(usize::from(site.0))?.as_deref()
+    }
+
+    /// Whether the invariants apply. They do not if monitors start with unrelated monmaps.
+    pub(crate) const fn can_be_checked(&self) -> bool {
+        self.most == 0
     }
 
     /// Switches the checking of properties on or off; it is on from the start, and costs little.

@@ -2,10 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::experiment::{NO_LEADER_AT, as_printed};
 use crate::input::Evidence;
 use crate::mon::MonId;
-use crate::player::trial::NOBODY_LEADS;
-use crate::player::what_if::as_printed;
 use crate::scenario::{Origin, Scenario, Starts};
 use crate::text::{Lang, Phrase};
 use crate::view::diagnosis::{Show, diagnose_input};
@@ -62,7 +61,7 @@ pub(super) fn of_status(scenario: &Scenario, evidence: &Evidence, lang: Lang) ->
     let losses = found.losses.into_iter();
     simulations.extend(losses.map(|loss| Simulation::new(SimulationKind::Monitor, loss.show, Some(loss.text))));
     let mut printed = scenario.clone();
-    let at = as_printed(&mut printed).map_or(NOBODY_LEADS, |(at, _)| at);
+    let at = as_printed(&mut printed).map_or(NO_LEADER_AT, |(at, _)| at);
     let show =
         Show { label: lang.owned(Phrase::CaseCluster), scenario: printed.to_text(), at_ms: at.0.div_ceil(1_000) };
     simulations.push(Simulation::new(SimulationKind::Cluster, show, Some(lang.owned(Phrase::CaseClusterResult))));

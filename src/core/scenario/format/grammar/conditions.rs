@@ -17,8 +17,8 @@ use crate::text::Phrase;
 /// forms. A condition that is one value has its own field in the JSON form, named like that value.
 macro_rules! conditions {
     ($($shape:ident $name:ident $form:literal => $variant:ident { $($member:tt: $field:ident = $term:expr),* };)*) => {
-        /// Their names, in the order in which they are read.
-        pub const CONDITIONS: &[&str] = &[$(stringify!($name)),*];
+        /// Their names in the text form, in the order in which they are read.
+        pub const CONDITIONS: &[&str] = &[$(keyword(stringify!($name))),*];
 
         static ROWS: &[&Row<Condition>] = &[$(&rows::$variant),*];
 
@@ -70,6 +70,16 @@ conditions! {
     Objects last_committed "{mon} >= {version}" => LastCommitted { 1: version = VERSION, 0: mon = MON };
     Objects lease "{mon} {state}" => Lease { 1: state = LEASE, 0: mon = MON };
     Values clock_warning "{clock_warning}" => ClockWarning { 0: clock_warning = MON_OR_NONE };
+    Once all_up "" => AllUp {};
+    Once left_out "" => LeftOut {};
+    Objects min_elections ">= {count} from {from_ms} to {to_ms}" => ElectionsAtLeast {
+        count: count = ELECTIONS, from: from_ms = INSTANT, to: to_ms = INSTANT
+    };
+}
+
+/// A condition's first word in the text form. `elections ==` and `elections >=` differ only in their operator.
+const fn keyword(name: &'static str) -> &'static str {
+    if matches!(name.as_bytes(), b"min_elections") { "elections" } else { name }
 }
 
 impl Row<Condition> {
@@ -144,7 +154,9 @@ pub fn take_expect(line: &mut Line) -> Result<Vec<Field>, DocError> {
 fn take(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocError> {
     let word = line.word(Phrase::DocConditionSuch)?;
     let (at, name) = (word.at, word.text.as_str());
-    let Some(row) = ROWS.iter().find(|row| row.name == name) else {
+    let mut rows = ROWS.iter().filter(|row| keyword(row.name) == name);
+    let has_operator = |row: &&&Row<Condition>| row.syntax.form.split(' ').next() == line.peek().map(|it| &*it.text);
+    let Some(row) = rows.clone().find(has_operator).or_else(|| rows.next()) else {
         return Err(if word.kind == Kind::Bare {
             DocError::unknown(at, Phrase::DocCondition, name, CONDITIONS)
         } else {
@@ -158,7 +170,7 @@ fn take(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocError> {
             put_at(fields, row.field(), at, value);
         }
         Shape::Values => own.into_iter().for_each(|field| push_to_list(fields, name, field.value)),
-        Shape::Objects | Shape::Short => push_to_list(fields, name, object(at, own)),
+        Shape::Objects | Shape::Short => push_to_list(fields, row.name, object(at, own)),
     }
     Ok(())
 }
@@ -194,7 +206,7 @@ fn say(row: &Row<Condition>, value: &Value) -> String {
     };
     let plain = row.syntax.names().first().copied().unwrap_or_default();
     let said = items.iter().map(|item| match &item.data {
-        Data::Object(fields) => row.syntax.say(row.name, fields),
+        Data::Object(fields) => row.syntax.say(keyword(row.name), fields),
         _ => row.syntax.say(row.name, &[Field::new(plain, item.clone())]),
     });
     said.collect::<Vec<_>>().join(" ")

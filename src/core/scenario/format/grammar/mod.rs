@@ -2,6 +2,7 @@
 //! and printed.
 
 pub(in crate::scenario) mod actions;
+pub(super) mod changes;
 pub(super) mod conditions;
 mod form;
 mod links;

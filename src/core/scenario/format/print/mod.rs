@@ -2,13 +2,13 @@
 
 mod value;
 
-use super::grammar::{actions, conditions};
+use super::grammar::{actions, changes, conditions};
 use super::keywords::{bare, whole};
 use super::text;
-use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{MonId, Options, Rank, RankSet};
-use crate::scenario::syntax::{Field, Number, Value, json};
-use crate::scenario::{Action, Expect, MonSpec, Scenario, default_name};
+use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
+use crate::mon::{MonId, Options, Rank, RankSet, Time};
+use crate::scenario::syntax::{Field, Number, Value, duration, json};
+use crate::scenario::{Action, Change, Expect, MonSpec, Scenario, default_name};
 
 impl Scenario {
     /// Formats the scenario in the text format.
@@ -26,6 +26,18 @@ impl Scenario {
     #[doc(hidden)]
     pub fn action_words(&self, action: &Action) -> String {
         actions::say(&actions::fields(action, &Names::of(self))).unwrap_or_default()
+    }
+
+    /// An action of this scenario as a line of the text form: `at 12s kill 0`.
+    #[doc(hidden)]
+    pub fn action_line(&self, at: Time, action: &Action) -> String {
+        format!("at {} {}", duration(at.0), self.action_words(action))
+    }
+
+    /// What follows `compare` in the text form: `option mon_lease 2s`.
+    #[doc(hidden)]
+    pub fn change_words(&self, change: &Change) -> String {
+        changes::say(&changes::fields(change, &Names::of(self))).unwrap_or_default()
     }
 
     #[doc(hidden)]
@@ -117,19 +129,21 @@ impl<'a> Names<'a> {
         let usual = Options::default();
         let all = OPTIONS.iter().map(|option| (option, option.get(&self.scenario.options)));
         let changed = all.filter(|(option, stored)| *stored != option.get(&usual));
-        let value = |unit: Unit, stored: u64| -> Value {
-            match unit {
-                Unit::Seconds | Unit::Margin => Number::millionths(stored).into(),
-                Unit::Factor => Number::thousandths(stored).into(),
-                Unit::Count | Unit::Strategy => stored.into(),
-                Unit::Flag => (stored != 0).into(),
-                Unit::Names => {
-                    let ids = RankSet(stored).iter().map(|bit| MonId(bit.0));
-                    ids.map(|id| bare(&whole(self.name(id)))).collect::<Vec<_>>().join(",").into()
-                }
+        changed.map(|(option, stored)| self.option(option, stored)).collect()
+    }
+
+    pub fn option(&self, option: &OptionInfo, stored: u64) -> Field {
+        let value: Value = match option.unit {
+            Unit::Seconds | Unit::Margin => Number::millionths(stored).into(),
+            Unit::Factor => Number::thousandths(stored).into(),
+            Unit::Count | Unit::Strategy => stored.into(),
+            Unit::Flag => (stored != 0).into(),
+            Unit::Names => {
+                let ids = RankSet(stored).iter().map(|bit| MonId(bit.0));
+                ids.map(|id| bare(&whole(self.name(id)))).collect::<Vec<_>>().join(",").into()
             }
         };
-        changed.map(|(option, stored)| Field::new(option.name, value(option.unit, stored))).collect()
+        Field::new(option.name, value)
     }
 
     fn expect(&self, expect: &Expect) -> Vec<Field> {

@@ -2,7 +2,7 @@
 
 use super::Names;
 use crate::mon::{Features, MonId, Release, State};
-use crate::scenario::format::grammar::actions;
+use crate::scenario::format::grammar::{actions, changes};
 use crate::scenario::format::keywords::{NO_FEATURES, VERSION, implies_quorum, whole};
 use crate::scenario::lesson_spec::{QuestionKind, Translations};
 use crate::scenario::syntax::{Data, Field, Number, Value};
@@ -66,6 +66,7 @@ pub fn scenario(names: &Names<'_>) -> Value {
     all.unless_empty("network", network(&scenario.network));
     all.unless_empty("options", names.options());
     all.unless_empty("overlays", scenario.overlays.iter().map(Overlay::name).collect::<Value>());
+    all.unless_empty("compare", scenario.compare.iter().map(|it| changes::fields(it, names)).collect::<Value>());
     lists(names, &mut all);
     all.into()
 }

@@ -5,15 +5,15 @@ pub mod mons;
 
 pub use mons::{Mons, check_location, check_name};
 
-use super::grammar::{actions, conditions as grammar};
+use super::grammar::{actions, changes, conditions as grammar};
 use super::keywords;
 use super::keywords::{COMMANDS, MODERN_ACTIONS, implies_quorum};
 use crate::mon::release::options::{OPTIONS, OptionInfo, Unit};
 use crate::mon::{Options, Span, Time};
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value, parse_time};
 use crate::scenario::{
-    Action, By, Condition, Edition, Every, Expect, Led, Loop, Network, Origin, Overlay, RankOrder, Scenario, Scripted,
-    Session, Share, Starts, Strategy, Then, When, limits,
+    Action, By, Change, Condition, Edition, Every, Expect, Led, Loop, Network, Origin, Overlay, RankOrder, Scenario,
+    Scripted, Session, Share, Starts, Strategy, Then, When, limits,
 };
 use crate::text::Phrase;
 
@@ -116,7 +116,33 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     if let Some(node) = doc.get("as_now") {
         as_now(node.bool()?, &mut scenario);
     }
+    if let Some(node) = doc.get("compare") {
+        comparison(&node, &mut scenario)?;
+    }
     Ok(scenario)
+}
+
+fn comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> {
+    let order = scenario.by_rank();
+    for node in list.items_or_one() {
+        if scenario.compare.len() == limits::CHANGES_MAX {
+            let too_many = Phrase::DocLongList.with("name", "compare").with("most", limits::CHANGES_MAX as u64);
+            return Err(node.error(too_many));
+        }
+        let change = changes::read(&node, &Mons::new(&scenario.monitors, &order))?;
+        changes::check(&node, &change, scenario)?;
+        scenario.compare.push(change);
+    }
+    scenario.variant(&scenario.compare).map(drop).map_err(|reason| list.error(reason))
+}
+
+/// Reads the change in the `compare` line of a parsed text, without checking that it suits `scenario`.
+pub fn change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
+    let doc = Node::root(value);
+    let list = doc.need("compare")?;
+    let node = list.items_or_one().next().ok_or_else(|| list.error(Phrase::DocOneChange))?;
+    let change = changes::read(&node, &Mons::new(&scenario.monitors, &scenario.by_rank()))?;
+    refuse_action(&node, scenario).map(|()| change)
 }
 
 /// Reads one action for a scenario, as the script has it (`{ "do": "kill", "mon": 0 }`).
@@ -168,7 +194,7 @@ fn each_action(doc: &Node<'_>, look: &mut dyn FnMut(&Node<'_>) -> Result<(), Doc
     Ok(())
 }
 
-fn refuse_action(action: &Node<'_>, scenario: &Scenario) -> Result<(), DocError> {
+pub(super) fn refuse_action(action: &Node<'_>, scenario: &Scenario) -> Result<(), DocError> {
     let Some(verb) = action.get("do") else {
         return Ok(());
     };
@@ -180,7 +206,7 @@ fn refuse_action(action: &Node<'_>, scenario: &Scenario) -> Result<(), DocError>
     share.map_or(Ok(()), |share| refuse_loss(&share, scenario.network.session))
 }
 
-fn refuse_loss(share: &Node<'_>, session: Session) -> Result<(), DocError> {
+pub(super) fn refuse_loss(share: &Node<'_>, session: Session) -> Result<(), DocError> {
     let nothing = share.as_number().is_none_or(Number::is_zero);
     if nothing || session.may_lose() { Ok(()) } else { Err(share.error(Phrase::DocLossless)) }
 }
@@ -259,7 +285,7 @@ pub fn range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
     }
 }
 
-fn options(node: &Node<'_>, mons: &Mons<'_>, options: &mut Options) -> Result<(), DocError> {
+pub(super) fn options(node: &Node<'_>, mons: &Mons<'_>, options: &mut Options) -> Result<(), DocError> {
     let names: Vec<&str> = OPTIONS.iter().map(|option| option.name).collect();
     for field in node.fields()? {
         let Some(value) = node.get_or_null(&field.name) else {

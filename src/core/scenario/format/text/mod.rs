@@ -7,15 +7,16 @@ mod parts;
 mod print;
 
 pub use line::{Kind, Line, quote};
+pub(super) use parts::OPTION;
 pub use print::{print, say};
 
-use super::grammar::{Form, Syntax, actions, conditions};
+use super::grammar::{Form, Syntax, actions, changes, conditions};
 use super::keywords::LATER_CONDITIONS;
 use crate::scenario::syntax::{Cursor, Data, DocError, Field, Place, Value};
 use crate::text::Phrase;
 use below::Translatable;
 use line::quoted;
-use parts::{ANSWERS, MON_FIELDS, MONITORS, OPTION, SECTION, THEN, TITLE};
+use parts::{ANSWERS, MON_FIELDS, MONITORS, SECTION, THEN, TITLE};
 
 /// A kind of line: its first word, what follows, and where that stands in the JSON form.
 struct Statement {
@@ -40,13 +41,14 @@ const fn line(word: &'static str, to: To, form: &'static str, terms: &'static [(
     Statement { word, to, syntax: Syntax { form, terms } }
 }
 
-const WORD: Form = Form::Word(Phrase::DocAnyWord);
-const VALUE: Form = Form::Scalar(Phrase::DocValue);
-const TIME: Form = Form::Time(Phrase::DocTime);
+pub(super) const WORD: Form = Form::Word(Phrase::DocAnyWord);
+pub(super) const VALUE: Form = Form::Scalar(Phrase::DocValue);
+pub(super) const TIME: Form = Form::Time(Phrase::DocTime);
 const ANSWER: Form = Form::Text(Phrase::DocAnswer);
 const LANGUAGE: Form = Form::Word(Phrase::DocLanguage);
 const TRANSLATION: Form = Form::Quoted(Phrase::DocQuotedTranslation);
-const ACTION: Form = Form::Fields { names: &["do"], take: actions::take, say: actions::say };
+pub(super) const ACTION: Form = Form::Fields { names: &["do"], take: actions::take, say: actions::say };
+const CHANGE: Form = Form::Fields { names: &[], take: changes::take, say: changes::say };
 const EXPECT: Form = Form::Fields { names: &["at_ms"], take: conditions::take_expect, say: conditions::say_expect };
 
 /// In the order in which they are printed.
@@ -78,6 +80,7 @@ const STATEMENTS: &[Statement] = &[
     line("duplicate", To::Object("network"), "{duplicate}", &[("duplicate", VALUE)]),
     line("option", To::Object("options"), "{option}", &[("option", OPTION)]),
     line("overlays", To::Document, "{overlays}", &[("overlays", parts::OVERLAYS)]),
+    line("compare", To::List("compare"), "{change}", &[("change", CHANGE)]),
     line("at", To::List("script"), "{at_ms} {action} [by {by}]", &[
         ("at_ms", TIME), ("action", ACTION), ("by", Form::Word(Phrase::DocByWhom)),
     ]),

@@ -13,6 +13,7 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
         let mut say = |fields: &[Field]| {
             let at = find(fields, "at_ms").or_else(|| find(fields, "by_ms"));
             let place = match (at.map(|at| &at.data), statement.to) {
+                (_, To::List("compare")) => (0, 0),
                 (Some(Data::Number(at)), _) => (1, at.scaled(1_000).unwrap_or_default()),
                 (_, To::List("every" | "loop")) => (2, 0),
                 _ => (0, 0),

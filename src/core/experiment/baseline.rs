@@ -1,0 +1,98 @@
+//! Tries actions on copies of a settled cluster.
+
+use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, Settling, undisturbed};
+use super::simulation::Simulation;
+use crate::mon::{MonId, Span, Time};
+use crate::scenario::{Action, By, Led, Origin, Scenario, Scripted};
+
+/// Monitors that cannot elect a leader have probed each other several times by then.
+pub const NO_LEADER_AT: Time = Time::from_ms(10_000);
+
+/// A cluster in the state that it reaches without faults.
+#[derive(Clone, Debug)]
+pub struct Baseline {
+    scenario: Scenario,
+    run: Simulation,
+    leader: Option<MonId>,
+}
+
+/// The result of [`Baseline::simulate`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Recovery {
+    /// The final leader, if there is one.
+    pub leads: Option<MonId>,
+    /// How long map updates were blocked, from the first action on.
+    pub outage: Span,
+    /// The time from the last action to the final quorum.
+    pub settles: Span,
+}
+
+impl Baseline {
+    /// Starts the scenario's cluster, and ignores its script.
+    pub fn new(scenario: &Scenario) -> Self {
+        let scenario = undisturbed(scenario);
+        let settled = Settling::new(Simulation::of(&scenario), STARTUP_TIMEOUT).finish();
+        let leader = settled.stable_quorum().map(|quorum| quorum.leader);
+        let mut run = settled.run;
+        if leader.is_none() {
+            run = Simulation::of(&scenario);
+            run.advance_to(NO_LEADER_AT);
+        }
+        Self { scenario, run, leader }
+    }
+
+    pub const fn leader(&self) -> Option<MonId> {
+        self.leader
+    }
+
+    /// The time from which the delays of actions count.
+    pub const fn at(&self) -> Time {
+        self.run.now()
+    }
+
+    /// Performs each action after its delay, and runs until the cluster has settled again.
+    pub fn simulate(&self, actions: &[(Span, Action)]) -> Recovery {
+        let mut run = self.run.clone();
+        for (delay, action) in actions {
+            run.advance_to(self.at() + *delay);
+            if run.apply(action).is_err() {
+                break;
+            }
+        }
+        let last = run.now();
+        let settled = Settling::new(run, RECOVERY_TIMEOUT).finish();
+        Recovery {
+            leads: settled.stable_quorum().map(|quorum| quorum.leader),
+            outage: settled.run.world.unwritable() - self.run.world.unwritable(),
+            settles: settled.since.since(last),
+        }
+    }
+
+    /// The scenario that replays [`Self::simulate`].
+    pub fn document(&self, actions: &[(Span, Action)]) -> Scenario {
+        let scripted = |(delay, action): &(Span, Action)| Scripted {
+            at: self.at() + *delay,
+            action: action.clone(),
+            by: By::Author,
+        };
+        Scenario { script: actions.iter().map(scripted).collect(), ..self.scenario.clone() }
+    }
+}
+
+/// Returns when an imported cluster reaches the state that Ceph printed, and its leader. The cluster has to hold an
+/// election first, so its stored epochs are lowered to make that election end in the printed epoch.
+///
+/// Returns `None` if the cluster has no quorum, was not imported, or is from a saved run, which is already adjusted.
+pub fn as_printed(scenario: &mut Scenario) -> Option<(Time, MonId)> {
+    if scenario.engine.is_some() || matches!(scenario.origin, Origin::Written | Origin::Ceph { led: Led::Nobody, .. }) {
+        return None;
+    }
+    let settled = Settling::new(Simulation::of(scenario), STARTUP_TIMEOUT).finish();
+    let quorum = settled.stable_quorum()?;
+    for mon in &mut scenario.monitors {
+        // A monitor with an epoch below 2 starts differently.
+        let stored = mon.epoch.map(|printed| (2 * printed).saturating_sub(quorum.epoch));
+        mon.epoch = stored.filter(|stored| *stored >= 2).or(mon.epoch);
+    }
+    Some((settled.run.now(), quorum.leader))
+}

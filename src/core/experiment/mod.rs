@@ -1,0 +1,29 @@
+//! Questions that take more than one run to answer.
+//!
+//! * [`second_run`] and [`first_difference`] compare two runs that differ in one thing.
+//! * [`Sweep`] measures many runs of each variant of a scenario.
+//! * [`Search`] looks for faults that make a condition true.
+//! * [`WhatIf`] tries the loss of each monitor and each pair; [`Baseline`] tries other actions on a settled cluster.
+//!
+//! A run of a sweep or search depends only on its index. Callers choose how to spread the indexes over threads or
+//! time slices, and get the same results. Every result can be turned into an ordinary scenario.
+
+mod baseline;
+mod compare;
+mod limits;
+mod outcome;
+mod presets;
+mod search;
+mod settle;
+mod simulation;
+mod sweep;
+mod what_if;
+
+pub use baseline::{Baseline, NO_LEADER_AT, Recovery, as_printed};
+pub use compare::{first_difference, second_run};
+pub use limits::{MAX_FAULTS, MAX_RUNS, MAX_UNTIL, MAX_VARIANTS};
+pub use outcome::Outcome;
+pub use presets::{GoalPreset, shorter_lease};
+pub use search::{FaultKind, Found, Scan, Search, SearchSpec};
+pub use sweep::{Bin, Distribution, Quantiles, Sweep, SweepSpec, Tally, Variant};
+pub use what_if::{Answer, Case, RUNS, Run, WhatIf};

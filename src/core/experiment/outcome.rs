@@ -1,0 +1,29 @@
+//! What experiments measure in a run.
+
+use crate::mon::{MonId, Span};
+use crate::sim::World;
+
+/// The result of a run so far. The initial election is left out, unless the cluster has never had a quorum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The leader under which maps can be updated now. `None`: map updates are blocked.
+    pub leader: Option<MonId>,
+    /// The number of elections that were won.
+    pub elections: u32,
+    /// The total time with map updates blocked.
+    pub blocked: Span,
+    /// The longest uninterrupted part of that time.
+    pub longest_blocked: Span,
+}
+
+impl Outcome {
+    pub fn of(world: &World) -> Self {
+        let startup = Span(world.first_quorum_at().unwrap_or_default().0);
+        Self {
+            leader: world.serving(),
+            elections: world.victories_after_startup(),
+            blocked: world.unwritable() - startup,
+            longest_blocked: world.longest_unwritable_after_startup(),
+        }
+    }
+}

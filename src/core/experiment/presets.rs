@@ -1,0 +1,43 @@
+//! The experiments that the page offers ready-made. They state only the question; the answer is always computed.
+
+use super::{FaultKind, SearchSpec, SweepSpec};
+use crate::mon::{Time, named};
+use crate::scenario::{Scenario, parse};
+use crate::text::{Lang, Phrase};
+
+/// A peon stalls for 6 s, and later the leader dies.
+const STALL_THEN_CRASH: &str = "\
+monitors 5
+at 10s pause 4
+at 16s resume 4
+at 30s kill 0
+";
+
+/// A sweep that shows both sides of a shorter lease: faster failover, and needless elections when a monitor stalls.
+pub fn shorter_lease(lang: Lang) -> (Scenario, SweepSpec) {
+    let Ok(scenario) = parse(STALL_THEN_CRASH) else { unreachable!("a test runs the preset") };
+    let scenario = Scenario { title: lang.say(Phrase::SweepPresetTitle).to_owned(), ..scenario };
+    let until = Some(Time::from_ms(90_000));
+    (scenario, SweepSpec { vary: vec!["mon_lease=2s,5s,10s".to_owned()], runs: 1_000, until })
+}
+
+named! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum GoalPreset by label -> Phrase {
+        TwoLeaders => Phrase::FindTwoLeaders,
+        RepeatedElections => Phrase::FindRepeatedElections,
+        LeftOut => Phrase::FindLeftOut,
+    }
+}
+
+impl GoalPreset {
+    pub fn spec(self) -> SearchSpec {
+        match self {
+            Self::TwoLeaders => SearchSpec::new("two_leaders"),
+            // More elections than three restarts can cause.
+            Self::RepeatedElections => SearchSpec::new("all_up elections >= 7 from 60s to 120s"),
+            // Other faults reach this goal trivially: a restarted or isolated monitor is not in the quorum.
+            Self::LeftOut => SearchSpec { faults: vec![FaultKind::Cut], max_faults: 1, ..SearchSpec::new("left_out") },
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! Random sequences of faults.
+
+use serde::{Deserialize, Serialize};
+
+use super::SearchSpec;
+use crate::mon::{ClockOffset, MonId, Span, Time, named};
+use crate::scenario::{Action, By, How, Scenario, Scripted};
+use crate::sim::World;
+use crate::sim::random::Chance;
+use crate::text::{Phrase, Said};
+
+named! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum FaultKind by name {
+        Kill => "kill",
+        Restart => "restart",
+        /// Pauses a monitor, or resumes one that the sequence has paused.
+        Pause => "pause",
+        /// Cuts a link in one or both directions.
+        Cut => "cut",
+        Partition => "partition",
+        /// Heals all links.
+        Heal => "heal",
+        /// `quorum exit`, or `quorum enter` for a monitor that the sequence has taken out.
+        QuorumExit => "quorum-exit",
+        /// Sets a monitor's clock ahead or back.
+        Clock => "clock",
+    }
+}
+
+/// From just above the skew that Ceph warns of to well above the lease timeout.
+const CLOCK_OFFSETS_MS: [i32; 6] = [100, 1_000, 3_000, 6_000, 12_000, 60_000];
+
+#[derive(Clone, Debug)]
+pub(super) struct Generator {
+    /// The kinds that are possible in this cluster.
+    kinds: Vec<FaultKind>,
+    monitors: Vec<MonId>,
+    has_cuts: bool,
+    max_faults: u32,
+    start: Time,
+    until: Time,
+    /// The time between two faults is drawn from zero up to one of these spans.
+    gaps: [Span; 5],
+}
+
+impl Generator {
+    pub fn new(world: &World, scenario: &Scenario, spec: &SearchSpec) -> Result<Self, Said> {
+        let members = world.newest_map().into_iter().flat_map(|map| world.members(map));
+        let monitors: Vec<MonId> = members.map(|(_, mon)| mon).collect();
+        let is_cut = |from: MonId, to: MonId| world.wire().link(from, to).cut_by.is_some();
+        let has_cuts = monitors.iter().any(|from| monitors.iter().any(|to| is_cut(*from, *to)));
+        let is_possible = |kind: &FaultKind| {
+            monitors.len() > 1 || !matches!(kind, FaultKind::Cut | FaultKind::Partition | FaultKind::Heal)
+        };
+        // The order in which the kinds were listed must not change the result.
+        let kinds: Vec<FaultKind> =
+            FaultKind::ALL.into_iter().filter(|kind| spec.faults.contains(kind)).filter(is_possible).collect();
+        if !kinds.iter().any(|kind| *kind != FaultKind::Heal || has_cuts) {
+            return Err(Phrase::FindNoFaults.into());
+        }
+        let options = &scenario.options;
+        let lease_timeout = options.mon_lease.times_milli(options.mon_lease_ack_timeout_factor);
+        let gaps = [
+            // During the messages of an election, during its timer, during a failover, just after one, at any time.
+            scenario.network.latency.1.times_milli(10_000),
+            options.mon_election_timeout,
+            lease_timeout + options.mon_election_timeout,
+            (lease_timeout + options.mon_election_timeout).times_milli(2_000),
+            Span(spec.until.0),
+        ];
+        Ok(Self { kinds, monitors, has_cuts, max_faults: spec.max_faults, start: world.now(), until: spec.until, gaps })
+    }
+
+    pub fn kinds(&self) -> &[FaultKind] {
+        &self.kinds
+    }
+
+    /// Returns between one and the maximum number of faults, in order of time. Times are whole milliseconds.
+    pub fn generate(&self, chance: &mut Chance) -> Vec<Scripted> {
+        // Favor long sequences: shrinking removes the faults that are not needed.
+        let count = 1 + chance.below(self.max_faults.into()).max(chance.below(self.max_faults.into()));
+        let mut at = Time::from_ms(self.start.0 / 1_000 + 1);
+        let mut faults: Vec<Scripted> = Vec::new();
+        for _ in 0..count {
+            let longest = pick(chance, &self.gaps).min(self.until.since(at));
+            at += Span::from_ms(chance.below(longest.0 / 1_000 + 1));
+            let action = self.action(chance, &faults);
+            faults.push(Scripted { at, action, by: By::Author });
+        }
+        faults
+    }
+
+    fn action(&self, chance: &mut Chance, earlier: &[Scripted]) -> Action {
+        let is_link_fault = |it: &Scripted| matches!(it.action, Action::Cut { .. } | Action::Partition { .. });
+        let can_heal = self.has_cuts || earlier.iter().any(is_link_fault);
+        let kinds: Vec<FaultKind> =
+            self.kinds.iter().copied().filter(|kind| *kind != FaultKind::Heal || can_heal).collect();
+        // Half of the faults return to a monitor that an earlier one has affected, for example to restart it.
+        let affected: Vec<MonId> = earlier.iter().filter_map(|it| it.action.about().0).collect();
+        let is_follow_up = !affected.is_empty() && chance.below(2) == 0;
+        let mon = pick(chance, if is_follow_up { &affected } else { &self.monitors });
+        let toggle = |on: Action, off: Action| {
+            let last = earlier.iter().rfind(|it| it.action == on || it.action == off);
+            if last.is_some_and(|it| it.action == on) { off } else { on }
+        };
+        let others: Vec<MonId> = self.monitors.iter().copied().filter(|other| *other != mon).collect();
+        match pick(chance, &kinds) {
+            FaultKind::Kill => Action::Kill(vec![mon]),
+            FaultKind::Restart => Action::Restart(vec![mon]),
+            FaultKind::Pause => toggle(Action::Pause(vec![mon]), Action::Resume(vec![mon])),
+            FaultKind::QuorumExit => toggle(Action::QuorumExit(mon), Action::QuorumEnter(mon)),
+            FaultKind::Cut => {
+                Action::Cut { from: mon, to: pick(chance, &others), both: chance.below(2) == 0, how: How::Drop }
+            }
+            FaultKind::Partition => {
+                let apart = pick(chance, &others);
+                let is_beside = |other: &MonId| *other == mon || *other != apart && chance.below(2) == 0;
+                let (near, far) = self.monitors.iter().copied().partition(is_beside);
+                Action::Partition { groups: vec![near, far], how: How::Drop }
+            }
+            FaultKind::Heal => Action::Heal(None),
+            FaultKind::Clock => {
+                let offset = pick(chance, &CLOCK_OFFSETS_MS) * pick(chance, &[1, -1]);
+                Action::Clock { mon, offset: ClockOffset::from_ms(offset) }
+            }
+        }
+    }
+}
+
+fn pick<T: Copy>(chance: &mut Chance, items: &[T]) -> T {
+    items[chance.below(items.len() as u64) as usize]
+}

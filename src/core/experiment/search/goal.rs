@@ -1,0 +1,79 @@
+//! The condition that a search tries to make true.
+
+use super::SearchSpec;
+use crate::experiment::simulation::Simulation;
+use crate::mon::Time;
+use crate::player::expectations::{holds, stretch, waits_for_the_end};
+use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
+use crate::sim::{Trace, World};
+use crate::text::{Phrase, Said};
+
+#[derive(Clone, Debug)]
+pub(super) struct Goal {
+    conditions: Vec<Condition>,
+    is_negated: bool,
+    /// The goal is checked from this time on.
+    from: Time,
+    until: Time,
+    /// Whether it can change between two events.
+    depends_on_time: bool,
+}
+
+impl Goal {
+    pub fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, Said> {
+        let (never, conditions) = read_conditions(&spec.goal, scenario)
+            .map_err(|error| Phrase::FindBadGoal.with("reason", error.said.clone()))?;
+        let is_negated = never != spec.violate;
+        let periods = conditions.iter().filter_map(stretch);
+        let period_end = periods.map(|period| period.to).max().unwrap_or_default();
+        if period_end > spec.until {
+            return Err(Phrase::FindPeriodTooLate.into());
+        }
+        // A bound such as `unwritable <= 60s` holds early in every run. It is reached only if it holds to the end.
+        let from = if !is_negated && waits_for_the_end(&conditions) { spec.until } else { period_end };
+        let depends_on_time = conditions
+            .iter()
+            .any(|it| matches!(it, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Lease(..)));
+        Ok(Self { conditions, is_negated, from, until: spec.until, depends_on_time })
+    }
+
+    /// Makes a new world track what the goal refers to.
+    pub fn prepare(&self, world: &mut World) {
+        self.conditions.iter().filter_map(stretch).for_each(|period| world.count(period));
+        if self.conditions.iter().any(|condition| matches!(condition, Condition::Violation(_))) {
+            world.set_checked(world.can_be_checked());
+        }
+    }
+
+    pub fn expectation(&self, at: Time) -> Expect {
+        Expect { when: When::At(at), never: self.is_negated, what: self.conditions.clone() }
+    }
+
+    /// Runs until the goal holds, and returns that time. Like an expectation, it is checked only after all events of
+    /// an instant.
+    pub fn first_hit(&self, run: &mut Simulation) -> Option<Time> {
+        let trace = Trace::off();
+        run.advance_to(self.from);
+        while !run.is_full() {
+            let (now, next) = (run.now(), run.next_at().filter(|next| *next <= self.until));
+            if self.holds(now, &run.world, &trace) {
+                return Some(now);
+            }
+            let before_next = next.map_or(self.until, |next| Time(next.0 - 1));
+            if self.depends_on_time && self.holds(before_next, &run.world, &trace) {
+                return Some(before_next);
+            }
+            run.advance_to(next?);
+        }
+        None
+    }
+
+    pub fn holds_at(&self, run: &mut Simulation, at: Time) -> bool {
+        run.advance_to(at);
+        at <= self.until && !run.is_full() && self.holds(at, &run.world, &Trace::off())
+    }
+
+    fn holds(&self, at: Time, world: &World, trace: &Trace) -> bool {
+        self.conditions.iter().all(|condition| holds(condition, at, world, trace)) != self.is_negated
+    }
+}

@@ -1,0 +1,198 @@
+//! A random search for faults that make a condition true.
+
+mod faults;
+mod goal;
+mod shrink;
+
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
+pub use faults::FaultKind;
+
+use super::limits::{self, MAX_FAULTS};
+use super::simulation::Simulation;
+use crate::mon::Time;
+use crate::player::expectations::holds;
+use crate::scenario::syntax::error::shorten;
+use crate::scenario::{Condition, Scenario, Scripted};
+use crate::sim::Trace;
+use crate::sim::random::Chance;
+use crate::text::{Lang, Phrase, Said};
+use faults::Generator;
+use goal::Goal;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SearchSpec {
+    /// Conditions, as in an `expect` line.
+    pub goal: String,
+    /// Whether to look for a run in which the conditions do not hold.
+    pub violate: bool,
+    pub faults: Vec<FaultKind>,
+    pub max_faults: u32,
+    pub until: Time,
+    pub runs: u32,
+    /// Selects the fault sequences. Latencies come from the scenario's own seed.
+    pub seed: u64,
+}
+
+impl SearchSpec {
+    pub const DEFAULT_MAX_FAULTS: u32 = 3;
+    pub const DEFAULT_UNTIL: Time = Time::from_ms(120_000);
+    pub const DEFAULT_RUNS: u32 = 10_000;
+
+    /// A search with all kinds of fault and the default limits.
+    pub fn new(goal: &str) -> Self {
+        Self {
+            goal: goal.to_owned(),
+            violate: false,
+            faults: FaultKind::ALL.to_vec(),
+            max_faults: Self::DEFAULT_MAX_FAULTS,
+            until: Self::DEFAULT_UNTIL,
+            runs: Self::DEFAULT_RUNS,
+            seed: 0,
+        }
+    }
+}
+
+/// The result of some consecutive runs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Scan {
+    /// The number of runs, up to and including the hit.
+    pub runs: u32,
+    /// How many of them were stopped because they had too many events or messages in flight.
+    pub incomplete: u32,
+    /// The index of the first run in which the goal holds.
+    pub hit: Option<u32>,
+}
+
+impl Scan {
+    /// Appends the scan of the following runs. Runs after the first hit do not count.
+    #[must_use]
+    pub const fn then(self, next: Self) -> Self {
+        match self.hit {
+            Some(_) => self,
+            None => Self { runs: self.runs + next.runs, incomplete: self.incomplete + next.incomplete, hit: next.hit },
+        }
+    }
+}
+
+/// A run in which the goal holds, and from which no fault can be removed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Found {
+    /// It has the faults, and an expectation for the goal.
+    pub scenario: Scenario,
+    pub faults: Vec<Scripted>,
+    /// A time at which the goal holds.
+    pub at: Time,
+}
+
+/// A validated search.
+#[derive(Clone, Debug)]
+pub struct Search {
+    spec: SearchSpec,
+    goal: Goal,
+    /// The scenario with only the actions that precede `start`.
+    base: Scenario,
+    ignored_actions: usize,
+    /// The cluster when its first full quorum has formed.
+    start: Simulation,
+    generator: Generator,
+}
+
+impl Search {
+    /// # Errors
+    /// Fails if the goal is invalid, the cluster forms no quorum, or the search exceeds a limit.
+    pub fn new(scenario: &Scenario, spec: &SearchSpec) -> Result<Self, Said> {
+        limits::check(spec.runs.into(), spec.until)?;
+        if !(1..=MAX_FAULTS).contains(&spec.max_faults) {
+            return Err(Phrase::FindMaxFaults.with("most", u64::from(MAX_FAULTS)));
+        }
+        let goal = Goal::parse(spec, scenario)?;
+        let mut base = scenario.plain();
+        let script = base.timeline();
+        let formed = first_full_quorum(&base, spec.until).ok_or(Phrase::FindNoQuorum)?;
+        let setup = script.partition_point(|scripted| scripted.at <= formed);
+        (base.script, base.every) = (script[..setup].to_vec(), Vec::new());
+        let mut start = Simulation::of(&base);
+        goal.prepare(&mut start.world);
+        start.advance_to(formed);
+        let generator = Generator::new(&start.world, &base, spec)?;
+        Ok(Self { spec: spec.clone(), goal, base, ignored_actions: script.len() - setup, start, generator })
+    }
+
+    pub const fn spec(&self) -> &SearchSpec {
+        &self.spec
+    }
+
+    /// The number of actions in the scenario that come after the first full quorum, and are not played.
+    pub const fn ignored_actions(&self) -> usize {
+        self.ignored_actions
+    }
+
+    /// Tries these runs in order, and stops at the first one in which the goal holds.
+    pub fn scan(&self, runs: Range<u32>) -> Scan {
+        let mut scan = Scan::default();
+        for run in runs {
+            let mut simulation = self.start.clone().with_script(self.faults_of(run));
+            scan.runs += 1;
+            if self.goal.first_hit(&mut simulation).is_some() {
+                return Scan { hit: Some(run), ..scan };
+            }
+            scan.incomplete += u32::from(simulation.is_full());
+        }
+        scan
+    }
+
+    /// Simplifies a run that [`Self::scan`] has found. Returns `None` for any other run.
+    pub fn shrink(&self, run: u32, lang: Lang) -> Option<Found> {
+        let play = |faults: &[Scripted]| self.start.clone().with_script(faults.to_vec());
+        let reaches_goal = |faults: &[Scripted]| self.goal.first_hit(&mut play(faults)).is_some();
+        let faults = Some(self.faults_of(run)).filter(|faults| reaches_goal(faults))?;
+        let faults = shrink::shrink(faults, self.start.now(), &reaches_goal);
+        let hit = self.goal.first_hit(&mut play(&faults))?;
+        let at = shrink::round_up(hit, &|at| self.goal.holds_at(&mut play(&faults), at));
+        let mut scenario = self.base.clone();
+        scenario.script.extend(faults.iter().cloned());
+        scenario.expects.push(self.goal.expectation(at));
+        scenario.title = Phrase::FindTitle.with("goal", self.goal_words(shorten)).text(lang);
+        scenario.lesson.title.clear();
+        Some(Found { scenario, faults, at })
+    }
+
+    /// Describes a scan without a hit.
+    pub fn not_found(&self, scan: Scan, lang: Lang) -> String {
+        let kinds: Vec<&str> = self.generator.kinds().iter().map(|kind| kind.name()).collect();
+        let searched = Phrase::FindNotFound
+            .with("goal", self.goal_words(str::to_owned))
+            .with("runs", u64::from(scan.runs))
+            .with("until", self.spec.until.to_string().trim_end_matches(".000"))
+            .with("faults", u64::from(self.spec.max_faults))
+            .with("kinds", kinds.join(", "))
+            .with("seed", self.spec.seed);
+        let incomplete = Phrase::FindIncomplete.with("runs", u64::from(scan.incomplete));
+        let text = if scan.incomplete > 0 { incomplete.with("searched", searched) } else { searched };
+        text.text(lang)
+    }
+
+    fn goal_words(&self, format: fn(&str) -> String) -> String {
+        let line = self.base.expect_line(&self.goal.expectation(Time::ZERO));
+        format(line.splitn(4, ' ').last().unwrap_or_default())
+    }
+
+    fn faults_of(&self, run: u32) -> Vec<Scripted> {
+        self.generator.generate(&mut Chance::of_run(self.spec.seed, run))
+    }
+}
+
+/// When a quorum first includes all running monitors or, if that never happens, when the first quorum forms.
+fn first_full_quorum(scenario: &Scenario, until: Time) -> Option<Time> {
+    let mut run = Simulation::of(scenario);
+    while run.step_by(until) {
+        let world = &run.world;
+        if world.serving().is_some() && !holds(&Condition::LeftOut, run.now(), world, &Trace::off()) {
+            return Some(run.now());
+        }
+    }
+    run.world.first_quorum_at()
+}

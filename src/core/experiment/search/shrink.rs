@@ -1,0 +1,59 @@
+//! Simplifies a sequence of faults while it still reaches the goal.
+
+use crate::mon::Time;
+use crate::scenario::Scripted;
+
+/// The units that times are rounded to, in microseconds, the coarsest first.
+const UNITS_US: [u64; 6] = [10_000_000, 5_000_000, 1_000_000, 100_000, 10_000, 1_000];
+
+/// Removes faults until each is needed, and rounds their times. All faults remain later than `start`.
+pub(super) fn shrink(
+    mut faults: Vec<Scripted>,
+    start: Time,
+    reaches_goal: &dyn Fn(&[Scripted]) -> bool,
+) -> Vec<Scripted> {
+    remove_faults(&mut faults, reaches_goal);
+    loop {
+        (0..faults.len()).for_each(|index| round_fault(&mut faults, index, start, reaches_goal));
+        // Other times can make another fault unnecessary.
+        if !remove_faults(&mut faults, reaches_goal) {
+            return faults;
+        }
+    }
+}
+
+/// Returns whether any fault was removed.
+fn remove_faults(faults: &mut Vec<Scripted>, reaches_goal: &dyn Fn(&[Scripted]) -> bool) -> bool {
+    let count = faults.len();
+    let without = |faults: &[Scripted], index: usize| [&faults[..index], &faults[index + 1..]].concat();
+    while let Some(fewer) = (0..faults.len()).map(|index| without(faults, index)).find(|fewer| reaches_goal(fewer)) {
+        *faults = fewer;
+    }
+    faults.len() < count
+}
+
+/// Moves a fault to the roundest time that works, either alone or together with the faults after it.
+fn round_fault(faults: &mut Vec<Scripted>, index: usize, start: Time, reaches_goal: &dyn Fn(&[Scripted]) -> bool) {
+    let at = faults[index].at.0;
+    let previous = index.checked_sub(1).map_or(start, |previous| faults[previous].at).0;
+    // The earliest round time comes first, so that the result is quick to watch.
+    let times = UNITS_US
+        .iter()
+        .flat_map(|unit| [(previous + 1).next_multiple_of(*unit), at - at % unit, at.next_multiple_of(*unit)]);
+    let moved = |to: u64, end: usize| {
+        let mut moved = faults.clone();
+        moved[index..end].iter_mut().for_each(|fault| fault.at = Time(fault.at.0 - at + to));
+        moved
+    };
+    let mut candidates = times.flat_map(|to| [moved(to, faults.len()), moved(to, index + 1)]);
+    let is_valid = |faults: &[Scripted]| faults[0].at > start && faults.is_sorted_by_key(|fault| fault.at);
+    if let Some(rounded) = candidates.find(|faults| is_valid(faults) && reaches_goal(faults)) {
+        *faults = rounded;
+    }
+}
+
+/// The roundest time from `hit` on, and at most a second later, at which the goal still holds.
+pub(super) fn round_up(hit: Time, holds_at: &dyn Fn(Time) -> bool) -> Time {
+    let units = UNITS_US.iter().filter(|unit| **unit <= 1_000_000);
+    units.map(|unit| Time(hit.0.next_multiple_of(*unit))).find(|at| holds_at(*at)).unwrap_or(hit)
+}

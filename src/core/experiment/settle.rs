@@ -1,0 +1,83 @@
+//! Runs a cluster until it has a lasting quorum, or until it is clear that it will not get one.
+
+use super::simulation::Simulation;
+use crate::mon::{MonId, RankSet, Span, State, Time};
+use crate::scenario::Scenario;
+use crate::sim::World;
+
+/// How long a quorum of all running monitors must last.
+const STABLE_FULL: Span = Span::from_secs(6);
+
+/// How long a smaller quorum must last, to show that the other monitors cannot join it.
+const STABLE_PARTIAL: Span = Span::from_secs(20);
+
+/// How long to wait for the first lasting quorum.
+pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(120);
+
+/// How long to wait for a lasting quorum after a fault.
+pub(super) const RECOVERY_TIMEOUT: Span = Span::from_secs(90);
+
+/// A quorum that no fault has broken, not even one that the monitors have yet to detect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Quorum {
+    pub leader: MonId,
+    pub members: RankSet,
+    pub epoch: u32,
+}
+
+impl Quorum {
+    fn of(world: &World) -> Option<Self> {
+        let leader = world.monitor(world.serving()?);
+        Some(Self { leader: leader.id, members: leader.quorum, epoch: leader.elector.epoch() })
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Settling {
+    pub run: Simulation,
+    /// When the quorum last changed.
+    pub since: Time,
+    quorum: Option<Quorum>,
+    deadline: Time,
+}
+
+impl Settling {
+    pub fn new(run: Simulation, timeout: Span) -> Self {
+        Self { since: run.now(), quorum: Quorum::of(&run.world), deadline: run.now() + timeout, run }
+    }
+
+    /// Takes one step. Returns `false` once the cluster has settled or the time is up.
+    pub fn step(&mut self) -> bool {
+        if !self.run.step_by(self.deadline) {
+            self.run.advance_to(self.deadline);
+            return false;
+        }
+        let quorum = Quorum::of(&self.run.world);
+        if quorum != self.quorum {
+            (self.quorum, self.since) = (quorum, self.run.now());
+        }
+        self.stable_quorum().is_none()
+    }
+
+    pub fn finish(mut self) -> Self {
+        while self.step() {}
+        self
+    }
+
+    /// An election storm has quorums too, but none that lasts.
+    pub fn stable_quorum(&self) -> Option<Quorum> {
+        self.quorum.filter(|quorum| {
+            let is_full = live_monitors(&self.run.world).count() == quorum.members.len();
+            self.run.now().since(self.since) >= if is_full { STABLE_FULL } else { STABLE_PARTIAL }
+        })
+    }
+}
+
+pub(super) fn live_monitors(world: &World) -> impl Iterator<Item = MonId> + '_ {
+    world.monitors().iter().filter(|mon| mon.state != State::Down).map(|mon| mon.id)
+}
+
+/// The scenario's cluster, without its script.
+pub(super) fn undisturbed(scenario: &Scenario) -> Scenario {
+    Scenario { script: Vec::new(), every: Vec::new(), ..scenario.plain() }
+}

@@ -1,0 +1,94 @@
+//! A run without history, trace or invariant checks. It takes the same steps as a [`Player`], at a lower cost.
+
+use super::limits::MAX_EVENTS_PER_RUN;
+use crate::mon::Time;
+use crate::player::{FLIGHTS_MAX, Player};
+use crate::scenario::{Action, BadAction, Scenario, Scripted};
+use crate::sim::{Cluster, Trace, World};
+
+#[derive(Clone, Debug)]
+pub(super) struct Simulation {
+    pub world: World,
+    /// The actions that are still to be performed, the next one last.
+    pending: Vec<Scripted>,
+    /// The run is stopped once it has reached this event.
+    event_limit: u32,
+    trace: Trace,
+}
+
+impl Simulation {
+    pub fn new(cluster: &Cluster, script: Vec<Scripted>) -> Self {
+        Self::resume(World::new(cluster), script)
+    }
+
+    pub fn of(scenario: &Scenario) -> Self {
+        Self::new(&scenario.cluster(), scenario.timeline())
+    }
+
+    /// Continues from the player's current state, with those of its actions that precede index `end`.
+    pub fn fork(player: &Player, end: usize) -> Self {
+        Self::resume(player.world().clone(), player.script()[player.actions_done()..end].to_vec())
+    }
+
+    fn resume(mut world: World, script: Vec<Scripted>) -> Self {
+        world.set_checked(false);
+        let event_limit = world.last_event().saturating_add(MAX_EVENTS_PER_RUN);
+        Self { world, pending: Vec::new(), event_limit, trace: Trace::off() }.with_script(script)
+    }
+
+    /// Replaces the remaining actions. They must be in order of time.
+    pub fn with_script(mut self, script: Vec<Scripted>) -> Self {
+        self.pending = script;
+        self.pending.reverse();
+        self
+    }
+
+    pub const fn with_event_limit(mut self, events: u32) -> Self {
+        self.event_limit = events;
+        self
+    }
+
+    pub const fn now(&self) -> Time {
+        self.world.now()
+    }
+
+    /// Whether the run was stopped because it had too many events or messages in flight.
+    pub fn is_full(&self) -> bool {
+        self.world.last_event() >= self.event_limit || self.world.wire().in_flight() >= FLIGHTS_MAX
+    }
+
+    /// The time of the next event or action, if there is one.
+    pub fn next_at(&self) -> Option<Time> {
+        let next = match (self.world.next_at(), self.pending.last()) {
+            (Some(event), Some(action)) => Some(event.min(action.at)),
+            (event, action) => event.or(action.map(|action| action.at)),
+        };
+        next.filter(|_| !self.is_full())
+    }
+
+    /// Takes one step, unless the next one is later than `until`. Returns whether it did.
+    pub fn step_by(&mut self, until: Time) -> bool {
+        let Some(at) = self.next_at().filter(|at| *at <= until) else {
+            return false;
+        };
+        // Events come before actions at the same time.
+        if self.world.next_at() == Some(at) {
+            self.world.step(&mut self.trace);
+        } else if let Some(scripted) = self.pending.pop() {
+            self.world.wait_until(at);
+            // A script is validated when it is parsed or generated.
+            let _ = self.apply(&scripted.action);
+        }
+        true
+    }
+
+    /// Runs up to and including `until`.
+    pub fn advance_to(&mut self, until: Time) {
+        while self.step_by(until) {}
+        self.world.wait_until(until);
+    }
+
+    pub fn apply(&mut self, action: &Action) -> Result<(), BadAction> {
+        self.world.act(action, 0, &mut self.trace).map(drop)
+    }
+}

@@ -1,0 +1,84 @@
+//! A varied setting and its values, as in `mon_lease=2s,5s,10s`.
+
+use crate::experiment::MAX_VARIANTS;
+use crate::mon::release::options::OPTIONS;
+use crate::scenario::syntax::Number;
+use crate::scenario::syntax::error::shorten;
+use crate::scenario::{Change, DocError, Edition, Place, Scenario, read_change};
+use crate::text::{Phrase, Said};
+
+/// The settings that are not Ceph options.
+const SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
+
+pub(super) struct Axis {
+    name: String,
+    /// Each value as it was written, and its meaning.
+    pub values: Vec<(String, Change)>,
+}
+
+impl Axis {
+    pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, Said> {
+        let (name, values) = text.split_once('=').ok_or_else(|| Phrase::SweepVaryForm.with("text", shorten(text)))?;
+        let name = name.trim();
+        let known: Vec<&str> = SETTINGS.into_iter().chain(OPTIONS.iter().map(|option| option.name)).collect();
+        if !known.contains(&name) {
+            return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known).said.clone());
+        }
+        let count = values.split(',').count();
+        if count > MAX_VARIANTS {
+            return Err(Phrase::SweepTooManyVariants.with("count", count as u64).with("most", MAX_VARIANTS as u64));
+        }
+        let mut axis = Self { name: name.to_owned(), values: Vec::new() };
+        for value in values.split(',').map(str::trim) {
+            let invalid = |reason: Said| {
+                Phrase::SweepBadValue.with("name", name).with("value", shorten(value)).with("reason", reason)
+            };
+            let change = parse_value(name, value, scenario).map_err(invalid)?;
+            if axis.values.iter().any(|(_, earlier)| *earlier == change) {
+                return Err(invalid(Phrase::SweepValueTwice.into()));
+            }
+            axis.values.push((value.to_owned(), change));
+        }
+        Ok(axis)
+    }
+
+    /// Fails if the two settings cannot be varied together.
+    pub fn check_beside(&self, other: &Self) -> Result<(), Said> {
+        if self.name == other.name {
+            return Err(Phrase::SweepSettingTwice.with("name", &self.name));
+        }
+        let changes = || self.values.iter().chain(&other.values).map(|(_, change)| change);
+        let has_strategy = changes().any(|change| matches!(change, Change::Strategy(_)));
+        if has_strategy && changes().any(|change| *change == Change::Edition(Edition::Luminous)) {
+            return Err(Phrase::SweepStrategyAndEdition.into());
+        }
+        Ok(())
+    }
+}
+
+/// Values are written as in a scenario. A loss rate may also be a percentage.
+fn parse_value(name: &str, value: &str, scenario: &Scenario) -> Result<Change, Said> {
+    if value.is_empty() || value.contains(|c: char| c == '#' || c.is_whitespace()) {
+        return Err(Phrase::SweepValueForm.into());
+    }
+    let percentage = value.strip_suffix('%').filter(|_| name == "loss");
+    let share = percentage.and_then(|text| Number::parse(text)?.scaled(10_000));
+    let value = share.map_or_else(|| value.to_owned(), |share| Number::millionths(share).to_string());
+    let prefix = if SETTINGS.contains(&name) { "" } else { "option " };
+    read_change(&format!("{prefix}{name} {value}"), scenario).map_err(|error| error.said.clone())
+}
+
+type Combination = (Vec<(String, String)>, Vec<Change>);
+
+/// All combinations of the values, each as it was written and as changes.
+pub(super) fn combinations(axes: &[Axis]) -> Vec<Combination> {
+    axes.iter().fold(vec![Combination::default()], |combinations, axis| {
+        let extend = |base: &Combination, (text, change): &(String, Change)| {
+            let (mut values, mut changes) = base.clone();
+            values.push((axis.name.clone(), text.clone()));
+            changes.push(change.clone());
+            (values, changes)
+        };
+        combinations.iter().flat_map(|base| axis.values.iter().map(move |value| extend(base, value))).collect()
+    })
+}

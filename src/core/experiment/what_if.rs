@@ -1,0 +1,246 @@
+//! The loss of each monitor and each pair: whether a quorum survives, who leads, and how long map updates are blocked.
+//!
+//! The cluster settles, loses the monitors, and runs until it has settled again. Each case takes several runs, because
+//! the result depends on the age of the lease. The work is done in slices, so that the page stays responsive.
+
+use super::settle::{RECOVERY_TIMEOUT, STARTUP_TIMEOUT, Settling, live_monitors, undisturbed};
+use super::simulation::Simulation;
+use crate::mon::{MonId, RankSet, Span, Time};
+use crate::player::Player;
+use crate::scenario::{Action, By, Scenario, Scripted};
+
+/// The number of runs for each case.
+pub const RUNS: usize = 3;
+
+/// How much later each run loses the monitors than the previous one. Leases are renewed every 3 s.
+const STAGGER: Span = Span::from_ms(1_100);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Run {
+    pub seed: u64,
+    /// When the monitors were lost.
+    pub at: Time,
+    /// The final leader and its quorum, if there is one.
+    pub leads: Option<(MonId, RankSet)>,
+    /// How long map updates were blocked after the loss.
+    pub outage: Span,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Case {
+    pub lost: Vec<MonId>,
+    /// How many members of the quorum remain.
+    pub left: usize,
+    /// The finished runs. A case that leaves no majority needs none.
+    pub runs: Vec<Run>,
+    pub done: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Answer {
+    /// The run with the median outage.
+    pub run: Run,
+    /// The shortest outage.
+    pub least: Span,
+    /// The longest outage.
+    pub most: Span,
+}
+
+impl Case {
+    /// Returns `None` until the case is done, and for a case without runs.
+    pub fn answer(&self) -> Option<Answer> {
+        let mut runs = self.runs.clone();
+        runs.sort_by_cached_key(|run| run.outage.0);
+        Some(Answer {
+            run: *runs.get(runs.len() / 2).filter(|_| self.done)?,
+            least: runs.first()?.outage,
+            most: runs.last()?.outage,
+        })
+    }
+
+    /// Whether every run ends with a leader. Returns `None` until the case is done.
+    pub fn survives(&self) -> Option<bool> {
+        self.done.then(|| !self.runs.is_empty() && self.runs.iter().all(|run| run.leads.is_some()))
+    }
+}
+
+/// A state from which runs continue.
+#[derive(Clone, Debug)]
+struct Base {
+    seed: u64,
+    run: Simulation,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct WhatIf {
+    scenario: Scenario,
+    /// The state that every run continues from. `None`: each run starts at 0 s with its own seed.
+    start: Option<Simulation>,
+    /// The members of the settled quorum.
+    alive: Vec<MonId>,
+    /// The settled cluster, once for each run of a case.
+    bases: Vec<Base>,
+    cases: Vec<Case>,
+    /// The run in progress. It is for the next base or, once all bases exist, for the first unfinished case.
+    current: Option<Box<Settling>>,
+    hopeless: bool,
+}
+
+impl WhatIf {
+    /// Examines the scenario's cluster, and ignores its script.
+    pub fn new(scenario: &Scenario) -> Self {
+        Self { scenario: undisturbed(scenario), ..Self::default() }
+    }
+
+    /// Examines a run at its current moment. Past actions count; later scripted ones do not.
+    pub fn at(player: &Player) -> Self {
+        // Actions at 0 s set the cluster up, even if the run has not been played yet.
+        let setup = player.script().partition_point(|entry| entry.at == Time::ZERO);
+        let end = player.actions_done().max(setup);
+        let scenario = Scenario { script: player.script()[..end].to_vec(), ..undisturbed(player.scenario()) };
+        Self { scenario, start: Some(Simulation::fork(player, end)), ..Self::default() }
+    }
+
+    /// Changes when the answers of [`Self::at`] go out of date as a run plays: with each action and each victory.
+    pub const fn revision(player: &Player) -> (usize, u32) {
+        (player.actions_done(), player.world().victories())
+    }
+
+    /// Whether `scenario` has the same cluster, regardless of its script and seed.
+    pub fn is_about(&self, scenario: &Scenario) -> bool {
+        let own = &self.scenario;
+        own.origin == scenario.origin
+            && own.monitors == scenario.monitors
+            && own.edition == scenario.edition
+            && own.strategy == scenario.strategy
+            && own.network == scenario.network
+            && own.options == scenario.options
+            && own.fsid == scenario.fsid
+    }
+
+    /// The cases: each monitor, then each pair, in the order of the document. Empty until the cluster has settled.
+    pub fn cases(&self) -> &[Case] {
+        &self.cases
+    }
+
+    /// Whether the cluster fails to settle even without a loss.
+    pub const fn is_hopeless(&self) -> bool {
+        self.hopeless
+    }
+
+    pub fn alive(&self) -> usize {
+        self.alive.len()
+    }
+
+    pub fn leader(&self) -> Option<MonId> {
+        self.bases.first()?.run.world.leader()
+    }
+
+    pub fn needed(&self) -> usize {
+        self.monmap_size() / 2 + 1
+    }
+
+    pub fn monmap_size(&self) -> usize {
+        let monmap = self.bases.first().and_then(|base| base.run.world.newest_map());
+        monmap.map_or(self.scenario.seats(), |monmap| monmap.len())
+    }
+
+    /// How many more monitors can be lost. With broken links, the runs may show fewer than a count of the quorum does.
+    pub fn spare(&self) -> usize {
+        let fatal = self.cases.iter().filter(|case| case.survives() == Some(false));
+        fatal.map(|case| case.lost.len() - 1).fold(self.alive().saturating_sub(self.needed()), usize::min)
+    }
+
+    pub fn answered(&self) -> usize {
+        self.cases.iter().filter(|case| case.done).count()
+    }
+
+    /// A run to show for a case that leaves no majority. Returns `None` until the cluster has settled.
+    pub fn bare_run(&self) -> Option<Run> {
+        self.bases.first().map(|base| Run { seed: base.seed, at: base.run.now(), leads: None, outage: Span::ZERO })
+    }
+
+    /// The scenario that replays a run.
+    pub fn document(&self, case: &Case, run: &Run) -> Scenario {
+        let mut document = Scenario { seed: run.seed, ..self.scenario.clone() };
+        document.script.push(Scripted { at: run.at, action: Action::Kill(case.lost.clone()), by: By::Author });
+        document
+    }
+
+    /// Simulates up to `events` events. Returns `false` once all cases are done.
+    pub fn work(&mut self, events: u32) -> bool {
+        for _ in 0..events {
+            let Some(mut current) = self.current.take().or_else(|| self.next_run().map(Box::new)) else {
+                return false;
+            };
+            if current.step() {
+                self.current = Some(current);
+            } else if self.bases.len() < RUNS {
+                self.add_base(*current);
+            } else {
+                self.add_run(&current);
+            }
+        }
+        true
+    }
+
+    fn next_seed(&self) -> u64 {
+        self.scenario.seed.wrapping_add(if self.start.is_some() { 0 } else { self.bases.len() as u64 })
+    }
+
+    fn next_run(&self) -> Option<Settling> {
+        if self.hopeless {
+            return None;
+        }
+        if self.bases.len() < RUNS {
+            let from_zero = || Simulation::of(&Scenario { seed: self.next_seed(), ..self.scenario.clone() });
+            return Some(Settling::new(self.start.clone().unwrap_or_else(from_zero), STARTUP_TIMEOUT));
+        }
+        let case = self.cases.iter().find(|case| !case.done)?;
+        let mut run = self.bases[case.runs.len()].run.clone();
+        run.advance_to(run.now());
+        run.apply(&Action::Kill(case.lost.clone())).ok()?;
+        Some(Settling::new(run, RECOVERY_TIMEOUT))
+    }
+
+    fn add_base(&mut self, settled: Settling) {
+        let Some(quorum) = settled.stable_quorum() else {
+            self.hopeless = true;
+            return;
+        };
+        let mut run = settled.run;
+        run.advance_to(run.now() + Span(STAGGER.0 * self.bases.len() as u64));
+        if self.bases.is_empty() {
+            let is_member = |mon: &MonId| run.world.seat_of(*mon).is_some_and(|rank| quorum.members.contains(rank));
+            self.alive = live_monitors(&run.world).filter(is_member).collect();
+        }
+        self.bases.push(Base { seed: self.next_seed(), run });
+        if self.bases.len() == RUNS {
+            self.list_cases();
+        }
+    }
+
+    fn add_run(&mut self, settled: &Settling) {
+        let Some(case) = self.cases.iter_mut().find(|case| !case.done) else { return };
+        let base = &self.bases[case.runs.len()];
+        case.runs.push(Run {
+            seed: base.seed,
+            at: base.run.now(),
+            leads: settled.stable_quorum().map(|quorum| (quorum.leader, quorum.members)),
+            outage: settled.run.world.unwritable() - base.run.world.unwritable(),
+        });
+        case.done = case.runs.len() == RUNS;
+    }
+
+    fn list_cases(&mut self) {
+        let (alive, needed) = (&self.alive, self.needed());
+        let pairs = alive.iter().enumerate().flat_map(|(i, a)| alive[i + 1..].iter().map(|b| vec![*a, *b]));
+        // A running monitor outside the quorum may join the next one.
+        let running = live_monitors(&self.bases[0].run.world).count();
+        let case = |lost: Vec<MonId>| {
+            let left = alive.len() - lost.len();
+            Case { done: running - lost.len() < needed, lost, left, runs: Vec::new() }
+        };
+        self.cases = alive.iter().map(|mon| vec![*mon]).chain(pairs).map(case).collect();
+    }
+}

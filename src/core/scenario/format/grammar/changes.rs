@@ -1,0 +1,110 @@
+//! The `compare` line, which states a [`Change`].
+
+use super::{Form, Syntax, actions, find};
+use crate::mon::release::options::OPTIONS;
+use crate::mon::{Edition, Options};
+use crate::scenario::format::print::Names;
+use crate::scenario::format::read::{self, Mons};
+use crate::scenario::format::text::{ACTION, Line, OPTION, TIME, VALUE, WORD};
+use crate::scenario::syntax::{DocError, Field, Node, Number, Value};
+use crate::scenario::{Change, Scenario, limits};
+use crate::text::Phrase;
+
+const NAMED_OPTION: Form = Form::Fields {
+    names: &["option"],
+    take: |line| Ok(vec![Field::new("option", OPTION.take(line)?)]),
+    say: |fields| OPTION.say_field("", find(fields, "option")?.fields()),
+};
+
+/// The word after `compare`, and what follows it. The first term names the field that identifies the JSON form.
+const ROWS: &[(&str, Syntax)] = &[
+    ("strategy", Syntax { form: "{strategy}", terms: &[("strategy", WORD)] }),
+    ("edition", Syntax { form: "{edition}", terms: &[("edition", WORD)] }),
+    ("monitors", Syntax { form: "{monitors}", terms: &[("monitors", VALUE)] }),
+    ("option", Syntax { form: "{option}", terms: &[("option", NAMED_OPTION)] }),
+    ("latency", Syntax { form: "{latency_ms}", terms: &[("latency_ms", Form::Latency)] }),
+    ("loss", Syntax { form: "{loss}", terms: &[("loss", VALUE)] }),
+    ("at", Syntax { form: "{at_ms} {action}", terms: &[("at_ms", TIME), ("action", ACTION)] }),
+    ("without", Syntax { form: "{without_ms} {action}", terms: &[("without_ms", TIME), ("action", ACTION)] }),
+    ("until", Syntax { form: "{until_ms}", terms: &[("until_ms", TIME)] }),
+];
+
+pub fn take(line: &mut Line) -> Result<Vec<Field>, DocError> {
+    let word = line.word(Phrase::DocChangeSuch)?;
+    match ROWS.iter().find(|(name, _)| *name == word.text) {
+        Some((_, syntax)) => syntax.take(line),
+        None => {
+            let known: Vec<&str> = ROWS.iter().map(|(name, _)| *name).collect();
+            Err(DocError::unknown(word.at, Phrase::DocChange, &word.text, &known))
+        }
+    }
+}
+
+pub fn say(fields: &[Field]) -> Option<String> {
+    let first = &fields.first()?.name;
+    let (name, syntax) = ROWS.iter().find(|(_, syntax)| syntax.terms[0].0 == first)?;
+    Some(syntax.say(name, fields))
+}
+
+pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
+    if node.get("without_ms").is_some() {
+        return Ok(Change::Without(read::time(node, "without_ms")?, actions::read(node, mons, &["without_ms"])?));
+    }
+    if node.get("do").is_some() || node.get("at_ms").is_some() {
+        return Ok(Change::With(read::time(node, "at_ms")?, actions::read(node, mons, &["at_ms"])?));
+    }
+    node.only_of("compare", &ROWS.iter().map(|(_, syntax)| syntax.terms[0].0).collect::<Vec<_>>())?;
+    let [field] = node.fields()? else {
+        return Err(node.error(Phrase::DocOneChange));
+    };
+    let value = node.need(&field.name)?;
+    Ok(match field.name.as_str() {
+        "strategy" => Change::Strategy(read::strategy(&value)?),
+        "edition" => Change::Edition(Edition::ALL[value.word(Phrase::DocEdition, &Edition::NAMES)?]),
+        "monitors" => Change::Monitors(value.whole(Phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
+        "until_ms" => Change::Until(read::time(node, "until_ms")?),
+        "loss" => Change::Loss(read::share(&value)?),
+        "latency_ms" => read::range(&value).map(|(shortest, longest)| Change::Latency(shortest, longest))?,
+        _ => {
+            let mut options = Options::default();
+            read::options(&value, mons, &mut options)?;
+            let index = match value.fields()? {
+                [option] => OPTIONS.iter().position(|known| known.name == option.name),
+                _ => None,
+            };
+            let index = index.ok_or_else(|| value.error(Phrase::DocOneChange))?;
+            Change::Option(index, OPTIONS[index].get(&options))
+        }
+    })
+}
+
+/// Checks that the change makes sense for `scenario`, whose `compare` holds the changes before this one.
+pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
+    match change {
+        Change::Strategy(_) if !scenario.compare.contains(&Change::Edition(Edition::Modern)) => {
+            read::needs_modern(node, scenario.edition)
+        }
+        Change::Loss(_) => read::refuse_loss(&node.need("loss")?, scenario.network.session),
+        Change::With(..) => read::refuse_action(node, scenario),
+        Change::Without(at, action) if !scenario.timeline().iter().any(|it| it.at == *at && it.action == *action) => {
+            Err(node.error(Phrase::DocNoSuchAction.with("action", scenario.action_line(*at, action))))
+        }
+        _ => Ok(()),
+    }
+}
+
+pub fn fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
+    let timed = |name, at, action| [vec![Field::new(name, at)], actions::fields(action, names)].concat();
+    let field = match change {
+        Change::Edition(edition) => Field::new("edition", edition.name()),
+        Change::Strategy(strategy) => Field::new("strategy", strategy.name()),
+        Change::Monitors(count) => Field::new("monitors", *count as u64),
+        Change::Option(index, value) => Field::new("option", vec![names.option(&OPTIONS[*index], *value)]),
+        Change::Latency(shortest, longest) => Field::new("latency_ms", Value::from_iter([*shortest, *longest])),
+        Change::Loss(share) => Field::new("loss", Number::millionths(share.0.into())),
+        Change::Until(until) => Field::new("until_ms", *until),
+        Change::With(at, action) => return timed("at_ms", *at, action),
+        Change::Without(at, action) => return timed("without_ms", *at, action),
+    };
+    vec![field]
+}

@@ -1,0 +1,157 @@
+//! Variants of a scenario: the same cluster and script with something changed.
+
+use super::settings::{Setting, Settings};
+use super::{Action, By, Edition, Scenario, Scripted, Session, Share, Strategy};
+use crate::mon::release::options::OPTIONS;
+use crate::mon::{Span, Time};
+use crate::text::{Phrase, Said};
+
+/// One difference between a scenario and its variant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Change {
+    Edition(Edition),
+    Strategy(Strategy),
+    /// Adds or removes monitors at the end of the list.
+    Monitors(usize),
+    /// A Ceph option, by its index in the table of options, and its stored value.
+    Option(usize, u64),
+    Latency(Span, Span),
+    Loss(Share),
+    /// Adds an action to the script.
+    With(Time, Action),
+    /// Removes an action from the script.
+    Without(Time, Action),
+    /// Ends the comparison, so that a lesson can continue with one run. The variant has no later actions.
+    Until(Time),
+}
+
+impl Change {
+    /// The action that is added or removed, and its time.
+    pub const fn action(&self) -> Option<(Time, &Action)> {
+        match self {
+            Self::With(at, action) | Self::Without(at, action) => Some((*at, action)),
+            _ => None,
+        }
+    }
+
+    /// The value that `scenario` has for the same setting. `None` if the change is not to a setting.
+    pub fn counterpart(&self, scenario: &Scenario) -> Option<Self> {
+        Some(match self {
+            Self::Edition(_) => Self::Edition(scenario.edition),
+            Self::Strategy(_) => Self::Strategy(scenario.strategy),
+            Self::Monitors(_) => Self::Monitors(scenario.seats()),
+            Self::Option(index, _) => Self::Option(*index, OPTIONS[*index].get(&scenario.options)),
+            Self::Latency(..) => Self::Latency(scenario.network.latency.0, scenario.network.latency.1),
+            Self::Loss(_) => Self::Loss(scenario.network.loss),
+            Self::With(..) | Self::Without(..) | Self::Until(_) => return None,
+        })
+    }
+}
+
+#[doc(hidden)]
+impl Scenario {
+    /// The same run without notes, questions, expectations and comparison. All its actions count as scripted.
+    pub fn plain(&self) -> Self {
+        let mut plain = Self { expects: Vec::new(), compare: Vec::new(), ..self.clone() };
+        plain.script.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
+        plain.script.sort_by_cached_key(|scripted| scripted.at.0);
+        plain.script.iter_mut().for_each(|scripted| scripted.by = By::Author);
+        plain.forget_story();
+        plain
+    }
+
+    /// When the comparison ends, if it does.
+    pub fn compare_until(&self) -> Option<Time> {
+        self.compare.iter().find_map(|change| if let Change::Until(until) = change { Some(*until) } else { None })
+    }
+
+    /// Selects what `changes` require: the modern edition for a strategy, and sessions that can lose packets for a
+    /// loss rate. All variants start from the result, so they differ only in the changes.
+    pub fn prepared_for(&self, changes: &[Change]) -> Result<Self, Said> {
+        let mut prepared = self.clone();
+        for change in changes {
+            match change {
+                Change::Strategy(_) => prepared.apply(&Change::Edition(Edition::Modern))?,
+                Change::Loss(share) if *share > Share::NONE && !prepared.network.session.may_lose() => {
+                    prepared.network.session = Session::Messenger;
+                }
+                _ => {}
+            }
+        }
+        Ok(prepared)
+    }
+
+    /// The [`plain`](Self::plain) scenario with these changes.
+    ///
+    /// # Errors
+    /// Fails if the script cannot be played with the changes, for example because it names a removed monitor.
+    pub fn variant(&self, changes: &[Change]) -> Result<Self, Said> {
+        let mut variant = self.plain();
+        // The script names the original monitors, so it is changed before they are.
+        let (script, settings): (Vec<&Change>, Vec<&Change>) =
+            changes.iter().partition(|change| change.counterpart(self).is_none());
+        script.into_iter().chain(settings).try_for_each(|change| variant.apply(change))?;
+        Ok(variant)
+    }
+
+    fn apply(&mut self, change: &Change) -> Result<(), Said> {
+        match change {
+            Change::Edition(Edition::Luminous) if self.strategy != Strategy::Classic => {
+                return Err(Phrase::VariantNeedsModern.into());
+            }
+            Change::Edition(edition) => self.apply_setting(Setting::Edition, edition.name())?,
+            Change::Strategy(strategy) => self.apply_setting(Setting::Strategy, strategy.name())?,
+            Change::Monitors(count) => {
+                self.require_monitors(*count)?;
+                self.apply_setting(Setting::Monitors, &count.to_string())?;
+            }
+            Change::Option(index, value) => OPTIONS[*index].set(&mut self.options, *value),
+            Change::Latency(shortest, longest) => self.network.latency = (*shortest, *longest),
+            Change::Loss(share) => self.network.loss = *share,
+            Change::With(at, action) => {
+                let index = self.script.partition_point(|scripted| scripted.at <= *at);
+                self.script.insert(index, Scripted { at: *at, action: action.clone(), by: By::Author });
+            }
+            Change::Until(until) => {
+                (self.script, self.every) = (self.timeline(), Vec::new());
+                self.script.retain(|scripted| scripted.at <= *until);
+            }
+            Change::Without(at, action) => {
+                (self.script, self.every) = (self.timeline(), Vec::new());
+                // It can be missing in a lesson, whose script depends on the learner's answers.
+                if let Some(index) = self.script.iter().position(|it| it.at == *at && it.action == *action) {
+                    self.script.remove(index);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn apply_setting(&mut self, setting: Setting, text: &str) -> Result<(), Said> {
+        let mut settings = Settings::of(self);
+        settings.set(setting, text);
+        let (changed, left) = settings.apply(self).ok_or(Phrase::VariantTooManyMonitors)?;
+        if left.tiebreaker && setting == Setting::Monitors {
+            return Err(Phrase::VariantNoTiebreaker.into());
+        }
+        if left.rules || left.tiebreaker || !left.script.is_empty() {
+            return Err(Phrase::VariantNeedsModern.into());
+        }
+        *self = changed;
+        Ok(())
+    }
+
+    /// Fails if an action names a monitor that a cluster of `count` monitors does not have.
+    fn require_monitors(&self, count: usize) -> Result<(), Said> {
+        let removed = count..self.seats();
+        for Scripted { at, action, .. } in self.timeline() {
+            if let Some(mon) = action.monitors().find(|mon| removed.contains(&mon.index())) {
+                return Err(Phrase::VariantMissingMonitor
+                    .with("action", self.action_line(at, &action))
+                    .with("mon", &self.monitors[mon.index()].name)
+                    .with("count", count as u64));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,7 @@
+//! Two runs side by side.
+
+use super::Phrase;
+
+phrases! {
+    CompareTitle = "Compare",
+}
