@@ -10,6 +10,7 @@ pub mod case;
 pub mod diagnosis;
 pub mod draw;
 pub mod film;
+pub mod histogram;
 pub mod inspect;
 pub mod job;
 pub mod log;

@@ -1,0 +1,38 @@
+//! The axis that the histograms of a sweep share, on the page and in the CLI's plot.
+
+use crate::experiment::Distribution;
+
+/// Equal bins from zero to beyond the largest value. Bins and ticks start at round values.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HistogramAxis {
+    pub bin_width: u64,
+    pub bins: u64,
+}
+
+impl HistogramAxis {
+    /// The finest axis with at most `max_bins` bins that holds all the distributions.
+    pub fn fitting<'a>(distributions: impl IntoIterator<Item = &'a Distribution>, max_bins: u64) -> Self {
+        const MIN_BINS: u64 = 5;
+        let largest = distributions.into_iter().filter_map(Distribution::quantiles).map(|it| it.max).max();
+        let largest = largest.unwrap_or_default();
+        let bin_width = round_numbers().find(|width| largest / width < max_bins).unwrap_or(u64::MAX);
+        Self { bin_width, bins: (largest / bin_width + 1).max(MIN_BINS) }
+    }
+
+    /// The value at the end of the last bin.
+    pub const fn end(self) -> u64 {
+        self.bin_width * self.bins
+    }
+
+    /// At most `max_ticks` round values to label, from zero on. Each is the start of a bin.
+    pub fn ticks(self, max_ticks: u64) -> impl Iterator<Item = u64> {
+        let fits = |step: &u64| step.is_multiple_of(self.bin_width) && self.end().div_ceil(*step) <= max_ticks;
+        let step = round_numbers().find(fits).unwrap_or(self.end());
+        (0..self.end().div_ceil(step)).map(move |index| index * step)
+    }
+}
+
+/// 1, 2, 5, 10, 20, 50, …
+fn round_numbers() -> impl Iterator<Item = u64> {
+    (0..15).flat_map(|exponent| [1, 2, 5].map(|digit| digit * 10_u64.pow(exponent)))
+}
