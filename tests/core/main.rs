@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod broken_links;
+mod comparisons;
 mod course;
 mod exhaustive;
 mod field;

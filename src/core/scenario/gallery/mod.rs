@@ -100,13 +100,14 @@ gallery! {
         "cold-start" at 90 then "leader-dies" "no-majority": "Five monitors find each other and elect a leader.",
         "leader-dies" at 30_000 then "peon-dies" "leader-cut-off":
             "The other monitors detect the loss and elect a new leader.",
-        "peon-dies" at 35_000 then "quorum-exit-enter" "joining":
+        "peon-dies" at 35_000 then "quorum-exit-enter" "three-vs-four":
             "Four of five are still up, yet map updates are blocked.",
         "lone-monitor" at 1_000 then "cold-start" "joining": "It needs only its own vote to become the leader.",
     }
     Failures {
-        "no-majority" at 40_000 then "even-split" "joining":
+        "no-majority" at 40_000 then "even-split" "three-vs-four":
             "Two of five monitors keep calling elections, but cannot win.",
+        "three-vs-four" at 32_000 then "even-split" "joining": "A fourth monitor does not help in a second failure.",
         "paused-leader" at 50_000 then "leader-dies" "one-way-link":
             "A short pause is harmless; a long one causes an election.",
         "commit-lost-leader" at 20_300 then "sync" "wrong-mtu": "The next leader commits the unfinished update.",
@@ -130,15 +131,19 @@ gallery! {
         "new-cluster" at 20 then "joining" "cold-start": "The first leader commits the first monmap.",
         "joining" at 20_050 then "remove" "even-split": "Four monitors tolerate no more failures than three.",
         "remove" at 25_000 then "joining" "disallowed-leader": "The leader commits its own removal from the monmap.",
-        "quorum-exit-enter" at 20_000 then "leader-dies" "latecomer":
+        "quorum-exit-enter" at 20_000 then "exit-vs-kill" "latecomer":
             "What the quorum exit and quorum enter commands do.",
+        "exit-vs-kill" at 13_000 then "quorum-exit-enter" "leader-dies":
+            "A planned exit is only a little faster than a crash.",
         "latecomer" at 20_050 then "old-proposal" "sync": "The quorum holds an election to let it back in.",
         "too-old" at 15_000 then "latecomer" "strategy-mismatch":
             "The cluster rejects a monitor that runs an older release.",
     }
     Strategies {
-        "broken-link-connectivity" at 45_000 then "two-sites" "broken-link":
+        "broken-link-connectivity" at 45_000 then "classic-vs-connectivity" "two-sites":
             "How the connectivity strategy handles a broken link.",
+        "classic-vs-connectivity" at 50_000 then "two-sites" "broken-link":
+            "One broken link: an election storm, or a single election.",
         "disallowed-leader" at 5_000 then "two-sites" "remove": "How the disallow strategy skips a monitor.",
         "two-sites" at 60_000 then "even-split" "broken-link-connectivity":
             "A third site decides which data center keeps quorum.",

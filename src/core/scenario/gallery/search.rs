@@ -13,7 +13,7 @@ const TOPICS: &[(&str, &[&str])] = &[
     ),
     (
         "netsplit net split partial connectivity firewall unreachable 防火墙 链路故障 网络不通",
-        &["broken-link", "one-way-link", "broken-link-connectivity"],
+        &["broken-link", "one-way-link", "broken-link-connectivity", "classic-vs-connectivity"],
     ),
     ("asymmetric unidirectional 单向 非对称", &["one-way-link"]),
     (
@@ -26,7 +26,15 @@ const TOPICS: &[(&str, &[&str])] = &[
     ),
     (
         "crashes crashed killed failure 崩溃 宕机 挂了",
-        &["leader-dies", "peon-dies", "no-majority", "commit-lost-leader", "stale-deferral"],
+        &[
+            "leader-dies",
+            "peon-dies",
+            "no-majority",
+            "three-vs-four",
+            "commit-lost-leader",
+            "exit-vs-kill",
+            "stale-deferral",
+        ],
     ),
     (
         "failover fail over 故障转移 故障切换 切主",
@@ -35,7 +43,7 @@ const TOPICS: &[(&str, &[&str])] = &[
     ("flapping flaps unstable 抖动 震荡 不稳定", &["broken-link", "one-way-link"]),
     (
         "repeated endless elections storms loop 选举风暴 反复选举 频繁选举",
-        &["no-majority", "broken-link", "one-way-link", "wrong-mtu"],
+        &["no-majority", "broken-link", "one-way-link", "wrong-mtu", "classic-vs-connectivity"],
     ),
     (
         "leases timeouts mon_lease 租约 超时",
@@ -50,9 +58,13 @@ const TOPICS: &[(&str, &[&str])] = &[
     ("bootstrap startup 启动", &["cold-start", "new-cluster"]),
     ("adding monmap 添加 扩容", &["joining"]),
     ("removing monmap 删除 移除 缩容", &["remove"]),
-    ("maintenance 维护", &["quorum-exit-enter"]),
+    ("maintenance 维护", &["quorum-exit-enter", "exit-vs-kill"]),
     ("upgrade version mismatch 升级 版本", &["too-old"]),
-    ("election_strategy 选举策略", &["broken-link-connectivity", "disallowed-leader", "strategy-mismatch"]),
+    (
+        "election_strategy 选举策略",
+        &["broken-link-connectivity", "classic-vs-connectivity", "disallowed-leader", "strategy-mismatch"],
+    ),
+    ("compare comparisons versus 对比 比较", &["three-vs-four", "exit-vs-kill", "classic-vs-connectivity"]),
 ];
 
 impl Entry {
@@ -120,16 +132,28 @@ mod tests {
         );
         assert_finds(
             &["crash", "crashed"],
-            &["leader-dies", "peon-dies", "no-majority", "commit-lost-leader", "stale-deferral"],
+            &[
+                "leader-dies",
+                "peon-dies",
+                "no-majority",
+                "three-vs-four",
+                "commit-lost-leader",
+                "exit-vs-kill",
+                "stale-deferral",
+            ],
         );
         assert_finds(
             &["failover", "故障切换"],
             &["leader-dies", "paused-leader", "commit-lost-leader", "leader-cut-off", "two-sites"],
         );
         assert_finds(&["flap", "flapping", "抖动"], &["broken-link", "one-way-link"]);
-        assert_finds(&["election storm", "选举风暴"], &["no-majority", "broken-link", "one-way-link", "wrong-mtu"]);
+        assert_finds(
+            &["election storm", "选举风暴"],
+            &["no-majority", "broken-link", "one-way-link", "wrong-mtu", "classic-vs-connectivity"],
+        );
         assert_finds(&["MTU", "jumbo frames"], &["wrong-mtu"]);
         assert_finds(&["clock", "clock skew", "NTP", "MON_CLOCK_SKEW", "时钟"], &["clock-skew"]);
+        assert_finds(&["comparison", "对比"], &["three-vs-four", "exit-vs-kill", "classic-vs-connectivity"]);
         assert_finds(&["Paxos"], &["commit-lost-leader", "sync", "wrong-mtu"]);
     }
 

@@ -1,0 +1,105 @@
+//! `expect` lines apply to the first run of a comparison. These tests check what the notes say about the second run.
+
+use monscope_core::experiment::{Outcome, first_difference, second_run};
+use monscope_core::mon::{Span, Time};
+use monscope_core::player::{Met, Player};
+use monscope_core::scenario::gallery::{GALLERY, find};
+use monscope_core::scenario::{Scenario, read};
+
+fn story(slug: &str) -> Scenario {
+    find(slug).expect("a story").scenario()
+}
+
+fn second(first: &Scenario) -> Scenario {
+    second_run(first).expect("a valid comparison")
+}
+
+fn seconds(seconds: u64) -> Time {
+    Time::from_ms(seconds * 1_000)
+}
+
+/// The outcomes of both runs at this time.
+fn outcomes(first: &Scenario, at: Time) -> [Outcome; 2] {
+    [first.plain(), second(first)].map(|scenario| {
+        let mut player = Player::new(scenario);
+        player.advance_to(at);
+        Outcome::of(player.world())
+    })
+}
+
+/// Each claim is the rest of an `expect` line.
+#[track_caller]
+fn assert_second_run(first: &Scenario, claims: &[&str]) {
+    let lines: Vec<String> = claims.iter().map(|claim| format!("expect {claim}")).collect();
+    let scenario = read(&format!("{}{}\n", second(first).to_text(), lines.join("\n"))).expect("valid claims");
+    let last = scenario.expects.iter().map(|expect| expect.when.time()).max().expect("a claim");
+    let mut player = Player::new(scenario);
+    player.advance_to(last + Span::from_secs(1));
+    let unmet = player.score().rows().iter().filter(|(_, met)| *met != Met::Yes);
+    let unmet: Vec<String> = unmet.map(|(expect, _)| player.scenario().expect_line(expect)).collect();
+    assert_eq!(unmet, [""; 0], "{} with seed {}", first.title, first.seed);
+}
+
+#[test]
+fn every_story_with_a_comparison_is_checked_here() {
+    let comparing = GALLERY.iter().filter(|entry| !entry.scenario().compare.is_empty());
+    let slugs: Vec<&str> = comparing.map(|entry| entry.slug).collect();
+    assert_eq!(slugs, ["three-vs-four", "exit-vs-kill", "classic-vs-connectivity"]);
+}
+
+#[test]
+fn connectivity_needs_one_election_where_classic_has_a_storm() {
+    let first = story("classic-vs-connectivity");
+    assert_second_run(
+        &first,
+        &[
+            "at 8s quorum 0 1 2 3 4",
+            "at 41s serving quorum 0 1 2 3 4 state 0 peon state 1 peon",
+            "at 90s elections == 0 from 41s to 90s",
+            "at 105s serving quorum 0 1 2 3 4",
+        ],
+    );
+    let [classic, connectivity] = outcomes(&first, seconds(90));
+    assert!(classic.elections >= 7, "{classic:?}");
+    assert_eq!(connectivity.elections, 1);
+    assert!(classic.blocked > connectivity.blocked);
+    let difference = first_difference(&first, &second(&first), seconds(105)).expect("the runs differ");
+    assert!(seconds(30) < difference && difference < seconds(41), "{difference}");
+}
+
+#[test]
+fn four_monitors_tolerate_no_more_failures_than_three() {
+    let first = story("three-vs-four");
+    assert_second_run(
+        &first,
+        &[
+            "at 11s leader 0 quorum 0 1 2 3",
+            "at 32s serving leader 1 quorum 1 2 3",
+            "at 35s never serving",
+            "at 60s leader none elections == 0 from 35s to 60s",
+            "at 73s serving leader 0 quorum 0 2 3",
+        ],
+    );
+    let [three, four] = outcomes(&first, seconds(73));
+    assert_eq!((three.leader, three.elections), (four.leader, four.elections));
+}
+
+#[test]
+fn quorum_exit_is_only_a_little_faster_than_a_kill() {
+    let first = story("exit-vs-kill");
+    assert_second_run(
+        &first,
+        &[
+            "at 12s state 0 down",
+            "at 13s state 1 peon state 2 peon state 3 peon state 4 peon",
+            "at 18.5s state 1 peon state 2 peon state 3 peon state 4 peon",
+            "at 23.5s leader none state 1 electing",
+            "at 33s serving leader 1 quorum 1 2 3 4",
+        ],
+    );
+    let [exit, kill] = outcomes(&first, seconds(33));
+    assert!(Span::from_secs(10) < exit.blocked && exit.blocked < kill.blocked, "{exit:?} {kill:?}");
+    assert!(kill.blocked < exit.blocked + Span::from_secs(2), "{exit:?} {kill:?}");
+    let difference = first_difference(&first, &second(&first), seconds(33)).expect("the runs differ");
+    assert!(seconds(23) < difference && difference < seconds(24), "{difference}");
+}
