@@ -32,6 +32,7 @@ const IN_PAGE: Arrows = &[
     ("stage", &["browser", "state", "widgets"]),
     ("timeline", &["browser", "stage", "state", "widgets"]),
     ("panels", &["browser", "stage", "state", "widgets"]),
+    ("experiments", &["browser", "state", "widgets"]),
     ("story", &["browser", "stage", "state", "widgets"]),
     ("troubleshoot", &["browser", "panels", "stage", "state", "widgets"]),
     ("navigation", &["browser", "state", "story", "troubleshoot"]),

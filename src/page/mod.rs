@@ -11,6 +11,7 @@ mod browser;
 mod controls;
 mod dialogs;
 mod element;
+mod experiments;
 mod navigation;
 mod panels;
 mod stage;

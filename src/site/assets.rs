@@ -14,8 +14,19 @@ use crate::{Sources, course};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The parts of `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 10] =
-    ["monscope", "controls", "bar", "panels", "prose", "layout", "lesson", "recorded", "troubleshoot", "print"];
+const ELEMENT_STYLES: [&str; 11] = [
+    "monscope",
+    "controls",
+    "bar",
+    "panels",
+    "prose",
+    "layout",
+    "lesson",
+    "recorded",
+    "troubleshoot",
+    "experiments",
+    "print",
+];
 
 pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
     let www = sources.page.join("www");

@@ -24,6 +24,7 @@ use super::controls::{breakpoints, context_menu, keyboard, timeline_options};
 use super::dialogs::export::Sheet;
 use super::dialogs::share::{EmbedView, ShareView};
 use super::dialogs::{help, notifications, share};
+use super::experiments::Experiments;
 use super::navigation::{SavedRun, mode_of, use_history};
 use super::panels::reference::ReferenceView;
 use super::panels::settings::SettingsView;
@@ -137,8 +138,7 @@ pub fn App(props: &AppProps) -> Html {
     troubleshoot::use_case(&page, standalone);
     use_history(&page, standalone, opening.restored);
     transfer::use_paste(&page, &root, standalone);
-    let (onfocusin, onfocusout) =
-        focus::use_kept_focus(&root, (column, asks, page.presents, page.settings, page.blank));
+    let (onfocusin, onfocusout) = focus::use_kept_focus(&root, (column, asks, page.presents, page.sheet(), page.blank));
     use_reveal(&root, ".tools", page.all_tools);
     use_reveal(&root, ".transport", page.time_controls);
     use_reveal(&root, ".stops", page.stops);
@@ -172,7 +172,7 @@ pub fn App(props: &AppProps) -> Html {
             data-course={flag(run.asks())} data-asks={flag(asks)}
             data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
             data-tab={if panels::shows_tools(&page) { "tools" } else { "panel" }}
-            data-over={page.settings.then_some("settings")} data-stops={flag(page.stops)}
+            data-over={page.sheet()} data-stops={flag(page.stops)}
             data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)} data-blank={flag(page.blank)}
             data-presents={page.presents.then_some(if page.presents_panel { "panel" } else { "" })}
             data-time={if parts.has(Panel::Timeline) { "strip" } else { "row" }}
@@ -223,6 +223,7 @@ pub fn App(props: &AppProps) -> Html {
             if parts.bar() {
                 <SettingsView {loads} by_hand={run.look(Player::by_hand)} />
             }
+            <Experiments />
             if page.presents {
                 <PresenterHelp />
             }

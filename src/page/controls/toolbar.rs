@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle, Tool, use_page};
+use crate::page::state::{Change, Experiment, PageHandle, Tool, use_page};
 use crate::page::widgets::{along, focus, tip, with_key};
 
 pub const TOOLS: [(Tool, Icon, Phrase, &str); 7] = [
@@ -98,6 +98,9 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                         onclick={page.press(Change::AllTools(!page.all_tools))}>
                         { lang.say(Phrase::ToolMore) }{ icon::DOWN.node() }
                     </button>
+                } else {
+                    <span role="separator" aria-orientation="vertical" />
+                    { for Experiment::ALL.map(|experiment| experiment_button(page, experiment)) }
                 }
                 if !folded || shown.is_some() {
                     <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
@@ -108,6 +111,17 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 }
             </div>
         </div>
+    }
+}
+
+fn experiment_button(page: &PageHandle, experiment: Experiment) -> Html {
+    let is_open = page.experiment == Some(experiment);
+    html! {
+        <button type="button" class={is_open.then_some("on")} tabindex="-1" aria-expanded={is_open.to_string()}
+            title={page.lang.say(experiment.purpose())}
+            onclick={page.press(Change::Experiment((!is_open).then_some(experiment)))}>
+            { page.lang.say(experiment.title()) }
+        </button>
     }
 }
 

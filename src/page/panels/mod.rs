@@ -13,13 +13,12 @@ pub mod why;
 
 use monscope_core::scenario::links::page_options::{PANELS as IN_ADDRESS, Panel};
 use monscope_core::view::wording::Phrase;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::{SizeWatch, icon, use_element};
 use super::state::{Change, PageHandle, Revision, use_page};
-use super::widgets::{along, icon_button};
+use super::widgets::{icon_button, on_tab_key};
 
 /// From this width on, in pixels, two panels stand side by side (the style sheet says the same).
 const WIDE: i32 = 1600;
@@ -149,18 +148,11 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, st
                 { page.lang.say(title) }</button>
         }
     };
-    // Arrow keys go from tab to tab and open it.
-    let on_key = |event: KeyboardEvent| {
-        if let Some(to) = along(&event).and_then(|to| to.dyn_into::<HtmlElement>().ok()) {
-            to.click();
-            // A button on the page can take the focus.
-            let _ = to.focus();
-        }
-    };
     html! {
         <>
             <div class="tabs" part="tabs">
-                <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)} onkeydown={Callback::from(on_key)}>
+                <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)}
+                    onkeydown={Callback::from(on_tab_key)}>
                     { for panels.iter().map(|panel| tab(panel.id, panel.title, Some(panel.key))) }
                     if style.has_tools {
                         { tab(TOOLS, Phrase::ToolsTitle, None) } }

@@ -2,6 +2,7 @@
 
 mod actions;
 pub mod case;
+mod experiments;
 mod run;
 mod ui_state;
 
@@ -11,6 +12,7 @@ use monscope_core::mon::MonId;
 use monscope_core::view::wording::{Line, Phrase};
 use yew::prelude::*;
 
+pub use experiments::Experiment;
 pub use run::{Held, Painting, Revision, RunHandle};
 pub use ui_state::{Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
 

@@ -10,6 +10,7 @@ use monscope_core::view::wording::{Lang, Line};
 use yew::prelude::*;
 
 use super::case::{CaseChange, CaseState};
+use super::experiments::Experiment;
 
 /// What the text column shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -117,6 +118,8 @@ pub struct Ui {
     pub real_time: bool,
     pub stops: bool,
     pub settings: bool,
+    /// The open tab of the Experiments sheet.
+    pub experiment: Option<Experiment>,
     pub menu: Option<Menu>,
     pub dialog: Option<Dialog>,
     pub notice: Option<Notice>,
@@ -164,6 +167,7 @@ pub enum Change {
     RealTime(bool),
     Stops(bool),
     Settings(bool),
+    Experiment(Option<Experiment>),
     Open(Menu),
     CloseMenu,
     Dialog(Dialog),
@@ -217,7 +221,8 @@ impl Reducible for Ui {
             Change::SelectEvent(event) => ui.event = event,
             Change::RealTime(real_time) => ui.real_time = real_time,
             Change::Stops(stops) => ui.stops = stops,
-            Change::Settings(settings) => (ui.settings, ui.menu) = (settings, None),
+            Change::Settings(settings) => (ui.settings, ui.experiment, ui.menu) = (settings, None, None),
+            Change::Experiment(experiment) => (ui.experiment, ui.settings, ui.menu) = (experiment, false, None),
             Change::Open(menu) => {
                 if let Menu::Monitor(mon) = menu {
                     ui.selected = Some(mon);
@@ -252,7 +257,7 @@ impl Reducible for Ui {
             Change::Collapse => (ui.tab, ui.explains, ui.event) = ("", false, None),
             Change::Present(presents) => {
                 if presents {
-                    ui.view = View::Run;
+                    (ui.view, ui.experiment) = (View::Run, None);
                 }
                 (ui.presents, ui.presents_panel, ui.blank, ui.menu) = (presents, false, false, None);
             }
@@ -267,6 +272,7 @@ impl Reducible for Ui {
                     menu: None,
                     dialog: None,
                     settings: false,
+                    experiment: None,
                     tool: Tool::Select,
                     picked: Vec::new(),
                     ..ui
@@ -310,6 +316,11 @@ impl Ui {
         THEMES[here.map_or(0, |here| here + 1) % THEMES.len()].0
     }
 
+    /// The name of the sheet that covers the panels.
+    pub fn sheet(&self) -> Option<&'static str> {
+        self.settings.then_some("settings").or(self.experiment.map(|_| "experiments"))
+    }
+
     fn close_menu(&mut self) -> bool {
         let closed = self.menu.take();
         if let Some(Menu::Several(..)) = closed {
@@ -332,8 +343,8 @@ impl Ui {
         if self.tool != Tool::Select {
             self.tool = Tool::Select;
             self.picked.clear();
-        } else if self.settings {
-            self.settings = false;
+        } else if self.sheet().is_some() {
+            (self.settings, self.experiment) = (false, None);
         } else if matches!(self.view, View::Lessons | View::Stories) || self.view != View::Run && !self.parts.bar() {
             self.view = View::Run;
         } else if self.notice.is_some() {

@@ -43,6 +43,14 @@ pub fn along(event: &KeyboardEvent) -> Option<Element> {
     Some(items[to % items.len()].clone())
 }
 
+/// Arrow keys move from tab to tab, and open it.
+pub fn on_tab_key(event: KeyboardEvent) {
+    if let Some(tab) = along(&event) {
+        tab.unchecked_ref::<HtmlElement>().click();
+        focus(Some(tab));
+    }
+}
+
 /// Moves the focus into something that opens, to the first that the selector finds there or else to itself, again
 /// whenever `what` is open has changed; gives it back when that goes.
 #[hook]

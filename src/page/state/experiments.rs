@@ -1,0 +1,31 @@
+//! The tabs of the Experiments sheet.
+
+use monscope_core::text::Phrase;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Experiment {
+    Compare,
+    Sweep,
+    Find,
+}
+
+impl Experiment {
+    pub const ALL: [Self; 3] = [Self::Compare, Self::Sweep, Self::Find];
+
+    pub const fn title(self) -> Phrase {
+        match self {
+            Self::Compare => Phrase::ExperimentCompare,
+            Self::Sweep => Phrase::SweepTitle,
+            Self::Find => Phrase::ExperimentFind,
+        }
+    }
+
+    /// One sentence on what it does.
+    pub const fn purpose(self) -> Phrase {
+        match self {
+            Self::Compare => Phrase::ExperimentComparePurpose,
+            Self::Sweep => Phrase::SweepPurpose,
+            Self::Find => Phrase::FindPurpose,
+        }
+    }
+}
