@@ -10,7 +10,7 @@ use clap::{ArgGroup, Parser, Subcommand, ValueHint};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
-use crate::{input, output, picture, run, site, values, why};
+use crate::{find, input, output, picture, run, site, sweep, values, why};
 
 const STYLES: Styles = Styles::styled().header(output::GOOD).usage(output::GOOD).literal(output::LITERAL);
 
@@ -57,6 +57,10 @@ pub(crate) enum Command {
     Why(why::Args),
     /// Simulate a scenario, or analyze monitor logs
     Run(run::Args),
+    /// Measure many runs of a scenario, with different settings
+    Sweep(sweep::Args),
+    /// Search for faults that make a condition true
+    Find(find::Args),
     /// Draw a scenario as an SVG image, an animation or slides
     Picture(picture::Args),
     /// List the built-in scenarios

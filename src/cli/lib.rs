@@ -4,6 +4,7 @@ mod args;
 mod completions;
 mod error;
 mod evidence;
+mod find;
 mod input;
 mod list;
 mod output;
@@ -11,8 +12,10 @@ mod picture;
 mod progress;
 mod run;
 mod site;
+mod sweep;
 mod values;
 mod why;
+mod workers;
 
 use std::process::ExitCode;
 
@@ -52,7 +55,10 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
     if cli.open != site::open::Args::default() {
         return Err(Error::new("`--port`, `--no-browser` and web UI inputs cannot be combined with a command"));
     }
-    let is_translated = matches!(subcommand, Command::Why(_) | Command::Run(_) | Command::Picture(_) | Command::List);
+    let is_translated = matches!(
+        subcommand,
+        Command::Why(_) | Command::Run(_) | Command::Sweep(_) | Command::Find(_) | Command::Picture(_) | Command::List
+    );
     if cli.global.lang.is_some() && !is_translated {
         output::warn("`--lang` has no effect on this command");
     }
@@ -60,6 +66,8 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
     match subcommand {
         Command::Why(args) => return why::execute(&args, lang),
         Command::Run(args) => return run::execute(&args, lang),
+        Command::Sweep(args) => return sweep::execute(&args, lang),
+        Command::Find(args) => return find::execute(&args, lang),
         Command::Picture(args) => return picture::execute(&args, lang),
         Command::List => list::execute(lang)?,
         Command::Embed { folder, sphinx: false } => site::embed::execute(&folder, site)?,

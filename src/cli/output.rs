@@ -35,6 +35,15 @@ pub(crate) fn escape_lines(text: &str) -> String {
     text.split('\n').map(escape).collect::<Vec<_>>().join("\n")
 }
 
+pub(crate) fn pad(text: &str, columns: usize) -> String {
+    format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
+}
+
+/// The number of terminal columns. Labels are ASCII or Chinese, whose characters take two columns.
+pub(crate) fn width(text: &str) -> usize {
+    text.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum()
+}
+
 /// Styled lines for standard output. Styles are dropped outside a terminal and under `NO_COLOR`.
 #[derive(Default)]
 pub(crate) struct Report(String);
@@ -83,6 +92,14 @@ pub(crate) fn check(written: io::Result<()>) -> Result<()> {
 pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<()> {
     let created = path.parent().map_or(Ok(()), fs::create_dir_all);
     created.and_then(|()| fs::write(path, contents)).map_err(|error| Error::write(path, error))
+}
+
+/// Fails if [`write_file`] would, so that long work is not wasted. An existing file keeps its contents.
+pub(crate) fn check_writable(path: &Path) -> Result<()> {
+    let is_new = path.symlink_metadata().is_err();
+    let created = path.parent().map_or(Ok(()), fs::create_dir_all);
+    let opened = created.and_then(|()| fs::File::options().append(true).create(true).open(path).map(drop));
+    opened.and_then(|()| if is_new { fs::remove_file(path) } else { Ok(()) }).map_err(|error| Error::write(path, error))
 }
 
 pub(crate) fn error(message: impl AsRef<str>) {

@@ -1,4 +1,4 @@
-//! Parsers for option values.
+//! Parses and prints option values.
 
 use monscope_core::mon::Time;
 use monscope_core::scenario::{self, limits};
@@ -35,6 +35,12 @@ fn compound_time(mut text: &str) -> Option<u64> {
         }
         text = rest;
     }
+}
+
+/// A time in seconds, without trailing zeros.
+pub(crate) fn seconds(time: Time) -> String {
+    let text = format!("{}.{:06}", time.0 / 1_000_000, time.0 % 1_000_000);
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 pub(crate) fn parse_millis(text: &str) -> Parsed<Time> {

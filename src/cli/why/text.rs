@@ -4,7 +4,7 @@ use clap::builder::styling::Style;
 use monscope_core::diagnosis::{self, Finding, NextStep, Quote, Severity};
 use monscope_core::text::{Lang, Phrase};
 
-use crate::output::{BAD, BOLD, LITERAL, PLAIN, Report, WARNING};
+use crate::output::{BAD, BOLD, LITERAL, PLAIN, Report, WARNING, pad, width};
 
 /// The columns of the indent and the label, as in `  evidence  `.
 const MARGIN: usize = 12;
@@ -97,13 +97,4 @@ fn write_list(out: &mut Report, steps: &[NextStep]) {
 
 fn row(out: &mut Report, label: &str, style: Style, text: &str) {
     out.span(PLAIN, pad(&format!("  {label}"), MARGIN)).line(style, text);
-}
-
-fn pad(text: &str, columns: usize) -> String {
-    format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
-}
-
-/// Labels are ASCII or Chinese, whose characters take two columns.
-fn width(text: &str) -> usize {
-    text.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum()
 }

@@ -1,0 +1,158 @@
+//! `monscope find`: searches for faults that make a condition true.
+
+use std::ffi::OsStr;
+use std::ops::Range;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use clap::ArgGroup;
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use monscope_core::experiment::{FaultKind, Found, Scan, Search, SearchSpec};
+use monscope_core::mon::Time;
+use monscope_core::text::{Lang, Phrase, Said};
+use rayon::prelude::*;
+
+use crate::error::{Error, Result};
+use crate::progress::Progress;
+use crate::workers::{INTERRUPTED_STATUS, Jobs, Workers};
+use crate::{input, output, values};
+
+const AFTER_HELP: &str = "\
+Examples:
+  monscope find cluster.txt --goal two_leaders --faults kill,restart,cut --max-faults 3
+  monscope find cold-start --violate 'unwritable <= 60s' --faults cut > found.txt
+
+Exit status: 0 if found, 1 if not found, 2 on an error, 130 after Ctrl-C.";
+
+#[derive(clap::Args)]
+#[command(after_help = AFTER_HELP, group = ArgGroup::new("condition").required(true))]
+pub(crate) struct Args {
+    /// A built-in scenario, a file, or - for standard input
+    input: PathBuf,
+    /// Find a run in which this condition holds, written as in an `expect` line
+    #[arg(long, value_name = "CONDITION", group = "condition")]
+    goal: Option<String>,
+    /// Find a run in which this condition does not hold
+    #[arg(long, value_name = "CONDITION", group = "condition")]
+    violate: Option<String>,
+    /// Kinds of fault to inject, separated by commas [default: all]
+    #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = FaultParser)]
+    faults: Vec<FaultKind>,
+    /// Maximum number of faults in a run
+    #[arg(long, value_name = "N", default_value_t = SearchSpec::DEFAULT_MAX_FAULTS)]
+    max_faults: u32,
+    /// Stop each run at this simulated time [default: 120s]
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time)]
+    until: Option<Time>,
+    /// Give up after this many runs
+    #[arg(long, value_name = "N", default_value_t = SearchSpec::DEFAULT_RUNS)]
+    runs: u32,
+    /// Seed of the random fault sequences
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    seed: u64,
+    #[command(flatten)]
+    jobs: Jobs,
+}
+
+/// Also accepts `quorum exit`, as scenarios write it, and `quorum_exit`.
+#[derive(Clone)]
+struct FaultParser;
+
+impl TypedValueParser for FaultParser {
+    type Value = FaultKind;
+
+    fn parse_ref(
+        &self,
+        command: &clap::Command,
+        arg: Option<&clap::Arg>,
+        value: &OsStr,
+    ) -> std::result::Result<FaultKind, clap::Error> {
+        let name = value.to_string_lossy().trim().replace([' ', '_'], "-");
+        let kind = |name: String| FaultKind::ALL.into_iter().find(|kind| kind.name() == name).ok_or("unknown fault");
+        PossibleValuesParser::new(FaultKind::NAMES).try_map(kind).parse_ref(command, arg, name.as_ref())
+    }
+
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        Some(Box::new(FaultKind::NAMES.into_iter().map(PossibleValue::new)))
+    }
+}
+
+impl Args {
+    fn spec(&self) -> SearchSpec {
+        SearchSpec {
+            goal: self.goal.clone().or_else(|| self.violate.clone()).unwrap_or_default(),
+            violate: self.violate.is_some(),
+            faults: if self.faults.is_empty() { FaultKind::ALL.to_vec() } else { self.faults.clone() },
+            max_faults: self.max_faults,
+            until: self.until.unwrap_or(SearchSpec::DEFAULT_UNTIL),
+            runs: self.runs,
+            seed: self.seed,
+        }
+    }
+}
+
+pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
+    let scenario = input::load_scenario(&args.input, lang)?;
+    let search = Arc::new(Search::new(&scenario, &args.spec()).map_err(|error| Error::new(error.text(lang)))?);
+    let workers = Workers::start(&args.jobs)?;
+    if search.ignored_actions() > 0 {
+        output::note(Phrase::CliFindIgnored.with("n", search.ignored_actions() as u64).text(lang));
+    }
+    let scan = scan(&search, &workers);
+    let Some(run) = scan.hit else {
+        let is_partial = scan.runs < args.runs;
+        if is_partial {
+            let stopped = Phrase::CliFindInterrupted.with("done", u64::from(scan.runs));
+            output::warn(stopped.with("runs", u64::from(args.runs)).text(lang));
+        }
+        output::note(search.not_found(scan, lang));
+        return Ok(ExitCode::from(if is_partial { INTERRUPTED_STATUS } else { 1 }));
+    };
+    let progress = Progress::start("Shrinking", None);
+    let shrunk = workers.run(move || search.shrink(run, lang));
+    drop(progress);
+    let Some(found) = shrunk else {
+        output::warn(Phrase::CliFindUnshrunk.with("run", u64::from(scan.runs)).text(lang));
+        return Ok(ExitCode::from(INTERRUPTED_STATUS));
+    };
+    let found = found.ok_or_else(|| Error::new(format!("cannot reproduce run {}; this is a bug", scan.runs)))?;
+    output::print_raw(output::escape_lines(&found.scenario.to_text()).as_bytes())?;
+    output::note(summary(&found, scan).text(lang));
+    Ok(ExitCode::SUCCESS)
+}
+
+fn scan(search: &Arc<Search>, workers: &Workers) -> Scan {
+    let runs = search.spec().runs;
+    let progress = Progress::start("Searching", Some(runs.into()));
+    let (search, mut scan) = (Arc::clone(search), Scan::default());
+    for batch in workers.batches(runs, move |runs| scan_batch(&search, runs)) {
+        scan = scan.then(batch);
+        progress.set(scan.runs.into());
+        if scan.hit.is_some() {
+            break;
+        }
+    }
+    scan
+}
+
+/// Gives the same result as [`Search::scan`]: only runs after a known hit are skipped, and `reduce` keeps the order.
+fn scan_batch(search: &Search, runs: Range<u32>) -> Scan {
+    let first_hit = AtomicU32::new(u32::MAX);
+    let scan_one = |run: u32| {
+        let scan = search.scan(run..run + 1);
+        first_hit.fetch_min(scan.hit.unwrap_or(u32::MAX), Ordering::Relaxed);
+        scan
+    };
+    let needed = runs.into_par_iter().filter(|run| *run < first_hit.load(Ordering::Relaxed));
+    needed.map(scan_one).reduce(Scan::default, Scan::then)
+}
+
+fn summary(found: &Found, scan: Scan) -> Said {
+    let at = values::seconds(found.at);
+    match found.faults.len() as u64 {
+        0 => Phrase::CliFindNoFaults.with("at", at),
+        faults => Phrase::CliFindFound.with("at", at).with("run", u64::from(scan.runs)).with("faults", faults),
+    }
+}

@@ -1,0 +1,179 @@
+//! `monscope sweep`: measures many runs of each variant of a scenario.
+
+mod plot;
+mod records;
+mod table;
+
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::sync::Arc;
+
+use clap::ValueHint;
+use monscope_core::experiment::{Sweep, SweepSpec, Tally, Variant};
+use monscope_core::mon::Time;
+use monscope_core::scenario::{Edition, Scenario, Session};
+use monscope_core::text::{Lang, Phrase, Said};
+use rayon::prelude::*;
+
+use crate::error::{Error, Result};
+use crate::progress::Progress;
+use crate::workers::{INTERRUPTED_STATUS, Jobs, Workers};
+use crate::{input, output, values};
+
+const AFTER_HELP: &str = "\
+Examples:
+  monscope sweep leader-dies --runs 1000 --vary mon_lease=2s,5s,10s --plot lease.svg
+  monscope sweep broken-link --vary strategy=classic,connectivity --vary monitors=5,7 --format csv
+
+Exit status: 0 on success, 2 on an error, 130 after Ctrl-C, which prints the results so far.";
+
+#[derive(clap::Args)]
+#[command(after_help = AFTER_HELP)]
+pub(crate) struct Args {
+    /// A built-in scenario, a file, or - for standard input
+    input: PathBuf,
+    /// Number of runs of each variant
+    #[arg(long, value_name = "N", default_value_t = 1_000)]
+    runs: u32,
+    /// Values to try for a Ceph option, monitors, strategy, edition, latency or loss; may be given twice
+    #[arg(long, value_name = "NAME=VALUE,...")]
+    vary: Vec<String>,
+    /// Stop each run at this simulated time [default: 30s after the last time in the scenario]
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time)]
+    until: Option<Time>,
+    /// Print a table, CSV or JSON lines
+    #[arg(long, value_enum, default_value = "table")]
+    format: Format,
+    /// Also draw the distributions in this SVG file
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
+    plot: Option<PathBuf>,
+    #[command(flatten)]
+    jobs: Jobs,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Format {
+    Table,
+    Csv,
+    Json,
+}
+
+pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
+    let fail = |error: Said| Error::new(error.text(lang));
+    let scenario = input::load_scenario(&args.input, lang)?;
+    let spec = SweepSpec { vary: args.vary.clone(), runs: args.runs, until: args.until };
+    let sweep = Arc::new(Sweep::new(&scenario, &spec).map_err(fail)?);
+    args.plot.as_deref().map(check_plot_path).transpose()?;
+    let workers = Workers::start(&args.jobs)?;
+    note_implied_settings(&scenario, &sweep, lang);
+
+    let tallies = measure(&sweep, &workers).map_err(fail)?;
+    let title = if scenario.title.is_empty() { &input::label(&args.input) } else { lang.told(&scenario.title) };
+    let results = Results { title, sweep: &sweep, tallies };
+    if results.is_partial() {
+        output::warn(results.with_counts(Phrase::CliSweepInterrupted).text(lang));
+    }
+    if results.runs() > 0 {
+        match args.format {
+            Format::Table => table::report(&results, lang).print()?,
+            Format::Csv => output::print_raw(records::csv(&results).as_bytes())?,
+            Format::Json => output::print_raw(records::json(&results).as_bytes())?,
+        }
+        if let Some(path) = &args.plot {
+            output::write_file(path, plot::svg(&results, lang))?;
+        }
+    }
+    Ok(ExitCode::from(if results.is_partial() { INTERRUPTED_STATUS } else { 0 }))
+}
+
+fn check_plot_path(path: &Path) -> Result<()> {
+    if input::is_stdin(path) || path.extension().is_some_and(|extension| !extension.eq_ignore_ascii_case("svg")) {
+        return Err(Error::write(path, "`--plot` needs the name of an SVG file").help("use a name such as `plot.svg`"));
+    }
+    output::check_writable(path)
+}
+
+/// Reports the settings that a varied value requires, and that the sweep has therefore changed in all variants.
+fn note_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
+    let Some(variant) = sweep.variants().first() else { return };
+    let varies = |setting: &str| variant.values.iter().any(|(name, _)| name == setting);
+    if varies("strategy") && scenario.edition != Edition::Modern {
+        output::note(lang.say(Phrase::CliSweepModern));
+    }
+    if variant.scenario.network.session == Session::Messenger && scenario.network.session != Session::Messenger {
+        output::note(lang.say(Phrase::CliSweepMessenger));
+    }
+}
+
+/// Every batch covers all variants, so they have the same number of runs after an interruption.
+fn measure(sweep: &Arc<Sweep>, workers: &Workers) -> std::result::Result<Vec<Tally>, Said> {
+    let progress = Progress::start("Simulating", Some(sweep.runs().into()));
+    let (runs, sweep) = (sweep.runs(), Arc::clone(sweep));
+    let mut tallies = vec![Tally::default(); sweep.variants().len()];
+    for batch in workers.batches(runs, move |runs| measure_batch(&sweep, &runs)) {
+        for (tally, added) in tallies.iter_mut().zip(batch?) {
+            tally.merge(&added);
+            progress.set(tally.runs.into());
+        }
+    }
+    Ok(tallies)
+}
+
+fn measure_batch(sweep: &Sweep, runs: &Range<u32>) -> std::result::Result<Vec<Tally>, Said> {
+    let measure_variant = |variant| {
+        let tallies = runs.clone().into_par_iter().map(|run| sweep.measure(variant, run..run + 1));
+        tallies.try_reduce(Tally::default, |mut tally, added| {
+            tally.merge(&added);
+            Ok(tally)
+        })
+    };
+    (0..sweep.variants().len()).into_par_iter().map(measure_variant).collect()
+}
+
+struct Results<'a> {
+    title: &'a str,
+    sweep: &'a Sweep,
+    /// One for each variant.
+    tallies: Vec<Tally>,
+}
+
+impl Results<'_> {
+    fn rows(&self) -> impl Iterator<Item = (&Variant, &Tally)> {
+        self.sweep.variants().iter().zip(&self.tallies)
+    }
+
+    /// The names of the varied settings.
+    fn settings(&self) -> impl Iterator<Item = String> {
+        self.sweep.variants().iter().take(1).flat_map(|variant| &variant.values).map(|(name, _)| name.clone())
+    }
+
+    /// The number of finished runs of each variant.
+    fn runs(&self) -> u32 {
+        self.tallies.first().map_or(0, |tally| tally.runs)
+    }
+
+    fn is_partial(&self) -> bool {
+        self.runs() < self.sweep.runs()
+    }
+
+    fn subtitle(&self, lang: Lang) -> String {
+        let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
+        self.with_counts(phrase).with("until", values::seconds(self.sweep.until())).text(lang)
+    }
+
+    fn with_counts(&self, phrase: Phrase) -> Said {
+        phrase.with("done", u64::from(self.runs())).with("runs", u64::from(self.sweep.runs()))
+    }
+}
+
+/// The name of each final leader, and the number of runs that end with it.
+fn leaders<'a>(variant: &'a Variant, tally: &'a Tally) -> impl Iterator<Item = (&'a str, u32)> {
+    tally.leaders().map(|(mon, runs)| (variant.scenario.monitors[mon.index()].name.as_str(), runs))
+}
+
+/// Milliseconds as seconds with one decimal.
+fn rounded_seconds(millis: u64) -> String {
+    let tenths = (millis + 50) / 100;
+    format!("{}.{}", tenths / 10, tenths % 10)
+}

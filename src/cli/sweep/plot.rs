@@ -1,0 +1,179 @@
+//! The distributions of a sweep as an SVG file: one row of histograms for each variant.
+
+use monscope_core::experiment::{Distribution, Tally, Variant};
+use monscope_core::mon::Time;
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::draw::svg::tenths;
+use monscope_core::view::draw::text_width::text_width;
+use monscope_core::view::histogram::HistogramAxis;
+
+use super::{Results, rounded_seconds};
+use crate::{theme, values};
+
+const WIDTH: f32 = 840.0;
+const MARGIN: f32 = 20.0;
+const HEADER_HEIGHT: f32 = 66.0;
+const ROW_HEIGHT: f32 = 156.0;
+const BAR_HEIGHT: f32 = 66.0;
+const MAX_TICKS: u64 = 8;
+
+/// The colors that the plot uses. Each is also the class of the elements that it fills.
+const HUES: [&str; 6] = ["panel", "ink", "ink-2", "edge", "fault", "electing"];
+
+/// A measurement, and the place and appearance of its histograms.
+struct Column {
+    measurement: fn(&Tally) -> &Distribution,
+    label: Phrase,
+    format_tick: fn(u64) -> String,
+    format_value: fn(u64) -> String,
+    hue: &'static str,
+    left: f32,
+    width: f32,
+    max_bins: u64,
+}
+
+const COLUMNS: [Column; 2] = [
+    Column {
+        measurement: |tally| &tally.unwritable_ms,
+        label: Phrase::CliSweepBlockedAxis,
+        format_tick: |millis| values::seconds(Time::from_ms(millis)),
+        format_value: rounded_seconds,
+        hue: "fault",
+        left: 84.0,
+        width: 400.0,
+        max_bins: 60,
+    },
+    Column {
+        measurement: |tally| &tally.elections,
+        label: Phrase::CliSweepElections,
+        format_tick: |count| count.to_string(),
+        format_value: |count| count.to_string(),
+        hue: "electing",
+        left: 568.0,
+        width: 252.0,
+        max_bins: 24,
+    },
+];
+
+pub(super) fn svg(results: &Results<'_>, lang: Lang) -> String {
+    let height = row_top(results.tallies.len()) + 6.0;
+    let mut plot = Plot { body: String::new(), lang };
+    plot.rect("panel", [0.0, 0.0, WIDTH, height]);
+    plot.text("ink title", (MARGIN, 32.0), &shorten_title(results.title));
+    plot.text("ink-2", (MARGIN, 52.0), &results.subtitle(lang));
+    let mut description = vec![results.subtitle(lang)];
+    for (row, (variant, tally)) in results.rows().enumerate() {
+        let heading = heading(variant, tally, lang);
+        plot.text("ink heading", (MARGIN, row_top(row) + 16.0), &heading);
+        let summary = |it: &Column| format!("{}: {}", lang.say(it.label), it.summary((it.measurement)(tally), lang));
+        description.extend([heading].into_iter().chain(COLUMNS.iter().map(summary)));
+    }
+    COLUMNS.iter().for_each(|column| plot.column(column, &results.tallies));
+    let description: Vec<_> = description.iter().filter(|line| !line.is_empty()).map(|line| escape(line)).collect();
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"monscope-plot\" role=\"img\" xml:lang=\"{}\" \
+         width=\"{WIDTH}\" height=\"{height}\" viewBox=\"0 0 {WIDTH} {height}\" font-family=\"{}\" font-size=\"12\">\n\
+         <title>{}</title>\n<desc>{}</desc>\n<style>\n{}</style>\n{}</svg>\n",
+        lang.tag(),
+        escape(&theme::palette(false).font),
+        escape(results.title),
+        description.join("\n"),
+        style(),
+        plot.body,
+    )
+}
+
+fn row_top(row: usize) -> f32 {
+    HEADER_HEIGHT + ROW_HEIGHT * row as f32
+}
+
+fn heading(variant: &Variant, tally: &Tally, lang: Lang) -> String {
+    let unrecovered = Some(tally.unrecovered()).filter(|runs| *runs > 0);
+    let unrecovered = unrecovered.map(|runs| Phrase::CliSweepUnrecoveredRuns.with("n", u64::from(runs)).text(lang));
+    let label = Some(variant.label()).filter(|label| !label.is_empty());
+    label.into_iter().chain(unrecovered).collect::<Vec<_>>().join(" · ")
+}
+
+fn shorten_title(title: &str) -> String {
+    let mut room = WIDTH - 3.0 * MARGIN;
+    let overflow = title.char_indices().find(|(_, c)| {
+        room -= text_width(&c.to_string(), 17.0, true, 1.0);
+        room < 0.0
+    });
+    overflow.map_or_else(|| title.to_owned(), |(end, _)| format!("{}…", &title[..end]))
+}
+
+/// The plot has its own background, so it is legible even where the page's theme differs from the system's.
+fn style() -> String {
+    let fills = |dark| HUES.map(|hue| format!(".monscope-plot .{hue}{{fill:{}}}", theme::colour(hue, dark))).concat();
+    format!(
+        ".monscope-plot .title{{font-size:17px;font-weight:600}}\
+         .monscope-plot .heading{{font-size:13px;font-weight:600}}\
+         .monscope-plot .middle{{text-anchor:middle}}.monscope-plot .end{{text-anchor:end}}\n\
+         {}\n@media (prefers-color-scheme:dark){{{}}}\n",
+        fills(false),
+        fills(true),
+    )
+}
+
+fn escape(text: &str) -> String {
+    let text = text.replace(|c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}'), " ");
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+impl Column {
+    fn summary(&self, distribution: &Distribution, lang: Lang) -> String {
+        let Some(quantiles) = distribution.quantiles() else { return String::new() };
+        let [median, p95, max] = [quantiles.median, quantiles.p95, quantiles.max].map(self.format_value);
+        Phrase::CliSweepSummary.with("median", median).with("high", p95).with("max", max).text(lang)
+    }
+}
+
+struct Plot {
+    body: String,
+    lang: Lang,
+}
+
+impl Plot {
+    /// All histograms of a column share both axes.
+    fn column(&mut self, column: &Column, tallies: &[Tally]) {
+        let distributions = || tallies.iter().map(column.measurement);
+        let axis = HistogramAxis::fitting(distributions(), column.max_bins);
+        let bins = distributions().flat_map(|distribution| distribution.histogram(axis.bin_width));
+        let peak = bins.map(|bin| bin.count).max().unwrap_or(1);
+        let x = |value: u64| column.left + column.width * value as f32 / axis.end() as f32;
+        let bar_width = column.width / axis.bins as f32;
+        // A bar that holds a single value is labeled at its center.
+        let tick_offset = if axis.bin_width == 1 { bar_width / 2.0 } else { 0.0 };
+        for (row, distribution) in distributions().enumerate() {
+            let top = row_top(row) + 44.0;
+            let base = top + BAR_HEIGHT;
+            self.text("ink-2 end", (column.left + column.width, top - 8.0), &column.summary(distribution, self.lang));
+            for bin in distribution.histogram(axis.bin_width) {
+                // A single run in the tail must remain visible.
+                let height = (BAR_HEIGHT * bin.count as f32 / peak as f32).max(2.0);
+                self.rect(column.hue, [x(bin.from) + 0.5, base - height, bar_width - 1.0, height]);
+            }
+            self.rect("edge", [column.left - 1.0, top, 1.0, BAR_HEIGHT]);
+            self.text("ink-2 end", (column.left - 6.0, top + 8.0), &peak.to_string());
+            self.text("ink end", (column.left - 6.0, base - 28.0), self.lang.say(Phrase::CliSweepRunsAxis));
+            self.text("ink-2 end", (column.left - 6.0, base), "0");
+            self.rect("edge", [column.left - 1.0, base, column.width + 1.0, 1.0]);
+            for tick in axis.ticks(MAX_TICKS) {
+                self.rect("edge", [x(tick) + tick_offset - 1.0, base, 1.0, 5.0]);
+                self.text("ink-2 middle", (x(tick) + tick_offset, base + 17.0), &(column.format_tick)(tick));
+            }
+            self.text("ink middle", (column.left + column.width / 2.0, base + 34.0), self.lang.say(column.label));
+        }
+    }
+
+    fn rect(&mut self, class: &str, bounds: [f32; 4]) {
+        let [x, y, width, height] = bounds.map(tenths);
+        self.body += &format!("<rect class=\"{class}\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\"/>\n");
+    }
+
+    fn text(&mut self, class: &str, (x, y): (f32, f32), text: &str) {
+        self.body +=
+            &format!("<text class=\"{class}\" x=\"{}\" y=\"{}\">{}</text>\n", tenths(x), tenths(y), escape(text));
+    }
+}

@@ -1,0 +1,64 @@
+//! The results of a sweep for other programs: one line for each variant.
+
+use monscope_core::experiment::{Distribution, Tally, Variant};
+use serde_json::{Map, json};
+
+use super::{Results, leaders};
+use crate::output::escape;
+
+const CSV_COLUMNS: &str = "runs,unrecovered,unwritable_ms_min,unwritable_ms_median,unwritable_ms_p95,\
+    unwritable_ms_max,elections_min,elections_median,elections_p95,elections_max,leaders,partial";
+
+pub(super) fn json(results: &Results<'_>) -> String {
+    let line = |(variant, tally): (&Variant, &Tally)| {
+        let vary: Map<_, _> = variant.values.iter().map(|(name, value)| (name.clone(), json!(value))).collect();
+        let leaders: Map<_, _> = leaders(variant, tally).map(|(name, runs)| (name.to_owned(), json!(runs))).collect();
+        let record = json!({
+            "vary": vary,
+            "runs": tally.runs,
+            "unrecovered": tally.unrecovered(),
+            "unwritable_ms": tally.unwritable_ms.quantiles(),
+            "elections": tally.elections.quantiles(),
+            "leaders": leaders,
+            "partial": results.is_partial(),
+        });
+        escape(&record.to_string()) + "\n"
+    };
+    results.rows().map(line).collect()
+}
+
+pub(super) fn csv(results: &Results<'_>) -> String {
+    let numbers = |distribution: &Distribution| {
+        distribution.quantiles().into_iter().flat_map(|it| [it.min, it.median, it.p95, it.max].map(|n| n.to_string()))
+    };
+    let mut lines = vec![results.settings().chain([CSV_COLUMNS.to_owned()]).collect::<Vec<_>>()];
+    for (variant, tally) in results.rows() {
+        let leaders: Vec<_> = leaders(variant, tally).map(|(name, runs)| format!("{name}={runs}")).collect();
+        let mut fields: Vec<_> = variant.values.iter().map(|(_, value)| csv_text(value)).collect();
+        fields.extend([tally.runs.to_string(), tally.unrecovered().to_string()]);
+        fields.extend(numbers(&tally.unwritable_ms).chain(numbers(&tally.elections)));
+        fields.extend([csv_text(&leaders.join(" ")), results.is_partial().to_string()]);
+        lines.push(fields);
+    }
+    lines.iter().map(|fields| fields.join(",") + "\n").collect()
+}
+
+/// A leading apostrophe keeps spreadsheets from evaluating the text as a formula.
+fn csv_text(text: &str) -> String {
+    let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
+    let text = format!("{guard}{}", escape(text));
+    if text.contains([',', ';', '"']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::csv_text;
+
+    #[test]
+    fn text_stays_text_in_a_spreadsheet() {
+        assert_eq!(csv_text("2s"), "2s");
+        assert_eq!(csv_text("-a=3"), "'-a=3");
+        assert_eq!(csv_text("=SUM(1,\"2\")"), "\"'=SUM(1,\"\"2\"\")\"");
+        assert_eq!(csv_text("a\n=1"), "a\\u000a=1");
+    }
+}

@@ -1,0 +1,71 @@
+//! The results of a sweep as a table for the terminal.
+
+use std::cmp::Reverse;
+
+use monscope_core::experiment::{Distribution, Tally, Variant};
+use monscope_core::text::{Lang, Phrase};
+
+use super::{Results, leaders, rounded_seconds};
+use crate::output::{BOLD, PLAIN, Report, pad, width};
+
+const QUANTILES: [Phrase; 4] = [Phrase::CliSweepMin, Phrase::CliSweepMedian, Phrase::CliSweepP95, Phrase::CliSweepMax];
+
+/// Lines of text: a heading, the names of the columns, and one line for each variant.
+type Section = Vec<String>;
+
+pub(super) fn report(results: &Results<'_>, lang: Lang) -> Report {
+    let quantiles = |heading: Phrase, measurement: fn(&Tally) -> &Distribution, format: fn(u64) -> String| {
+        let rows = results.tallies.iter().filter_map(|tally| measurement(tally).quantiles());
+        let rows = rows.map(|it| [it.min, it.median, it.p95, it.max].map(format));
+        numeric_section(lang.say(heading), QUANTILES.map(|name| lang.say(name)), rows)
+    };
+    let mut sections: Vec<Section> = Vec::new();
+    for (index, name) in results.settings().enumerate() {
+        sections.push(text_section(&name, results.rows().map(|(variant, _)| variant.values[index].1.clone())));
+    }
+    let unrecovered = results.tallies.iter().map(|tally| [tally.unrecovered().to_string()]);
+    sections.extend([
+        quantiles(Phrase::CliSweepBlocked, |tally| &tally.unwritable_ms, rounded_seconds),
+        quantiles(Phrase::CliSweepElections, |tally| &tally.elections, |count| count.to_string()),
+        numeric_section("", [lang.say(Phrase::CliSweepUnrecovered)], unrecovered),
+        text_section(lang.say(Phrase::CliSweepLeaders), results.rows().map(leader_list)),
+    ]);
+
+    let mut report = Report::default();
+    report.line(BOLD, results.title).line(PLAIN, results.subtitle(lang)).newline();
+    for line in 0..results.tallies.len() + 2 {
+        let cells: Vec<_> = sections.iter().map(|section| pad(&section[line], widest(section.iter()))).collect();
+        report.line(if line < 2 { BOLD } else { PLAIN }, cells.join("    ").trim_end());
+    }
+    report.newline().line(PLAIN, lang.say(Phrase::CliSweepLegend));
+    report
+}
+
+fn text_section(name: &str, rows: impl Iterator<Item = String>) -> Section {
+    [String::new(), name.to_owned()].into_iter().chain(rows).collect()
+}
+
+/// Right-aligned columns under a common heading.
+fn numeric_section<const N: usize>(
+    heading: &str,
+    names: [&str; N],
+    rows: impl Iterator<Item = [String; N]>,
+) -> Section {
+    let rows: Vec<_> = [names.map(str::to_owned)].into_iter().chain(rows).collect();
+    let align =
+        |(column, cell): (usize, &String)| " ".repeat(widest(rows.iter().map(|row| &row[column])) - width(cell)) + cell;
+    let lines = rows.iter().map(|row| row.iter().enumerate().map(align).collect::<Vec<_>>().join("  "));
+    [heading.to_owned()].into_iter().chain(lines).collect()
+}
+
+fn widest<'a>(cells: impl Iterator<Item = &'a String>) -> usize {
+    cells.map(|cell| width(cell)).max().unwrap_or_default()
+}
+
+/// The most frequent leader first.
+fn leader_list((variant, tally): (&Variant, &Tally)) -> String {
+    let mut leaders: Vec<_> = leaders(variant, tally).collect();
+    leaders.sort_by_key(|(_, runs)| Reverse(*runs));
+    let leaders: Vec<_> = leaders.iter().map(|(name, runs)| format!("mon.{name} ({runs})")).collect();
+    if leaders.is_empty() { "-".to_owned() } else { leaders.join(", ") }
+}

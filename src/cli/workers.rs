@@ -1,0 +1,83 @@
+//! Runs an experiment on a thread pool, in batches that Ctrl-C can interrupt.
+
+use std::ops::Range;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::{Duration, Instant};
+use std::{iter, process, thread};
+
+use rayon::{ThreadPool, ThreadPoolBuilder};
+
+use crate::error::{Error, Result};
+use crate::output;
+
+/// The exit status that shells report after Ctrl-C.
+pub(crate) const INTERRUPTED_STATUS: u8 = 130;
+
+const MAX_JOBS: i64 = 1_024;
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// Long enough to keep all threads busy, and short enough that an interruption discards little work.
+const MIN_BATCH_DURATION: Duration = Duration::from_millis(100);
+
+static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
+
+#[derive(clap::Args)]
+pub(crate) struct Jobs {
+    /// Number of threads; it does not affect the results [default: one per CPU]
+    #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=MAX_JOBS))]
+    jobs: Option<u16>,
+}
+
+pub(crate) struct Workers(ThreadPool);
+
+impl Workers {
+    /// Starts the threads and takes over Ctrl-C. A second Ctrl-C ends the process at once.
+    pub fn start(jobs: &Jobs) -> Result<Self> {
+        let threads = jobs.jobs.map_or_else(|| thread::available_parallelism().map_or(1, usize::from), usize::from);
+        let pool = ThreadPoolBuilder::new().num_threads(threads).build().map_err(|error| {
+            Error::new(format!("cannot start {threads} threads: {error}")).help("use a lower value for `--jobs`")
+        })?;
+        let handled = ctrlc::set_handler(|| {
+            if IS_INTERRUPTED.swap(true, Ordering::Relaxed) {
+                process::exit(INTERRUPTED_STATUS.into());
+            }
+        });
+        if let Err(error) = handled {
+            output::warn(format!("Ctrl-C will not print partial results: {error}"));
+        }
+        Ok(Self(pool))
+    }
+
+    /// Runs `work` in the pool. After Ctrl-C it returns `None` without waiting, because one run can take seconds.
+    pub fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
+        let (sender, receiver) = mpsc::channel();
+        self.0.spawn(move || drop(sender.send(work())));
+        while !IS_INTERRUPTED.load(Ordering::Relaxed) {
+            match receiver.recv_timeout(POLL_INTERVAL) {
+                Err(RecvTimeoutError::Timeout) => {}
+                received => return received.ok(),
+            }
+        }
+        None
+    }
+
+    /// Passes consecutive ranges of `0..runs` to `work` and yields its results, until Ctrl-C is pressed. The size of
+    /// the ranges depends on the machine's speed, so the combined result must not depend on it.
+    pub fn batches<T: Send + 'static>(
+        &self,
+        runs: u32,
+        work: impl FnOnce(Range<u32>) -> T + Clone + Send + 'static,
+    ) -> impl Iterator<Item = T> {
+        let (mut next, mut size) = (0, self.0.current_num_threads() as u32);
+        iter::from_fn(move || {
+            let batch = Some(next..runs.min(next + size)).filter(|batch| !batch.is_empty())?;
+            next = batch.end;
+            let (work, started) = (work.clone(), Instant::now());
+            let result = self.run(move || work(batch))?;
+            if started.elapsed() < MIN_BATCH_DURATION {
+                size = runs.min(size * 2);
+            }
+            Some(result)
+        })
+    }
+}
