@@ -3,14 +3,95 @@
 use super::Outcome;
 use super::simulation::Simulation;
 use crate::mon::{Span, Time};
-use crate::scenario::Scenario;
-use crate::text::Said;
+use crate::player::Player;
+use crate::scenario::{Action, By, Scenario, Scripted};
+use crate::text::{Phrase, Said};
 
 /// Shorter differences are ignored. Random latencies alone make two elections end at slightly different times.
 const MIN_DIFFERENCE: Span = Span::from_secs(1);
 
 /// The page looks for the first difference on its own thread, so the work is bounded.
 const MAX_EVENTS: u32 = 500_000;
+
+/// The second run of a player's comparison, and what is known about the pair.
+#[derive(Clone, Debug)]
+pub struct Comparison {
+    /// The player's scenario, with all its actions so far.
+    first: Scenario,
+    second: Scenario,
+    end: Time,
+    first_difference: Option<Time>,
+}
+
+impl Comparison {
+    /// Returns `None` if the player's scenario is not a comparison.
+    pub fn of(player: &Player) -> Option<Self> {
+        if player.scenario().compare.is_empty() {
+            return None;
+        }
+        let first = Some(player.document()).filter(|first| !first.compare.is_empty())?;
+        let second = second_run(&first).ok()?;
+        let end = first.compare_until().unwrap_or_else(|| first.default_end());
+        Some(Self { first_difference: first_difference(&first, &second, end), first, second, end })
+    }
+
+    /// Whether the player still has the script and overlays that this comparison was made from.
+    pub fn is_current(&self, player: &Player) -> bool {
+        self.first.script == player.script() && self.first.overlays == player.scenario().overlays
+    }
+
+    pub const fn second(&self) -> &Scenario {
+        &self.second
+    }
+
+    /// Whether the runs are compared at this time.
+    pub fn includes(&self, at: Time) -> bool {
+        self.first.compare_until().is_none_or(|until| at <= until)
+    }
+
+    /// The end of the period that the timelines show, and that was searched for a difference.
+    pub const fn end(&self) -> Time {
+        self.end
+    }
+
+    /// Doubles that period until it includes `at`, so that the timelines rarely change their scale.
+    pub fn extend_to(&mut self, at: Time) {
+        if at <= self.end || self.first.compare_until().is_some() {
+            return;
+        }
+        while self.end < at {
+            self.end += Span(self.end.0);
+        }
+        self.first_difference = self.first_difference.or_else(|| first_difference(&self.first, &self.second, self.end));
+    }
+
+    pub const fn first_difference(&self) -> Option<Time> {
+        self.first_difference
+    }
+
+    /// Returns the action for the first run that applies `action` to both. `of_second` says whose monitors it names.
+    ///
+    /// # Errors
+    /// Fails if only one of the runs can perform the action.
+    pub fn for_both(&self, at: Time, mut action: Action, of_second: bool) -> Result<Action, Said> {
+        let named = if of_second { &self.second } else { &self.first };
+        let mut missing = None;
+        action.each_mon(&mut |mon| {
+            let Some(name) = named.monitors.get(mon.index()).map(|spec| &spec.name) else { return };
+            let find = |run: &Scenario| run.monitors.iter().position(|spec| spec.name == *name);
+            match (find(&self.first), find(&self.second)) {
+                (Some(index), Some(_)) => mon.0 = index as u8,
+                _ => missing = Some(name),
+            }
+        });
+        if let Some(name) = missing {
+            return Err(Phrase::CompareOnlyInOne.with("mon", name));
+        }
+        let mut first = self.first.clone();
+        first.script.push(Scripted { at, action: action.clone(), by: By::User });
+        second_run(&first).map(|_| action).map_err(|_| Phrase::CompareNotInSecond.into())
+    }
+}
 
 /// The scenario of the second run. It has all actions of the first, including those that the user applied.
 ///

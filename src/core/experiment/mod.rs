@@ -1,6 +1,6 @@
 //! Questions that take more than one run to answer.
 //!
-//! * [`second_run`] and [`first_difference`] compare two runs that differ in one thing.
+//! * [`Comparison`] pairs two runs that differ in one thing.
 //! * [`Sweep`] measures many runs of each variant of a scenario.
 //! * [`Search`] looks for faults that make a condition true.
 //! * [`WhatIf`] tries the loss of each monitor and each pair; [`Baseline`] tries other actions on a settled cluster.
@@ -20,7 +20,7 @@ mod sweep;
 mod what_if;
 
 pub use baseline::{Baseline, NO_LEADER_AT, Recovery, as_printed};
-pub use compare::{first_difference, second_run};
+pub use compare::{Comparison, first_difference, second_run};
 pub use limits::{MAX_FAULTS, MAX_RUNS, MAX_UNTIL, MAX_VARIANTS};
 pub use outcome::Outcome;
 pub use presets::{GoalPreset, shorter_lease};

@@ -117,13 +117,15 @@ impl Player {
 
     /// Returns a scenario that replays this run, including the actions passed to [`Self::apply`].
     pub fn document(&self) -> Scenario {
-        Scenario {
+        let mut document = Scenario {
             script: self.timeline.entries.to_vec(),
             every: Vec::new(),
             lesson: self.scenario.lesson.without_answer_scripts(),
             engine: Some(ENGINE),
             ..self.scenario.clone()
-        }
+        };
+        document.drop_invalid_comparison();
+        document
     }
 }
 

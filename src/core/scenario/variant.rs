@@ -94,6 +94,21 @@ impl Scenario {
         Ok(variant)
     }
 
+    /// Removes the changes that no longer apply to the script. If the second run cannot play it, the comparison ends.
+    pub(crate) fn drop_invalid_comparison(&mut self) {
+        if self.compare.is_empty() {
+            return;
+        }
+        let script = self.timeline();
+        self.compare.retain(|change| match change {
+            Change::Without(at, action) => script.iter().any(|it| it.at == *at && it.action == *action),
+            _ => true,
+        });
+        if self.variant(&self.compare).is_err() {
+            self.compare.clear();
+        }
+    }
+
     fn apply(&mut self, change: &Change) -> Result<(), Said> {
         match change {
             Change::Edition(Edition::Luminous) if self.strategy != Strategy::Classic => {
@@ -118,7 +133,6 @@ impl Scenario {
             }
             Change::Without(at, action) => {
                 (self.script, self.every) = (self.timeline(), Vec::new());
-                // It can be missing in a lesson, whose script depends on the learner's answers.
                 if let Some(index) = self.script.iter().position(|it| it.at == *at && it.action == *action) {
                     self.script.remove(index);
                 }

@@ -7,6 +7,7 @@
 
 pub mod announcements;
 pub mod case;
+pub mod comparison;
 pub mod diagnosis;
 pub mod draw;
 pub mod film;

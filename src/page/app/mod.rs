@@ -31,7 +31,7 @@ use super::panels::settings::SettingsView;
 use super::panels::{self, Panels};
 use super::stage::announcements::AloudLine;
 use super::stage::ring::Ring;
-use super::stage::{Stage, legend, verdict};
+use super::stage::{Stage, comparison, legend, verdict};
 
 use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui, View};
 use super::story::{self, Course, Story, TimelineCover};
@@ -134,6 +134,9 @@ pub fn App(props: &AppProps) -> Html {
         (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && column != Column::Symptoms && run.has_duration();
 
     let tick = use_tick(opening, &root);
+    let (second, inspected) = (page.second(), page.inspected());
+    let second_ring = comparison::use_second_ring(second.as_ref(), &opening.ring);
+    let inspected_ring = second_ring.as_ref().filter(|_| inspected.run.is_second()).unwrap_or(&opening.ring);
     use_clock(run, page.lang, &clock, has_time && parts.has(Panel::Transport));
     troubleshoot::use_case(&page, standalone);
     use_history(&page, standalone, opening.restored);
@@ -169,7 +172,7 @@ pub fn App(props: &AppProps) -> Html {
             ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.name()}
             data-view={mode_of(page.view).unwrap_or("run")}
             data-story={quiet.then(|| if run.tells_story() || run.task_open() { "told" } else { "left" })}
-            data-course={flag(run.asks())} data-asks={flag(asks)}
+            data-compares={flag(second.is_some())} data-course={flag(run.asks())} data-asks={flag(asks)}
             data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
             data-tab={if panels::shows_tools(&page) { "tools" } else { "panel" }}
             data-over={page.sheet()} data-stops={flag(page.stops)}
@@ -185,12 +188,20 @@ pub fn App(props: &AppProps) -> Html {
             <>{ column.view(shown, standalone) }</>
             if parts.has(Panel::Stage) {
                 <div class={classes!("stage", (!parts.all()).then_some("beside"))} part="stage">
-                    { verdict::with_note(&page, &verdict, has_notes) }
-                    if parts.all() && is_run {
-                        { legend::view(counts(&run.scene()), &page.ui) }
+                    if let Some(second) = &second {
+                        { comparison::difference(&page, second, has_notes) }
+                        { comparison::heading(&page) }
+                    } else {
+                        { verdict::with_note(&page, &verdict, has_notes) }
+                        if parts.all() && is_run {
+                            { legend::view(counts(&run.scene()), &page.ui) }
+                        }
                     }
-                    <Stage ring={opening.ring.clone()} {tick} on_monitor={page.on(on_monitor)}
-                        on_link={page.on(on_link)} />
+                    { stage(&page, &opening.ring, tick) }
+                    if let Some((second, ring)) = second.as_ref().zip(second_ring.as_ref()) {
+                        { comparison::heading(second) }
+                        { within(second, stage(second, ring, tick)) }
+                    }
                     if column == Column::Sandbox && !run.playing() && run.now() == Time::ZERO {
                         { start_button(&page) }
                     }
@@ -203,7 +214,7 @@ pub fn App(props: &AppProps) -> Html {
                 <Toolbar {done} {quiet} />
             }
             if has_panels {
-                <Panels {shown} {quiet} />
+                { within(&inspected, html! { <Panels {shown} {quiet} /> }) }
             }
             if has_time {
                 <div class={classes!("time", is_folded.then_some("folded"))} part="time">
@@ -218,6 +229,9 @@ pub fn App(props: &AppProps) -> Html {
                         { timeline_options::overlay(&page) }
                     }
                     <Timeline {tick} verdict={headline} cover={html! { <TimelineCover {shown} /> }} />
+                    if let Some(second) = &second {
+                        { within(second, second_timeline(second, tick)) }
+                    }
                 </div>
             }
             if parts.bar() {
@@ -227,7 +241,7 @@ pub fn App(props: &AppProps) -> Html {
             if page.presents {
                 <PresenterHelp />
             }
-            { context_menu::view(&page, &opening.ring) }
+            { within(&inspected, context_menu::view(&page, inspected_ring)) }
             { dialog(&page, standalone) }
             <Sheet {standalone} />
             if page.dragging {
@@ -235,14 +249,30 @@ pub fn App(props: &AppProps) -> Html {
             }
         </section>
     };
-    html! { <ContextProvider<PageHandle> context={page}>{ content }</ContextProvider<PageHandle>> }
+    within(&page, content)
+}
+
+/// Makes the components in `content` show the run of `page`.
+fn within(page: &PageHandle, content: Html) -> Html {
+    html! { <ContextProvider<PageHandle> context={page.clone()}>{ content }</ContextProvider<PageHandle>> }
+}
+
+fn stage(page: &PageHandle, ring: &Ring, tick: u32) -> Html {
+    html! { <Stage ring={ring.clone()} {tick} on_monitor={page.on(on_monitor)} on_link={page.on(on_link)} /> }
+}
+
+fn second_timeline(page: &PageHandle, tick: u32) -> Html {
+    let verdict = verdict::current(page);
+    html! { <Timeline {tick} verdict={[verdict.headline.text(), verdict.count.text()].concat()} cover={html! {}} /> }
 }
 
 fn on_monitor(page: &PageHandle, id: MonId) {
     match page.view {
         View::Troubleshoot => page.dispatch(Change::Select(Some(id))),
         View::Lessons | View::Stories => page.dispatch(Change::View(View::Run)),
-        View::Run if page.run.question_open() && page.tool == Tool::Select => story::answer_with_monitor(page, id),
+        View::Run if page.run.question_open() && page.tool == Tool::Select => {
+            story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), id);
+        }
         View::Run if page.apply_to_monitor(page.tool, id) => {}
         View::Run => page.dispatch(Change::Open(Menu::Monitor(id))),
     }

@@ -19,9 +19,12 @@ pub fn view(page: &PageHandle) -> Html {
     html! {
         <>
             if !page.run.is_recorded() { { breakpoints::button(page) } }
-            <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
-                { scale(false, Phrase::StripSqueezed) }{ scale(true, Phrase::StripReal) }
-            </span>
+            // Compared runs share a linear scale.
+            if page.second().is_none() {
+                <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
+                    { scale(false, Phrase::StripSqueezed) }{ scale(true, Phrase::StripReal) }
+                </span>
+            }
         </>
     }
 }

@@ -167,14 +167,41 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, st
             if let Some(panel) = open {
                 <div class="body" part="panel" role="tabpanel" id={["panel-", panel.id].concat()}
                     aria-labelledby={["tab-", panel.id].concat()}>
+                    { inspected_run(page, style.quiet) }
                     { event_buttons.filter(|_| style.narrow).unwrap_or_default() }
                     if is_summary {
-                        <why::Summary {past} {shown} />
+                        <why::Summary key={u32::from(page.run.is_second())} {past} {shown} />
                     } else {
-                        { (panel.view)(page) }
+                        // Panels cache what they have computed for a run.
+                        <key={u32::from(page.run.is_second())}>{ (panel.view)(page) }</>
                     }
                 </div>
             }
         </>
+    }
+}
+
+/// Says which of two compared runs the panel describes. Beside a story, only a click on a run changes that.
+fn inspected_run(page: &PageHandle, quiet: bool) -> Html {
+    let Some(second) = page.second() else {
+        return Html::default();
+    };
+    if quiet {
+        let text = Phrase::CompareInspectedIs.with("run", page.run_label().unwrap_or_default()).text(page.lang);
+        return html! { <p class="inspected-run">{ text }</p> };
+    }
+    let button = |of: PageHandle| {
+        let is_on = of.run == page.run;
+        html! {
+            <button type="button" class={is_on.then_some("on")} aria-pressed={is_on.to_string()}
+                onclick={page.press(Change::InspectSecond(of.run.is_second()))}>{ of.run_label() }</button>
+        }
+    };
+    html! {
+        <p class="inspected-run">
+            <span class="choice" role="group" aria-label={page.lang.say(Phrase::CompareInspected)}>
+                { button(PageHandle::new(&page.run.first(), &page.ui)) }{ button(second) }
+            </span>
+        </p>
     }
 }

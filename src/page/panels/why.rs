@@ -279,6 +279,10 @@ fn step_row(row: &Row, on_way: bool, page: &PageHandle) -> Html {
 
 /// A button that sets a break point: the next time that this monitor takes the branch at which this event ended.
 pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
+    // Breakpoints apply to the first run of a comparison.
+    if page.run.is_second() {
+        return Html::default();
+    }
     let lang = page.lang;
     let found = page.run.look(|player| {
         let event = player.known_event(event?)?;

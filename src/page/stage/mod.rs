@@ -2,6 +2,7 @@
 
 pub mod announcements;
 pub mod canvas;
+pub mod comparison;
 pub mod drawn;
 pub mod legend;
 pub mod pointer;
@@ -37,7 +38,8 @@ pub struct StageProps {
 
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let PageHandle { run, ui } = &use_page();
+    let page = &use_page();
+    let PageHandle { run, ui } = page;
     let ring = &props.ring;
     let hover = use_state(|| None::<u32>);
     {
@@ -77,9 +79,16 @@ pub fn Stage(props: &StageProps) -> Html {
         Tool::Partition => Some("armed draws"),
         _ => Some("armed"),
     };
+    let label = page.run_label();
+    let on_down = press.on(Press::down);
+    let onpointerdown = page.on(move |page, event: PointerEvent| {
+        page.dispatch(Change::InspectSecond(page.run.is_second()));
+        on_down.emit(event);
+    });
     html! {
-        <div class={classes!("ring", armed)} onmousemove={hovering} onmouseleave={leaving}
-            onpointerdown={press.on(Press::down)} onpointermove={press.on(Press::moves)}
+        <div class={classes!("ring", run.is_second().then_some("second"), armed)}
+            role={label.as_ref().map(|_| "group")} aria-label={label} onmousemove={hovering} onmouseleave={leaving}
+            {onpointerdown} onpointermove={press.on(Press::moves)}
             onpointerup={press.on(Press::up)} onpointercancel={press.on(Press::cancel)}
             onclick={on_click(props, run, ui, &press, false)} oncontextmenu={on_click(props, run, ui, &press, true)}
             onkeydown={on_key(&props.on_monitor)} onfocusin={on_focus(run, ui)}>
@@ -159,6 +168,7 @@ fn on_focus(run: &RunHandle, ui: &UiHandle) -> Callback<FocusEvent> {
     let (run, ui) = (run.clone(), ui.clone());
     Callback::from(move |event: FocusEvent| {
         let target = event.target_dyn_into::<Element>();
+        ui.dispatch(Change::InspectSecond(run.is_second()));
         // In a recording a press toggles the selection, so the focus that comes with it must not.
         if let Some(mon) = target.as_ref().and_then(monitor_at).filter(|_| !run.is_recorded()) {
             ui.dispatch(Change::Select(Some(mon)));

@@ -7,17 +7,8 @@ use yew::prelude::*;
 use super::svg::line;
 use crate::page::state::PageHandle;
 
-/// The verdict. With `has_notes` also the current note, in a box that fits the longest one.
+/// The verdict. With `has_notes` also the current note.
 pub fn with_note(page: &PageHandle, v: &Verdict, has_notes: bool) -> Html {
-    let note = has_notes.then(|| {
-        let longest = page.run.look(|player| {
-            let scenario = player.scenario();
-            let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, page.lang));
-            notes.max_by_key(|text| text.len()).map(str::to_owned)
-        });
-        let current = super::prose::note(page).map(|text| line(&note::line(&text)));
-        html! { <p class="note" data-longest={longest}><span>{ current }</span></p> }
-    });
     let lang = page.lang;
     let headline = v.headline.text();
     let calm = v.headline.0.len() == 1;
@@ -36,9 +27,22 @@ pub fn with_note(page: &PageHandle, v: &Verdict, has_notes: bool) -> Html {
             if !v.since.is_empty() {
                 <p class="since">{ line(&v.since) }</p>
             }
-            { note }
+            if has_notes {
+                { note(page) }
+            }
         </div>
     }
+}
+
+/// The current note, in a box that fits the longest one.
+pub(super) fn note(page: &PageHandle) -> Html {
+    let longest = page.run.look(|player| {
+        let scenario = player.scenario();
+        let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, page.lang));
+        notes.max_by_key(|text| text.len()).map(str::to_owned)
+    });
+    let current = super::prose::note(page).map(|text| line(&note::line(&text)));
+    html! { <p class="note" data-longest={longest}><span>{ current }</span></p> }
 }
 
 /// The headline and its details for the current instant.

@@ -15,9 +15,9 @@ impl PageHandle {
     /// Does something to the cluster; says so when that can't be done.
     pub fn act(&self, action: Action) {
         self.forget_future();
-        if let Err(bad) = self.run.act(action) {
-            let what = Said::from(bad).text(self.lang);
-            self.notify(true, Phrase::NoticeNot.with("what", &what).line(self.lang));
+        let action = self.run.action_for_both(action);
+        if let Err(reason) = action.and_then(|action| self.run.first().act(action).map_err(Said::from)) {
+            self.notify(true, Phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
         }
     }
 
@@ -32,7 +32,7 @@ impl PageHandle {
 
     /// What lies in the future goes when somebody acts: it can't stay selected.
     fn forget_future(&self) {
-        let happened = self.run.look(|player| player.world().last_event());
+        let happened = self.inspected().run.look(|player| player.world().last_event());
         if self.event.is_some_and(|event| event.get() > happened) {
             self.dispatch(Change::SelectEvent(None));
         }
@@ -98,7 +98,7 @@ impl PageHandle {
         let scenario = entry.scenario();
         let begins = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
         self.put(scenario, Time::ZERO, false);
-        self.run.set_waits_at_notes(Some(Time::ZERO));
+        self.run.first().set_waits_at_notes(Some(Time::ZERO));
         self.run.go_to(begins);
         self.dispatch(Change::Collapse);
     }
@@ -120,12 +120,13 @@ impl PageHandle {
     }
 
     fn put(&self, scenario: Scenario, at: Time, plays: bool) {
-        self.run.show_recording(None);
-        self.run.replace(scenario);
+        let run = self.run.first();
+        run.show_recording(None);
+        run.replace(scenario);
         if at > Time::ZERO {
-            self.run.go_to(at);
+            run.go_to(at);
         }
-        self.run.set_playing(plays && !prefers_less_motion());
+        run.set_playing(plays && !prefers_less_motion());
         self.dispatch(Change::Loaded);
     }
 

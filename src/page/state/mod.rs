@@ -9,6 +9,7 @@ mod ui_state;
 use std::ops::Deref;
 
 use monscope_core::mon::MonId;
+use monscope_core::view::comparison;
 use monscope_core::view::wording::{Line, Phrase};
 use yew::prelude::*;
 
@@ -40,6 +41,24 @@ impl Deref for PageHandle {
 impl PageHandle {
     pub fn new(run: &RunHandle, ui: &UiHandle) -> Self {
         Self { run: run.clone(), ui: ui.clone() }
+    }
+
+    /// The page of the second run, while two runs are shown side by side.
+    pub fn second(&self) -> Option<Self> {
+        let run = self.run.first().second().filter(|_| self.view == View::Run)?;
+        Some(Self::new(&run, &self.ui))
+    }
+
+    /// The page of the run that the panels and menus describe.
+    pub fn inspected(&self) -> Self {
+        self.second().filter(|_| self.inspects_second).unwrap_or_else(|| Self::new(&self.run.first(), &self.ui))
+    }
+
+    /// The name of this run, while two runs are shown side by side.
+    pub fn run_label(&self) -> Option<String> {
+        self.second()?;
+        let [first, second] = self.run.first().look(|player| comparison::labels(player.scenario(), self.lang));
+        Some(if self.run.is_second() { second } else { first })
     }
 
     pub fn dispatch(&self, change: Change) {

@@ -114,6 +114,8 @@ pub struct Ui {
     pub picked: Vec<MonId>,
     pub selected: Option<MonId>,
     pub event: Option<EventId>,
+    /// Whether the panels and menus describe the second run of a comparison.
+    pub inspects_second: bool,
     /// Is every second of the strip as wide as any other?
     pub real_time: bool,
     pub stops: bool,
@@ -164,6 +166,7 @@ pub enum Change {
     PickAll(Vec<MonId>),
     Select(Option<MonId>),
     SelectEvent(Option<EventId>),
+    InspectSecond(bool),
     RealTime(bool),
     Stops(bool),
     Settings(bool),
@@ -219,6 +222,9 @@ impl Reducible for Ui {
             Change::PickAll(mons) => ui.picked = mons,
             Change::Select(mon) => ui.selected = mon,
             Change::SelectEvent(event) => ui.event = event,
+            Change::InspectSecond(second) if second == ui.inspects_second => {}
+            // Each run numbers its own events and messages.
+            Change::InspectSecond(second) => (ui.inspects_second, ui.event, ui.menu) = (second, None, None),
             Change::RealTime(real_time) => ui.real_time = real_time,
             Change::Stops(stops) => ui.stops = stops,
             Change::Settings(settings) => (ui.settings, ui.experiment, ui.menu) = (settings, None, None),

@@ -25,6 +25,9 @@ const GROWS: f32 = 3.0;
 const MIN_FULL_HEIGHT: f32 = 90.0;
 const MIN_COMPACT_HEIGHT: f32 = 52.0;
 
+/// Below this height, the timeline of a compared run has no room for an axis.
+const MIN_ALIGNED_HEIGHT: f32 = 40.0;
+
 /// The names of closer lanes would overlap.
 const MIN_NAMED_PITCH: f32 = 9.0;
 
@@ -43,6 +46,9 @@ pub(super) struct Mode {
     pub is_locked: bool,
     /// The playhead is being dragged, so the view must not move.
     pub is_dragged: bool,
+    /// For one of two compared runs: where the scale that they share ends.
+    pub aligned_end: Option<Time>,
+    pub is_second: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -153,15 +159,20 @@ impl Board {
     }
 
     pub(super) const fn set_mode(&mut self, mode: Mode) {
+        if self.mode.aligned_end.is_some() && mode.aligned_end.is_none() {
+            (self.view.zoom, self.follows) = (ZOOM_ONE, true);
+        }
         self.mode = mode;
     }
 
     fn is_bare(&self) -> bool {
-        self.parts.lanes.size.1 < MIN_COMPACT_HEIGHT
+        let min_height = if self.mode.aligned_end.is_some() { MIN_ALIGNED_HEIGHT } else { MIN_COMPACT_HEIGHT };
+        self.parts.lanes.size.1 < min_height
     }
 
     fn style(&self) -> Style {
         match self.parts.lanes.size.1 {
+            _ if self.mode.aligned_end.is_some() => Style::Aligned { has_axis: self.mode.is_second && !self.is_bare() },
             _ if self.facts.is_recorded() || self.is_bare() => Style::Full,
             _ if self.mode.presents => Style::Bar,
             ..MIN_FULL_HEIGHT => Style::Compact,
@@ -200,6 +211,9 @@ impl Board {
     fn scale<'a>(&'a self, source: &dyn Source) -> Scale<'a> {
         match self.style() {
             Style::Full => Scale::new(self.facts.folding(), !self.view.real_time, self.view.zoom, source.end()),
+            Style::Aligned { .. } => {
+                Scale::new(self.facts.folding(), false, self.view.zoom, self.mode.aligned_end.unwrap_or_default())
+            }
             Style::Compact | Style::Bar => Scale::of_waits(self.facts.folding(), self.view.zoom, source.end()),
         }
     }
@@ -324,6 +338,11 @@ impl Board {
         }
         let now = source.now();
         let moved = std::mem::replace(&mut self.now, now) != now;
+        if let Some(end) = self.mode.aligned_end {
+            self.view.zoom = Scale::filling(self.facts.folding(), false, width - 8.0, end);
+            self.view.left = 0;
+            return;
+        }
         if self.is_fitted || self.is_bare() && self.facts.is_recorded() {
             self.fit(source);
         } else if self.is_overview() {

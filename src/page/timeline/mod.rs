@@ -3,6 +3,7 @@
 //! yew renders the markup. `canvas` paints and moves the parts between renders, and `pointer` handles input.
 
 mod canvas;
+mod difference;
 mod marker;
 mod pinch;
 mod pointer;
@@ -16,6 +17,7 @@ use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use super::state::{PageHandle, use_page};
+use difference::DifferenceMarker;
 use pointer::{Hands, Watches};
 
 /// With more lanes there is no room for their names.
@@ -56,12 +58,20 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let names = use_memo((revision.loads, revision.sources, page.selected, existing), |_| names(&page));
     // While a question is open, moving in time could reveal its answer.
     let is_locked = page.run.question_open();
+    let (run_label, is_second) = (page.run_label(), page.run.is_second());
+    let label = match &run_label {
+        Some(run) => Phrase::CompareTimeline.with("timeline", Phrase::StripLabel).with("run", run),
+        None => Phrase::StripLabel.into(),
+    };
     html! {
-        <div class={classes!("strip", is_locked.then_some("locked"))} ref={strip}>
+        <div class={classes!("strip", is_second.then_some("second"), is_locked.then_some("locked"))} ref={strip}>
+            if let Some(run) = &run_label {
+                <span class="run-name" aria-hidden="true">{ run }</span>
+            }
             <ul class="names" aria-hidden="true">{ (*names).clone() }</ul>
             <div class="track">
                 <div class="lanes" tabindex="0" role="slider" aria-valuemin="0"
-                    aria-label={page.lang.say(Phrase::StripLabel)} aria-disabled={is_locked.then_some("true")}>
+                    aria-label={label.text(page.lang)} aria-disabled={is_locked.then_some("true")}>
                     <canvas></canvas>
                     <div class="section" hidden=true></div>
                     <div class="spot" hidden=true></div>
@@ -69,6 +79,9 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                     <div class="playhead"><i></i></div>
                 </div>
                 <div class="covered">{ props.cover.clone() }</div>
+                if run_label.is_some() {
+                    <DifferenceMarker tick={props.tick} />
+                }
             </div>
             <div class="whole" aria-hidden="true"><canvas></canvas><div class="frame"></div></div>
             <div class="tip" hidden=true></div>

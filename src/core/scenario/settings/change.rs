@@ -202,10 +202,10 @@ fn fit_comparison(scenario: &mut Scenario, members: &Members) {
         }
         _ => true,
     };
-    let is_compared = !scenario.compare.is_empty();
-    if is_compared && (!scenario.compare.iter().all(applies) || scenario.variant(&scenario.compare).is_err()) {
+    if !scenario.compare.iter().all(applies) {
         scenario.compare.clear();
     }
+    scenario.drop_invalid_comparison();
 }
 
 /// What is expected stays, unless it is about somebody who is gone; what is told goes with it.

@@ -73,8 +73,10 @@ impl Strip<'_> {
                 self.lane(&mut picture, &mut pixels, MonId(lane as u8), (from, to));
             }
         }
-        if self.style != Style::Full {
-            self.waits(&mut picture, from, to);
+        match self.style {
+            Style::Compact | Style::Bar => self.waits(&mut picture, from, to),
+            Style::Aligned { has_axis: true } => self.axis(&mut picture, from, to),
+            Style::Aligned { has_axis: false } | Style::Full => {}
         }
         if !self.is_detailed() {
             return picture;
@@ -134,7 +136,8 @@ impl Strip<'_> {
             self.outage(picture, stretch, (from, to));
             // Where there is no row for the waits, they stand here.
             let is_told = self.heights.foot <= FOOT && self.waits_in(at, end).next().is_some();
-            if !self.room.bare && !self.facts.is_recorded() && !is_told {
+            let has_room = !self.room.bare && !matches!(self.style, Style::Aligned { .. });
+            if has_room && !self.facts.is_recorded() && !is_told {
                 self.outage_words(picture, stretch, until.map(|until| until.since(start)));
             }
         }

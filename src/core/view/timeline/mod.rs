@@ -48,6 +48,8 @@ pub enum Style {
     Compact,
     /// One bar for the whole cluster with the waits named below it, for presenting.
     Bar,
+    /// Lanes on a linear scale, for one of two compared runs. Only the lower timeline needs the axis.
+    Aligned { has_axis: bool },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -96,6 +98,7 @@ impl Heights {
             _ if room.bare => (2.0, 2.0),
             _ if facts.is_recorded() => RECORDED_MARGINS,
             Style::Full => (HEAD, foot(room.height)),
+            Style::Aligned { has_axis } => (2.0, if has_axis { AXIS + 2.0 } else { 2.0 }),
             _ if room.height < TWO_LINES_FROM => (COMPACT_HEAD, COMPACT_FOOT.0),
             _ => (COMPACT_HEAD, COMPACT_FOOT.1),
         };

@@ -34,7 +34,7 @@ impl RunHandle {
     /// Seeks in the source that is shown.
     pub fn go_to(&self, at: Time) {
         if !self.is_recorded() {
-            return self.go_to_moment(at, None);
+            return self.first().go_to_moment(at, None);
         }
         self.0.source_mut(|source| source.seek(at));
         self.0.past_changed();
@@ -98,15 +98,22 @@ impl Inner {
     /// Goes on for so long. True: it is there.
     fn goes(&self, to: Time, for_ms: f64) -> bool {
         let end = now_ms() + for_ms;
+        let second = self.second();
         let mut player = self.player.borrow_mut();
         loop {
-            if player.seek_on(to, STEPS) {
+            // The second run catches up first, because it can need many more steps for the same time.
+            let catch_up = |second: &RunHandle| second.0.player.borrow_mut().seek_on(player.now().min(to), STEPS);
+            if second.as_ref().is_none_or(catch_up) && player.seek_on(to, STEPS) {
                 return true;
             }
             if now_ms() >= end {
                 return false;
             }
         }
+    }
+
+    pub(super) fn is_seeking(&self) -> bool {
+        self.journey.borrow().is_some()
     }
 
     pub(super) fn break_off(&self) -> bool {

@@ -3,8 +3,8 @@
 //! It lives outside yew's tree: the frame loop advances it and calls the painters every frame; yew is told only when
 //! something happened, or a countdown moved on.
 
+mod comparison;
 mod journey;
-
 mod playback;
 mod refresh_rate;
 mod replaced;
@@ -24,6 +24,7 @@ use monscope_core::view::still::Window;
 use monscope_core::view::{Replay, Scene};
 
 use crate::page::browser::prefers_less_motion;
+use comparison::Role;
 use playback::{Driven, Frame, Playback, reschedule};
 use refresh_rate::Due;
 
@@ -58,10 +59,12 @@ pub struct Revision {
 }
 
 struct Inner {
+    this: Weak<Self>,
+    role: Role,
     player: RefCell<Player>,
     /// The recording that is shown instead of the player.
     replay: RefCell<Option<Replay>>,
-    playback: Playback,
+    playback: Rc<Playback>,
     /// Does a document wait until somebody plays it?
     waits: Cell<bool>,
 
@@ -109,13 +112,20 @@ impl Drop for Held {
 impl RunHandle {
     /// A run at the beginning of a scenario, paused.
     pub fn new(scenario: Scenario) -> Self {
-        let section = section_of(&scenario);
-        Self(Rc::new(Inner {
-            section: Cell::new(section),
-            player: RefCell::new(asking(scenario)),
+        let run = Self::with_role(asking(scenario), Rc::default(), Role::First(RefCell::default()));
+        run.0.update_comparison();
+        run
+    }
+
+    fn with_role(player: Player, playback: Rc<Playback>, role: Role) -> Self {
+        Self(Rc::new_cyclic(|this| Inner {
+            this: this.clone(),
+            role,
+            section: Cell::new(section_of(player.scenario())),
+            player: RefCell::new(player),
             replay: RefCell::new(None),
             replay_section: Cell::new(None),
-            playback: Playback::default(),
+            playback,
             waits: Cell::new(false),
 
             revision: Cell::default(),
@@ -147,7 +157,9 @@ impl RunHandle {
     }
 
     pub fn revision(&self) -> Revision {
-        self.0.revision.get()
+        let own = self.0.revision.get();
+        let Some(first) = self.0.first().map(|first| first.revision.get()) else { return own };
+        Revision { loads: first.loads + own.loads, told: own.told, explained: own.explained, ..first }
     }
 
     pub fn playing(&self) -> bool {
@@ -189,7 +201,7 @@ impl RunHandle {
     }
 
     pub fn section(&self) -> Option<(Time, Time)> {
-        self.0.shown_section().get()
+        self.first().0.shown_section().get()
     }
 
     // -- being heard
@@ -212,6 +224,9 @@ impl RunHandle {
     // -- time
 
     pub fn set_playing(&self, playing: bool) {
+        if let Some(first) = self.0.first() {
+            return Self(first).set_playing(playing);
+        }
         self.0.playback.playing.set(playing);
         if !self.is_recorded() {
             self.0.story_playing(playing);
@@ -228,8 +243,9 @@ impl RunHandle {
     }
 
     pub fn hold(&self) -> Held {
-        Inner::hold(&self.0, self.0.playback.holds.get() + 1);
-        Held(Rc::downgrade(&self.0))
+        let Self(first) = self.first();
+        Inner::hold(&first, first.playback.holds.get() + 1);
+        Held(Rc::downgrade(&first))
     }
 
     /// The page has come on screen, or is no more on it.
@@ -359,26 +375,34 @@ impl Inner {
 
     /// Somebody did something: everything is drawn anew.
     fn show(&self) {
-        let told = self.player.borrow().world().last_event();
-        self.count(|revision| {
-            revision.done += 1;
-            revision.told = told;
-        });
-        self.explain();
+        if let Some(first) = self.first() {
+            let now = self.player.borrow().now();
+            return first.follow_second(now);
+        }
+        self.update_comparison();
+        self.align_second();
+        self.count(|revision| revision.done += 1);
+        self.each_run(Self::update_log);
+        self.each_run(Self::explain);
         self.draw(true);
+    }
+
+    fn update_log(&self) {
+        let told = self.player.borrow().world().last_event();
+        self.count(|revision| revision.told = told);
     }
 
     /// Something happened: the ring shows it at once. What stands in words around it follows at its own pace: nobody
     /// reads faster, and it costs most.
     fn refresh(&self) {
-        *self.scene.borrow_mut() = None;
+        self.each_run(|run| drop(run.scene.take()));
         self.drawn_version.set(self.source(|source| source.version()));
         self.paint(Pace::Frame);
     }
 
     /// Countdowns have moved on; `says`: the words around the ring are due, too.
     fn draw(&self, says: bool) {
-        *self.scene.borrow_mut() = None;
+        self.each_run(|run| drop(run.scene.take()));
         self.drawn_version.set(self.source(|source| source.version()));
         self.count(|revision| revision.shown += 1);
         if !self.is_recorded() {
@@ -419,6 +443,7 @@ impl Inner {
         // A painter may come or go while others paint.
         drop(painters);
         due.iter().for_each(|painter| painter());
+        self.second().iter().for_each(|second| second.0.paint(pace));
     }
 
     fn hold(this: &Rc<Self>, holds: u32) {
@@ -426,6 +451,18 @@ impl Inner {
 
         this.show();
         reschedule(this);
+    }
+
+    /// Plays for `real_us` microseconds of wall-clock time. Returns whether there is a new picture.
+    fn play(&self, clock: &mut Clock, real_us: u64, in_steps: bool) -> bool {
+        match self.second().filter(|_| !self.is_recorded()) {
+            _ if in_steps => return self.source_mut(|source| source.advance_in_steps(clock, real_us)),
+            Some(second) => {
+                clock.play_beside(real_us, &mut self.player.borrow_mut(), Some(&mut second.0.player.borrow_mut()));
+            }
+            None => self.source_mut(|source| source.advance(clock, real_us)),
+        }
+        true
     }
 
     fn shown_section(&self) -> &Cell<Option<(Time, Time)>> {
@@ -439,7 +476,7 @@ impl Driven for Inner {
     }
 
     fn is_busy(&self) -> bool {
-        self.journey.borrow().is_some()
+        self.is_seeking()
     }
 
     fn advance(&self, frame: Frame) {
@@ -448,17 +485,12 @@ impl Driven for Inner {
         let has_moved = {
             let mut clock = self.playback.clock.borrow_mut();
             clock.hurries = note.is_some() && self.player.borrow().step_told() > Some(0);
-            self.source_mut(|source| {
-                if in_steps {
-                    return source.advance_in_steps(&mut clock, frame.elapsed_us());
-                }
-                source.advance(&mut clock, frame.elapsed_us());
-                true
-            })
+            self.play(&mut clock, frame.elapsed_us(), in_steps)
         };
         if !has_moved {
             return;
         }
+        self.align_second();
         let (now, is_stopped) = self.source(|source| (source.now(), source.is_stopped()));
         let section = if is_recorded { self.replay_section.get() } else { self.loop_section() };
         let loop_start = section.filter(|(_, to)| now >= *to).map(|(from, _)| from);
@@ -479,10 +511,9 @@ impl Driven for Inner {
         match self.playback.rhythm.due(frame.now_ms, frame.elapsed_ms) {
             Due::Countdowns { words } => self.draw(words),
             Due::Texts { why } => {
-                let told = self.player.borrow().world().last_event();
-                self.count(|revision| revision.told = told);
+                self.each_run(Self::update_log);
                 if why {
-                    self.explain();
+                    self.each_run(Self::explain);
                 }
                 self.count(|revision| revision.shown += 1);
                 self.say();

@@ -22,12 +22,12 @@ pub(super) struct StoryState {
 
 impl RunHandle {
     pub fn lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
-        self.0.look_at_lesson(look)
+        self.first().0.look_at_lesson(look)
     }
 
     /// Whether a question waits for its answer. The page then hides everything that could give it away.
     pub fn question_open(&self) -> bool {
-        !self.is_recorded() && self.0.question_open()
+        !self.is_recorded() && self.first().0.question_open()
     }
 
     /// Whether any question is still unanswered.
@@ -47,7 +47,7 @@ impl RunHandle {
 
     /// Whether the story is being followed. It is not once the user has acted, as its notes may no longer be true.
     pub fn tells_story(&self) -> bool {
-        self.0.tells_story()
+        self.first().0.tells_story()
     }
 
     /// The instant of the current step of a story or lesson, or the start of its task.

@@ -40,8 +40,9 @@ impl RunHandle {
         if self.is_recorded() {
             return self.go_to(Time::ZERO);
         }
-        self.hands_on().restart();
-        self.0.past_changed();
+        let first = self.first();
+        first.hands_on().restart();
+        first.0.past_changed();
     }
 
     fn skip(&self, stride: Stride, direction: Direction) {
@@ -54,9 +55,10 @@ impl RunHandle {
     }
 
     fn pause_for_step(&self) {
-        self.0.break_off();
-        self.0.playback.playing.set(false);
-        reschedule(&self.0);
+        let Self(first) = self.first();
+        first.break_off();
+        first.playback.playing.set(false);
+        reschedule(&first);
     }
 
     /// To the run that somebody left by acting in its past.
@@ -70,8 +72,9 @@ impl RunHandle {
 
     /// Plays a section again and again, or none. One that has no length is none.
     pub fn set_section(&self, section: Option<(Time, Time)>) {
-        self.0.shown_section().set(section.filter(|(from, to)| from < to));
-        self.0.show();
+        let Self(first) = self.first();
+        first.shown_section().set(section.filter(|(from, to)| from < to));
+        first.show();
     }
 
     /// The section begins now, or ends now; its other end stays, if it can.

@@ -37,6 +37,7 @@ impl Hands {
             "0" => self.view(Board::fit),
             "Enter" if !run.is_recorded() => {
                 let last = run.look(|player| player.events().last().map(|event| event.id));
+                self.ui.borrow().dispatch(Change::InspectSecond(run.is_second()));
                 self.ui.borrow().dispatch(Change::SelectEvent(last));
             }
             _ => return false,

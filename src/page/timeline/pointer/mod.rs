@@ -6,6 +6,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_events::EventListener;
+use monscope_core::experiment::Comparison;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::view::Source;
@@ -24,7 +25,7 @@ use super::marker::Marker;
 use super::pinch::Fingers;
 use crate::page::browser::{SizeWatch, listen, put_at};
 use crate::page::stage::canvas::Canvas;
-use crate::page::state::{Change, Painting, RunHandle, Theme, UiHandle};
+use crate::page::state::{Change, Painting, RunHandle, Theme, UiHandle, View};
 
 /// A press that moves less than this is a click, in pixels.
 const CLICK: f32 = 4.0;
@@ -185,6 +186,8 @@ impl Hands {
             tells_story: !self.run.is_recorded() && self.run.tells_story(),
             is_locked: self.run.question_open(),
             is_dragged: matches!(self.grip.get(), Some(Grip::Travels(_))),
+            aligned_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
+            is_second: self.run.is_second(),
         });
         let shown = self.hover.get().map(|found| found.event).or(self.ui.borrow().event);
         self.run.look(|player| board.set_kin(player, shown));

@@ -1,0 +1,113 @@
+//! The words for two runs side by side: what to call each run, and how their outcomes differ.
+
+use super::verdict::{Telling, action};
+use super::wording::{Lang, Phrase};
+use crate::experiment::Outcome;
+use crate::mon::{MonId, Span};
+use crate::player::Player;
+use crate::scenario::{Change, Scenario};
+
+/// The sentence ignores smaller differences in the time blocked, which random latencies can cause.
+const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
+
+/// The names of the two runs of a comparison: `classic` and `connectivity`.
+pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
+    let (mut first, mut second) = (Vec::new(), Vec::new());
+    for change in &scenario.compare {
+        if let Some(counterpart) = change.counterpart(scenario) {
+            first.push(label(scenario, &counterpart, lang));
+            second.push(label(scenario, change, lang));
+        }
+    }
+    // Beside a changed setting, changed actions only adapt the script to it.
+    if first.is_empty() {
+        for change in &scenario.compare {
+            match change {
+                Change::Without(..) => first.push(label(scenario, change, lang)),
+                Change::With(..) => second.push(label(scenario, change, lang)),
+                _ => {}
+            }
+        }
+    }
+    let at = scenario.compare.iter().find_map(Change::action).map(|(at, _)| lang.span_fine(Span(at.0)));
+    let nothing = at.map_or_else(|| Phrase::CompareUnchanged.into(), |at| Phrase::CompareNoAction.with("at", at));
+    let [first, second] =
+        [first, second].map(|parts| if parts.is_empty() { nothing.text(lang) } else { parts.join(" + ") });
+    if first != second {
+        return [first, second];
+    }
+    // For example, the same action at two different times.
+    let numbered = |number: u64| Phrase::CompareNumbered.with("label", &first).with("n", number).text(lang);
+    [numbered(1), numbered(2)]
+}
+
+fn label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
+    match change {
+        Change::Edition(edition) => edition.name().to_owned(),
+        Change::Strategy(strategy) => strategy.name().to_owned(),
+        Change::Monitors(1) => lang.owned(Phrase::PageFactMonitor),
+        Change::Monitors(count) => Phrase::PageFactMonitors.with("n", *count as u64).text(lang),
+        Change::With(_, it) | Change::Without(_, it) => {
+            let name = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
+            action(it, &name, Telling::Command, lang)
+        }
+        _ => scenario.change_words(change).trim_start_matches("option ").to_owned(),
+    }
+}
+
+/// A row of the table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub label: String,
+    pub leader: String,
+    pub elections: u32,
+    pub blocked: Span,
+}
+
+/// The outcomes of both runs up to their current time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Difference {
+    pub sentence: String,
+    pub rows: [Row; 2],
+}
+
+impl Difference {
+    pub fn of(first: &Player, second: &Player, lang: Lang) -> Self {
+        let [first_label, second_label] = labels(first.scenario(), lang);
+        let rows = [row(first, first_label, lang), row(second, second_label, lang)];
+        Self { sentence: sentence(&rows, lang), rows }
+    }
+}
+
+fn row(player: &Player, label: String, lang: Lang) -> Row {
+    let Outcome { leader, elections, blocked, .. } = Outcome::of(player.world());
+    let leader = match leader {
+        Some(mon) => Phrase::Mon.with("mon", &player.scenario().monitors[mon.index()].name).text(lang),
+        None => lang.owned(Phrase::CompareNoLeader),
+    };
+    // Until the first quorum forms, the time blocked is that of the initial election.
+    let is_starting = player.world().first_quorum_at().is_none() && blocked < Span::from_secs(1);
+    Row { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked } }
+}
+
+/// States the most important difference.
+fn sentence([first, second]: &[Row; 2], lang: Lang) -> String {
+    let ordered = |is_first_more: bool| if is_first_more { (first, second) } else { (second, first) };
+    let (longer, shorter) = ordered(first.blocked > second.blocked);
+    let (more, fewer) = ordered(first.elections > second.elections);
+    let both = |phrase: Phrase, one: &Row, other: &Row| phrase.with("one", &one.label).with("other", &other.label);
+    let has_leader = |row: &Row| row.leader != lang.say(Phrase::CompareNoLeader);
+    let said = if longer.blocked - shorter.blocked >= MIN_BLOCKED_DIFFERENCE {
+        both(Phrase::CompareBlocked, longer, shorter).with("span", lang.span_left(longer.blocked - shorter.blocked))
+    } else if more.elections > fewer.elections {
+        both(Phrase::CompareMoreElections, more, fewer)
+    } else if first.leader != second.leader && has_leader(first) && has_leader(second) {
+        both(Phrase::CompareLeaders, first, second).with("first", &first.leader).with("second", &second.leader)
+    } else if first.leader != second.leader {
+        let (with, without) = ordered(has_leader(first));
+        both(Phrase::CompareOneBlocked, without, with)
+    } else {
+        Phrase::CompareSame.into()
+    };
+    said.text(lang)
+}

@@ -1,0 +1,64 @@
+//! What the stage adds for two runs side by side: their difference, and a heading for each.
+
+use monscope_core::view::comparison::{Difference, Row};
+use monscope_core::view::wording::Phrase;
+use yew::prelude::*;
+
+use super::ring::Ring;
+use super::svg::line;
+use super::verdict;
+use crate::page::state::PageHandle;
+
+/// The second run's ring. It lasts as long as the comparison is shown.
+#[hook]
+pub fn use_second_ring(second: Option<&PageHandle>, first: &Ring) -> Option<Ring> {
+    let (document, lang) = (first.element().owner_document(), second.map(|page| page.lang));
+    let ring = use_memo(second.map(|page| page.run.clone()), move |run| {
+        // The stage moves the ring out of this parent.
+        let parent = document?.create_element("div").ok()?;
+        Ring::new(&parent, run.as_ref()?, lang?)
+    });
+    (*ring).clone()
+}
+
+/// The sentence and the table. They take the place of the verdict.
+pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
+    let lang = first.lang;
+    let Difference { sentence, rows } = first.run.look(|one| second.run.look(|other| Difference::of(one, other, lang)));
+    let heads = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
+    let row = |row: Row| {
+        html! {
+            <tr>
+                <th scope="row" title={row.label.clone()}>{ row.label }</th>
+                <td>{ row.leader }</td>
+                <td>{ row.elections }</td>
+                <td>{ lang.span_left(row.blocked) }</td>
+            </tr>
+        }
+    };
+    html! {
+        <div class="verdict difference" part="verdict">
+            <h1>{ sentence }</h1>
+            <table aria-label={lang.say(Phrase::CompareTable)}>
+                <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ lang.say(head) }</th> }) }</tr></thead>
+                <tbody>{ for rows.map(row) }</tbody>
+            </table>
+            if has_notes {
+                { verdict::note(first) }
+            }
+        </div>
+    }
+}
+
+/// A run's name and its current state.
+pub fn heading(page: &PageHandle) -> Html {
+    let verdict = verdict::current(page);
+    let is_inspected = page.inspected().run == page.run;
+    let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
+    html! {
+        <div {class}>
+            <h2>{ page.run_label() }</h2>
+            <p>{ line(&verdict.headline) }{ " " }{ line(&verdict.count) }</p>
+        </div>
+    }
+}

@@ -1,0 +1,149 @@
+//! The second run of a comparison.
+//!
+//! It has its own [`RunHandle`], so the stage, timeline and panels can show it like any run. It shares the first run's
+//! playback and follows its time. Actions and playback commands are forwarded to the first run, from whose script the
+//! second is derived.
+
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+use monscope_core::experiment::Comparison;
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::scenario::Action;
+use monscope_core::text::Said;
+
+use super::{Inner, RunHandle};
+
+pub(super) enum Role {
+    /// The run that the page has loaded, and the run that it is compared with.
+    First(RefCell<Option<Second>>),
+    Second(Weak<Inner>),
+}
+
+pub(super) struct Second {
+    run: RunHandle,
+    comparison: Comparison,
+    /// The first run's `loads` when the comparison was made.
+    loads: u32,
+    /// The first run's version and time when the second last followed it.
+    followed: Option<(u64, Time)>,
+}
+
+impl RunHandle {
+    /// The first run of a comparison. It is this run, unless this is the second.
+    pub fn first(&self) -> Self {
+        self.0.first().map_or_else(|| self.clone(), Self)
+    }
+
+    /// The run that is shown beside this one now.
+    pub fn second(&self) -> Option<Self> {
+        self.0.second().filter(|_| self.comparison(|_| ()).is_some())
+    }
+
+    pub fn is_second(&self) -> bool {
+        matches!(self.0.role, Role::Second(_))
+    }
+
+    /// Reads the comparison that this run is part of, if it is shown now.
+    pub fn comparison<T>(&self, read: impl FnOnce(&Comparison) -> T) -> Option<T> {
+        let first = self.first();
+        let Role::First(second) = &first.0.role else { return None };
+        let is_shown = |second: &&Second| !first.is_recorded() && second.comparison.includes(first.now());
+        second.borrow().as_ref().filter(is_shown).map(|second| read(&second.comparison))
+    }
+
+    /// Translates an action on this run's monitors into one for [`Self::first`], which applies it to both runs.
+    pub fn action_for_both(&self, action: Action) -> Result<Action, Said> {
+        let (now, is_second) = (self.now(), self.is_second());
+        self.comparison(|comparison| comparison.for_both(now, action.clone(), is_second)).unwrap_or(Ok(action))
+    }
+}
+
+impl Inner {
+    /// The first run, if this is the second.
+    pub(super) fn first(&self) -> Option<Rc<Self>> {
+        match &self.role {
+            Role::First(_) => None,
+            Role::Second(first) => first.upgrade(),
+        }
+    }
+
+    /// The second run, if this is the first and their comparison has not ended.
+    pub(super) fn second(&self) -> Option<RunHandle> {
+        let Role::First(second) = &self.role else { return None };
+        let now = self.player.borrow().now();
+        second.borrow().as_ref().filter(|second| second.comparison.includes(now)).map(|second| second.run.clone())
+    }
+
+    /// Calls `visit` for this run and for the second.
+    pub(super) fn each_run(&self, visit: impl Fn(&Self)) {
+        visit(self);
+        self.second().iter().for_each(|second| visit(&second.0));
+    }
+
+    /// Derives the second run again if the first run's scenario or script has changed.
+    pub(super) fn update_comparison(&self) {
+        let Role::First(second) = &self.role else { return };
+        let (player, loads) = (self.player.borrow(), self.revision.get().loads);
+        let mut second = second.borrow_mut();
+        if second.as_ref().is_some_and(|second| second.loads == loads && second.comparison.is_current(&player)) {
+            return;
+        }
+        let previous = second.take().map(|second| second.run);
+        *second = Comparison::of(&player).map(|comparison| {
+            let new = Player::new(comparison.second().clone());
+            // The handle is kept, so that the stage and the timeline stay in place.
+            let run = match previous {
+                Some(run) => {
+                    run.0.player.replace(new);
+                    run.0.scene.take();
+                    run.0.count(|revision| revision.loads += 1);
+                    run
+                }
+                None => RunHandle::with_role(new, self.playback.clone(), Role::Second(self.this.clone())),
+            };
+            Second { run, comparison, loads, followed: None }
+        });
+    }
+
+    /// Moves the second run to the first run's time.
+    pub(super) fn align_second(&self) {
+        let Role::First(second) = &self.role else { return };
+        let (first, mut second) = (self.player.borrow(), second.borrow_mut());
+        let now = first.now();
+        // A long seek advances both runs itself.
+        let Some(second) = second.as_mut().filter(|it| it.comparison.includes(now) && !self.is_seeking()) else {
+            return;
+        };
+        if second.followed.replace((first.version(), now)) == Some((first.version(), now)) {
+            return;
+        }
+        second.comparison.extend_to(first.known_until());
+        let mut player = second.run.0.player.borrow_mut();
+        // Both timelines show what is known of the future.
+        let known = first.known_until().min(second.comparison.end());
+        if player.known_until() < known {
+            player.seek(known);
+        }
+        if first.world().last_event() == 0 && now == Time::ZERO {
+            player.restart();
+        } else if player.now() != now || player.next_at().is_some_and(|next| next <= now) {
+            player.seek(now);
+        }
+    }
+
+    /// The user has stepped through the events of the second run, so the first one follows.
+    pub(super) fn follow_second(&self, now: Time) {
+        let mut first = self.player.borrow_mut();
+        first.seek(now);
+        // A question can stop the first run earlier. The second then returns to it.
+        if let Role::First(second) = &self.role
+            && let Some(second) = second.borrow_mut().as_mut().filter(|_| first.now() == now)
+        {
+            second.followed = Some((first.version(), now));
+        }
+        drop(first);
+        self.past_changed();
+    }
+}

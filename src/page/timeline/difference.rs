@@ -1,0 +1,45 @@
+//! The marker for the first difference between two compared runs.
+
+use monscope_core::mon::Span;
+use monscope_core::view::wording::Phrase;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::page::browser::use_element;
+use crate::page::state::use_page;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct DifferenceMarkerProps {
+    pub tick: u32,
+}
+
+/// A line across the lanes. On the upper timeline it has a button that jumps to it.
+#[component]
+pub(super) fn DifferenceMarker(_props: &DifferenceMarkerProps) -> Html {
+    let page = &use_page();
+    let (node, run) = (use_node_ref(), &page.run);
+    let found = run.comparison(|comparison| Some((comparison.first_difference()?, comparison.end()))).flatten();
+    // In a lesson, a difference that lies ahead could give an answer away.
+    let found = found.filter(|(at, _)| !run.question_open() && (*at <= run.now() || !run.has_unanswered()));
+    use_element(&node, found, move |marker: Element| {
+        let (at, end) = found?;
+        let style = marker.unchecked_into::<HtmlElement>().style();
+        style.set_property("--per-mille", &(at.0 * 1_000 / end.0.max(1)).to_string()).ok()
+    });
+    let Some((at, _)) = found else {
+        return Html::default();
+    };
+    let onclick = page.on(move |page, _| {
+        page.run.set_playing(false);
+        page.run.go_to(at);
+    });
+    let label = Phrase::CompareMarker.with("at", page.lang.span_left(Span(at.0)));
+    html! {
+        <div class="first-difference" ref={node}>
+            if !run.is_second() {
+                <button type="button" {onclick}>{ label.text(page.lang) }</button>
+            }
+        </div>
+    }
+}
