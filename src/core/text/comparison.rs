@@ -3,7 +3,6 @@
 use super::Phrase;
 
 phrases! {
-    CompareTitle = "Compare",
     CompareSame = "So far, both runs have about the same outcome.",
     CompareBlocked = "So far, map updates have been blocked {span} longer with “{one}” than with “{other}”.",
     CompareMoreElections = "So far, there have been more elections with “{one}” than with “{other}”.",
@@ -24,8 +23,6 @@ phrases! {
     CompareInspectedIs = "Run: {run}",
     CompareOnlyInOne = "mon.{mon} exists in only one run, and a fault must apply to both",
     CompareNotInSecond = "the second run does not support this action, and a fault must apply to both runs",
-    CompareIntro = "Run this scenario twice, side by side, with one difference. Faults that you inject go to both \
-        runs.",
     CompareWhat = "What to change",
     CompareStrategy = "Election strategy",
     CompareEdition = "Edition",

@@ -1,8 +1,0 @@
-//! The form that starts a comparison.
-
-use yew::prelude::*;
-
-#[component]
-pub fn CompareForm() -> Html {
-    Html::default()
-}

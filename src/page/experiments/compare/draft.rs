@@ -1,0 +1,135 @@
+//! What the user has entered in the Compare form, and the comparison that it describes.
+
+use monscope_core::mon::release::options::OPTIONS;
+use monscope_core::scenario::{Action, Change, Edition, Scenario, Scripted, Strategy, read_change};
+use monscope_core::text::{Phrase, Said};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    Strategy,
+    Edition,
+    Monitors,
+    Option,
+    Action,
+}
+
+impl Kind {
+    pub const ALL: [Self; 5] = [Self::Strategy, Self::Edition, Self::Monitors, Self::Option, Self::Action];
+
+    pub const fn title(self) -> Phrase {
+        match self {
+            Self::Strategy => Phrase::CompareStrategy,
+            Self::Edition => Phrase::CompareEdition,
+            Self::Monitors => Phrase::CompareMonitors,
+            Self::Option => Phrase::CompareOption,
+            Self::Action => Phrase::CompareAction,
+        }
+    }
+
+    /// The values to choose from. Empty if the value is typed.
+    pub const fn choices(self) -> &'static [&'static str] {
+        match self {
+            Self::Strategy => &Strategy::NAMES,
+            Self::Edition => &Edition::NAMES,
+            _ => &[],
+        }
+    }
+}
+
+#[derive(Clone, PartialEq)]
+pub struct Draft {
+    pub kind: Kind,
+    /// An index into the table of Ceph options.
+    pub option: usize,
+    /// The action to replace. `None`: an action is added at `time`.
+    pub replaced: Option<Scripted>,
+    pub time: String,
+    /// The second run's value or action.
+    pub value: String,
+}
+
+impl Draft {
+    /// A draft with a value that differs from the scenario's.
+    pub fn suggest(kind: Kind, scenario: &Scenario) -> Self {
+        let option = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();
+        let draft = Self { kind, option, replaced: None, time: "10s".to_owned(), value: String::new() };
+        let value = match kind {
+            Kind::Strategy if scenario.strategy == Strategy::Connectivity => Strategy::Classic.name().to_owned(),
+            Kind::Strategy => Strategy::Connectivity.name().to_owned(),
+            Kind::Edition if scenario.edition == Edition::Modern => Edition::Luminous.name().to_owned(),
+            Kind::Edition => Edition::Modern.name().to_owned(),
+            Kind::Monitors => (scenario.seats() + 2).to_string(),
+            Kind::Option => "2s".to_owned(),
+            Kind::Action => return draft.replacing(replaceable(scenario).into_iter().next(), scenario),
+        };
+        Self { value, ..draft }
+    }
+
+    pub fn replacing(&self, replaced: Option<Scripted>, scenario: &Scenario) -> Self {
+        let suggestion = match replaced.as_ref().map(|it| &it.action) {
+            Some(Action::Kill(mons)) if mons.len() == 1 => Some(Action::QuorumExit(mons[0])),
+            Some(Action::QuorumExit(mon)) => Some(Action::Kill(vec![*mon])),
+            Some(_) => None,
+            None => scenario.by_rank().first().map(|mon| Action::Kill(vec![*mon])),
+        };
+        let value = suggestion.map(|action| scenario.action_words(&action)).unwrap_or_default();
+        Self { replaced, value, ..self.clone() }
+    }
+
+    pub fn with_option(&self, option: usize, scenario: &Scenario) -> Self {
+        let draft = Self { option, ..self.clone() };
+        Self { value: draft.first_value(scenario).unwrap_or_default(), ..draft }
+    }
+
+    /// The first run's value of the setting.
+    pub fn first_value(&self, scenario: &Scenario) -> Option<String> {
+        let current = match self.kind {
+            Kind::Strategy => Change::Strategy(scenario.strategy),
+            Kind::Edition => Change::Edition(scenario.edition),
+            Kind::Monitors => Change::Monitors(scenario.seats()),
+            Kind::Option => Change::Option(self.option, OPTIONS[self.option].get(&scenario.options)),
+            Kind::Action => return None,
+        };
+        scenario.change_words(&current).rsplit(' ').next().map(str::to_owned)
+    }
+
+    /// Turns a [`Scenario::plain`] scenario into the comparison.
+    pub fn comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
+        let compare = self.changes(scenario)?;
+        let first = scenario.prepared_for(&compare)?;
+        let second = first.variant(&compare)?;
+        if second.timeline() == first.timeline() && compare.iter().all(|change| is_unchanged(change, &first)) {
+            return Err(Phrase::CompareNoDifference.into());
+        }
+        Ok(Scenario { compare, ..first })
+    }
+
+    fn changes(&self, scenario: &Scenario) -> Result<Vec<Change>, Said> {
+        let read = |line: String| read_change(&line, scenario).map_err(|error| error.said.clone());
+        let value = self.value.trim();
+        let line = match (self.kind, &self.replaced) {
+            (Kind::Strategy, _) => format!("strategy {value}"),
+            (Kind::Edition, _) => format!("edition {value}"),
+            (Kind::Monitors, _) => format!("monitors {value}"),
+            (Kind::Option, _) => format!("option {} {}", OPTIONS[self.option].name, value.replace(' ', "")),
+            (Kind::Action, None) => format!("at {} {value}", self.time.replace(' ', "")),
+            (Kind::Action, Some(Scripted { at, action, .. })) => {
+                let replacement = (!value.is_empty()).then(|| read(format!("at {at}s {value}"))).transpose()?;
+                return Ok([Change::Without(*at, action.clone())].into_iter().chain(replacement).collect());
+            }
+        };
+        Ok(vec![read(line)?])
+    }
+}
+
+fn is_unchanged(change: &Change, scenario: &Scenario) -> bool {
+    change.counterpart(scenario).is_none_or(|current| current == *change)
+}
+
+/// The actions that the form offers to replace.
+pub fn replaceable(scenario: &Scenario) -> Vec<Scripted> {
+    /// A longer list would be of no use in a drop-down menu.
+    const MAX_ACTIONS: usize = 200;
+    let actions = scenario.timeline().into_iter().filter(|it| it.action != Action::Boot(Vec::new()));
+    actions.take(MAX_ACTIONS).collect()
+}

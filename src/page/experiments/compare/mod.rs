@@ -1,0 +1,179 @@
+//! The form that starts a comparison, and the buttons that end one.
+
+mod draft;
+
+use std::rc::Rc;
+
+use monscope_core::mon::release::options::OPTIONS;
+use monscope_core::mon::{MonId, Span};
+use monscope_core::player::Player;
+use monscope_core::scenario::{Edition, Scenario, Scripted};
+use monscope_core::text::{Phrase, Said};
+use monscope_core::view::verdict::{Telling, action};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::page::state::{PageHandle, use_page};
+use crate::page::widgets::{select, with_code};
+use draft::{Draft, Kind, replaceable};
+
+#[component]
+pub fn CompareForm() -> Html {
+    let page = &use_page();
+    let lang = page.lang;
+    let revision = page.run.revision();
+    let scenario = use_memo((revision.loads, revision.past), |_| page.run.look(Player::as_made).plain());
+    let draft = use_state(|| Draft::suggest(Kind::Strategy, &scenario));
+    let error = use_state(|| None::<Said>);
+    let edit = {
+        let (draft, error) = (draft.clone(), error.clone());
+        Callback::from(move |new: Draft| {
+            draft.set(new);
+            error.set(None);
+        })
+    };
+    let onsubmit = {
+        let (scenario, draft, error) = (scenario.clone(), draft.clone(), error.clone());
+        page.on(move |page, event: SubmitEvent| {
+            event.prevent_default();
+            match draft.comparison(&scenario) {
+                Ok(comparison) => open(page, comparison),
+                Err(reason) => error.set(Some(reason)),
+            }
+        })
+    };
+    let form = Form { page, scenario: &scenario, draft: &draft, edit: &edit };
+    html! {
+        <>
+            <form {onsubmit}>
+                { form.kind() }
+                if draft.kind == Kind::Action { { form.action() } } else { { form.setting() } }
+                <div class="actions">
+                    <button type="submit" class="solid">{ lang.say(Phrase::CompareStart) }</button>
+                </div>
+                if let Some(reason) = &*error {
+                    <p class="bad" role="alert">
+                        { with_code(&Phrase::CompareError.with("reason", reason.clone()).text(lang)) }
+                    </p>
+                }
+            </form>
+            { current(page) }
+        </>
+    }
+}
+
+/// Continues at the current time, so that the difference so far shows at once.
+fn open(page: &PageHandle, scenario: Scenario) {
+    page.show(scenario, page.run.now());
+}
+
+/// Buttons that open one of the compared runs as an ordinary scenario.
+fn current(page: &PageHandle) -> Html {
+    let Some(second) = page.second() else {
+        return Html::default();
+    };
+    let button = |of: &PageHandle| {
+        let label = Phrase::CompareOpenAlone.with("run", of.run_label().unwrap_or_default()).text(page.lang);
+        let run = of.run.clone();
+        let onclick = page.on(move |page, _| open(page, run.look(Player::as_made).plain()));
+        html! { <button type="button" class="line" {onclick}>{ label }</button> }
+    };
+    html! {
+        <section>
+            <h3>{ page.lang.say(Phrase::CompareCurrent) }</h3>
+            <div class="actions">{ button(page) }{ button(&second) }</div>
+        </section>
+    }
+}
+
+struct Form<'a> {
+    page: &'a PageHandle,
+    scenario: &'a Rc<Scenario>,
+    draft: &'a Draft,
+    edit: &'a Callback<Draft>,
+}
+
+impl Form<'_> {
+    fn on<T: 'static>(&self, change: impl Fn(&Draft, &Scenario, T) -> Draft + 'static) -> Callback<T> {
+        let (draft, scenario) = (self.draft.clone(), self.scenario.clone());
+        self.edit.reform(move |value| change(&draft, &scenario, value))
+    }
+
+    fn list(&self, label: Phrase, items: Vec<String>, chosen: usize, choose: Callback<usize>) -> Html {
+        let label = self.page.lang.say(label);
+        html! { <label class="field"><span>{ label }</span>{ select("", label, items, chosen, choose) }</label> }
+    }
+
+    fn text(&self, label: Phrase, value: &str, change: Callback<String>) -> Html {
+        let oninput = change.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+        html! {
+            <label class="field">
+                <span>{ self.page.lang.say(label) }</span>
+                <input type="text" value={value.to_owned()} spellcheck="false" autocapitalize="off" {oninput} />
+            </label>
+        }
+    }
+
+    fn kind(&self) -> Html {
+        let titles = Kind::ALL.map(|kind| self.page.lang.owned(kind.title())).to_vec();
+        let choose = self.on(|_, scenario, index: usize| Draft::suggest(Kind::ALL[index], scenario));
+        self.list(Phrase::CompareWhat, titles, self.draft.kind as usize, choose)
+    }
+
+    fn setting(&self) -> Html {
+        let (lang, draft, choices) = (self.page.lang, self.draft, self.draft.kind.choices());
+        let first = draft.first_value(self.scenario).unwrap_or_default();
+        let second = if choices.is_empty() {
+            self.text(Phrase::CompareSecondValue, &draft.value, self.on(|it, _, value| Draft { value, ..it.clone() }))
+        } else {
+            let chosen = choices.iter().position(|choice| *choice == draft.value).unwrap_or_default();
+            let choose = self.on(|it, _, index: usize| Draft { value: choices[index].to_owned(), ..it.clone() });
+            self.list(Phrase::CompareSecondValue, choices.iter().map(|it| (*it).to_owned()).collect(), chosen, choose)
+        };
+        html! {
+            <>
+                if draft.kind == Kind::Option {
+                    { self.list(
+                        Phrase::CompareOptionName,
+                        OPTIONS.iter().map(|option| option.name.to_owned()).collect(),
+                        draft.option,
+                        self.on(|it, scenario, option| it.with_option(option, scenario)),
+                    ) }
+                }
+                <p>{ Phrase::CompareFirstValue.with("value", first).text(lang) }</p>
+                <key={draft.kind as u8}>{ second }</>
+                if draft.kind == Kind::Strategy && self.scenario.edition == Edition::Luminous {
+                    <p>{ lang.say(Phrase::CompareUsesModern) }</p>
+                }
+            </>
+        }
+    }
+
+    fn action(&self) -> Html {
+        let (lang, draft) = (self.page.lang, self.draft);
+        let actions = replaceable(self.scenario);
+        let name = |id: &MonId| self.scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
+        let describe = |it: &Scripted| {
+            format!("{} · {}", lang.span_left(Span(it.at.0)), action(&it.action, &name, Telling::Command, lang))
+        };
+        let items = actions.iter().map(describe).chain([lang.owned(Phrase::CompareAddAction)]).collect();
+        let chosen = actions.iter().position(|it| Some(it) == draft.replaced.as_ref()).unwrap_or(actions.len());
+        let choose = self.on(move |it, scenario, index: usize| it.replacing(actions.get(index).cloned(), scenario));
+        html! {
+            <>
+                { self.list(Phrase::CompareFirstAction, items, chosen, choose) }
+                <div class="fields">
+                    { self.text(
+                        Phrase::CompareSecondAction, &draft.value, self.on(|it, _, value| Draft { value, ..it.clone() }),
+                    ) }
+                    if draft.replaced.is_none() {
+                        { self.text(
+                            Phrase::CompareActionTime, &draft.time, self.on(|it, _, time| Draft { time, ..it.clone() }),
+                        ) }
+                    }
+                </div>
+                <p>{ with_code(lang.say(Phrase::CompareActionHint)) }</p>
+            </>
+        }
+    }
+}
