@@ -1,13 +1,19 @@
 //! `expect` lines apply to the first run of a comparison. These tests check what the notes say about the second run.
 
 use monscope_core::experiment::{Outcome, first_difference, second_run};
-use monscope_core::mon::{Span, Time};
+use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::{Scenario, read};
 
 fn story(slug: &str) -> Scenario {
     find(slug).expect("a story").scenario()
+}
+
+/// A lesson with each of the seeds on which its claims must hold.
+fn with_each_seed(lesson: &str) -> impl Iterator<Item = Scenario> + use<> {
+    let scenario = read(lesson).expect("a lesson");
+    (0..100).map(move |seed| Scenario { seed, ..scenario.clone() })
 }
 
 fn second(first: &Scenario) -> Scenario {
@@ -102,4 +108,37 @@ fn quorum_exit_is_only_a_little_faster_than_a_kill() {
     assert!(kill.blocked < exit.blocked + Span::from_secs(2), "{exit:?} {kill:?}");
     let difference = first_difference(&first, &second(&first), seconds(33)).expect("the runs differ");
     assert!(seconds(23) < difference && difference < seconds(24), "{difference}");
+}
+
+#[test]
+fn in_lesson_2_the_cluster_of_three_keeps_a_quorum() {
+    for first in with_each_seed(include_str!("../../www/course/02-count-the-seats/lesson.txt")) {
+        assert_second_run(&first, &["at 10s leader 0 quorum 0 1 2", "at 46s serving leader 0 quorum 0 1"]);
+    }
+}
+
+#[test]
+fn in_lesson_6_a_kill_usually_takes_only_a_little_longer() {
+    let mut prompt = 0;
+    for first in with_each_seed(include_str!("../../www/course/06-leaving-politely/lesson.txt")) {
+        assert_second_run(&first, &["at 10s leader 0", "at 12s state 0 down", "at 23.9s leader none"]);
+        let mut player = Player::new(second(&first));
+        player.advance_to(Time::from_ms(24_500));
+        prompt += u32::from(player.world().leader() == Some(MonId(1)));
+    }
+    assert!(prompt >= 80, "mon.b leads at the time of the note with only {prompt} of 100 seeds");
+}
+
+#[test]
+fn in_lesson_11_the_classic_strategy_has_an_election_storm() {
+    for first in with_each_seed(include_str!("../../www/course/11-the-best-heard/lesson.txt")) {
+        assert_second_run(
+            &first,
+            &[
+                "at 28s leader 0 quorum 0 1 2 3 4",
+                "at 61s elections >= 4 from 30s to 61s",
+                "at 101s elections >= 4 from 61s to 101s",
+            ],
+        );
+    }
 }
