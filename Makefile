@@ -54,8 +54,8 @@ book: dist ## build docs/ as an mdBook into target/book, and check its links
 	.ci/book/build
 	.ci/links book
 
-figures: ## redraw the images in docs/election
-	$(env) UPDATE=1 cargo test --locked --package monscope-cli --test cli election::the_figures
+figures: ## redraw the images in docs/election and docs/experiments
+	$(env) UPDATE=1 cargo test --locked --package monscope-cli --test cli ::the_figures
 
 links: ## check the links and anchors of the Markdown files
 	.ci/links markdown

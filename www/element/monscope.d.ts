@@ -280,6 +280,12 @@ export interface Conditions {
   serving?: true;
   /** Exactly so many elections were won in that time. */
   elections?: Some<{ count: number; from_ms: number; to_ms: number }>;
+  /** At least this many elections were won in the period. */
+  min_elections?: Some<{ count: number; from_ms: number; to_ms: number }>;
+  /** Every monitor in the newest monmap is running and not paused. */
+  all_up?: true;
+  /** There is a leader, and its quorum leaves out a monitor of its monmap that is running and not paused. */
+  left_out?: true;
   /** At most so many messages of that kind were sent in that time. */
   messages?: Some<{ message: MessageKind; count: number; from_ms: number; to_ms: number }>;
   /** A property that was broken, `"SAFE-3"`; `null` or `"none"`: none was. */
@@ -333,6 +339,22 @@ export interface Question {
   require?: Action[];
 }
 
+/** One way in which the second run of a comparison differs from the first. */
+export type Change =
+  | { strategy: Strategy }
+  | { edition: "luminous" | "modern" }
+  | { monitors: number }
+  /** Exactly one Ceph option: `{ "mon_lease": 2 }`. */
+  | { option: NonNullable<Scenario["options"]> }
+  | { latency_ms: number | [number, number] }
+  | { loss: number }
+  /** Adds an action. */
+  | ({ at_ms: number } & Action)
+  /** Removes the action that the first run has at this time. */
+  | ({ without_ms: number } & Action)
+  /** Ends the comparison. */
+  | { until_ms: number };
+
 /** A scenario: the JSON form of the text that people write. */
 export interface Scenario {
   /** The version of the format. */
@@ -373,6 +395,8 @@ export interface Scenario {
   /** What is done, and when. Everybody boots at 0 ms unless one of the first monitors is booted here. */
   script?: ({ at_ms: number; by?: "author" | "user" } & Action)[];
   every?: ({ every_ms: number; from_ms: number; to_ms: number; then?: ({ after_ms: number } & Action)[] } & Action)[];
+  /** The page shows a second run with these changes. Expectations and API calls refer to the first run. */
+  compare?: Some<Change>;
   notes?: { at_ms: number; text: string; text_in?: Translations }[];
   expect?: Expectation[];
   ask?: Question[];

@@ -3,6 +3,7 @@
 mod commands;
 mod election;
 mod embed;
+mod experiments_manual;
 mod page;
 mod picture;
 mod server;

@@ -14,7 +14,7 @@ const SAMPLES: &str = include_str!("../../../../tests/types/samples.json");
 const MANUAL: &str = include_str!("../../../../docs/scenarios.md");
 
 /// Fields that an action has from what it stands in: one action with them stands for all.
-const AROUND: &[&str] = &["at_ms", "by", "every_ms", "from_ms", "to_ms", "then", "after_ms"];
+const AROUND: &[&str] = &["at_ms", "by", "every_ms", "from_ms", "to_ms", "then", "after_ms", "without_ms"];
 
 #[derive(Default)]
 struct Table {

@@ -1,0 +1,47 @@
+//! The commands, output and plots of `docs/experiments.md`. `make figures` redraws the plots.
+
+use std::path::Path;
+use std::{env, fs, io};
+
+use crate::{capture, monscope};
+
+const PAGE: &str = include_str!("../../../../docs/experiments.md");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/experiments");
+
+/// The arguments of each command, and the lines of its output that the page shows, indented, below it.
+fn examples() -> Vec<(&'static str, Vec<&'static str>)> {
+    let example = |text: &'static str| {
+        let (args, rest) = text.split_once("\n```\n").expect("the block ends");
+        let block = rest.lines().take_while(|line| line.is_empty() || line.starts_with("    "));
+        (args, block.filter_map(|line| line.strip_prefix("    ")).collect())
+    };
+    PAGE.split("```sh\nmonscope ").skip(1).map(example).collect()
+}
+
+#[test]
+fn the_figures_and_the_output_are_up_to_date() -> io::Result<()> {
+    let examples = examples();
+    assert!(!examples.is_empty());
+    for (line, shown) in examples {
+        let (args, plot) = line.split_once(" --plot ").map_or((line, None), |(args, plot)| (args, Some(plot)));
+        let drawn = Path::new(env!("CARGO_TARGET_TMPDIR")).join("experiments-manual.svg");
+        let mut command = monscope(args);
+        if plot.is_some() {
+            command.arg("--plot").arg(&drawn);
+        }
+        let output = capture(command.current_dir(FOLDER));
+        assert_eq!(output.status, 0, "{line}: {}", output.stderr);
+        if let Some(plot) = plot {
+            let published = Path::new(FOLDER).join(plot);
+            if env::var_os("UPDATE").is_some() {
+                fs::copy(&drawn, &published)?;
+            }
+            let is_current = fs::read(&published)? == fs::read(&drawn)?;
+            assert!(is_current, "docs/experiments/{plot} is out of date: run `make figures`");
+        }
+        let printed: Vec<&str> = output.stdout.lines().map(str::trim_end).collect();
+        let is_printed = !shown.is_empty() && printed.windows(shown.len()).any(|lines| lines == shown);
+        assert!(is_printed, "docs/experiments.md: `monscope {line}` now prints:\n{}", output.stdout);
+    }
+    Ok(())
+}
