@@ -60,7 +60,7 @@ async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host)
         reader.feed(&Uint8Array::new(chunk).to_vec());
         if bytes_total > MIN_PROGRESS_BYTES {
             let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
-            host.progress(postcard::to_allocvec(&Response::Progress(progress)).unwrap_or_default());
+            host.report(&Response::Progress(progress));
         }
     };
     for offset in (CHUNK_BYTES..size(file)).step_by(CHUNK_BYTES as usize) {

@@ -4,6 +4,7 @@
 
 mod diagnose;
 mod examples;
+mod experiments;
 mod guides;
 mod manual;
 mod markdown;
@@ -20,16 +21,26 @@ extern "C" {
     /// The services that `www/workers/files-worker.js` provides for one job.
     pub type Host;
 
-    /// Sends an encoded [`Response::Progress`].
+    /// Sends an encoded [`Response`] ahead of the result.
     #[wasm_bindgen(method)]
     fn progress(this: &Host, response: Vec<u8>);
 
     #[wasm_bindgen(method, js_name = isCancelled)]
     fn is_cancelled(this: &Host) -> bool;
 
+    /// Resolves after the event loop has had a turn.
+    #[wasm_bindgen(method, js_name = nextTask)]
+    fn next_task(this: &Host) -> Promise;
+
     /// Paints a display list, and resolves to the bytes of a PNG.
     #[wasm_bindgen(method)]
     fn paint(this: &Host, numbers: Float32Array, words: &str, colours: Vec<String>, font: &str) -> Promise;
+}
+
+impl Host {
+    fn report(&self, progress: &Response) {
+        self.progress(postcard::to_allocvec(progress).unwrap_or_default());
+    }
 }
 
 /// Runs an encoded [`Request`], and returns the encoded [`Response`].
@@ -45,6 +56,12 @@ pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u
         Job::Animation { run, light, dark } => exported(pictures::animation(&run, light, dark, lang)),
         Job::Slides { run, colours, name } => {
             exported(pictures::slide_archive(&run, &colours, &name, &host, lang).await)
+        }
+        Job::Sweep { scenario, spec } => {
+            experiments::sweep(&scenario, &spec, &host, lang).await.unwrap_or_else(Response::Failed)
+        }
+        Job::Find { scenario, spec } => {
+            experiments::find(&scenario, &spec, &host, lang).await.unwrap_or_else(Response::Failed)
         }
     };
     Ok(postcard::to_allocvec(&response)?)

@@ -29,10 +29,19 @@ async function paint(numbers, words, colours, font) {
   return (await canvas.convertToBlob()).arrayBuffer();
 }
 
+/** Yields to the event loop. A timer would be delayed by 4 ms, and by a second in a background tab. */
+function nextTask() {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise((resolve) => {
+    port1.onmessage = () => resolve(port1.close());
+    port2.postMessage(undefined);
+  });
+}
+
 /** @type {typeof import("./files.js").run} */
 export async function runJob(request, files, progress, signal) {
   await load();
-  return run(request, files, { progress, paint, isCancelled: () => signal.aborted });
+  return run(request, files, { progress, paint, nextTask, isCancelled: () => signal.aborted });
 }
 
 if (!globalThis.document) {

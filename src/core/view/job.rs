@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use super::case::{Outcome, Symptom};
 use super::manual::{Section, Topic};
+use crate::experiment::{SearchSpec, SweepSpec, Tally};
+use crate::mon::Time;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
@@ -27,6 +29,10 @@ pub enum Job {
     Animation { run: Drawing, light: Vec<String>, dark: Vec<String> },
     /// Draws a ZIP file with a PNG for each step. The file names begin with `name`.
     Slides { run: Drawing, colours: Vec<String>, name: String },
+    /// Responds with [`Response::Swept`], both as progress and as the result.
+    Sweep { scenario: String, spec: SweepSpec },
+    /// Reports [`Response::Scanned`] as progress, and responds with [`Response::Searched`].
+    Find { scenario: String, spec: SearchSpec },
 }
 
 /// A run to export.
@@ -38,14 +44,36 @@ pub struct Drawing {
     pub text_scale: f32,
 }
 
+/// The result of a job, or one of the progress reports that precede it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Response {
-    /// Any number of these precede the result.
+    /// How much of the evidence has been read.
     Progress(Progress),
     Diagnosed(Outcome),
     Section(Section),
     File(Vec<u8>),
     Failed(String),
+    /// For each variant, the runs since the previous response.
+    Swept(Vec<Tally>),
+    /// The number of runs searched so far.
+    Scanned(u32),
+    Searched(SearchReport),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SearchReport {
+    pub runs: u32,
+    pub ignored_actions: usize,
+    /// The error describes what was searched.
+    pub found: Result<FoundRun, String>,
+}
+
+/// A [`Found`](crate::experiment::Found) as text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FoundRun {
+    pub scenario: String,
+    pub faults: Vec<(Time, String)>,
+    pub at: Time,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use js_sys::Uint8Array;
 use monscope_core::text::Lang;
-use monscope_core::view::job::{Job, Progress, Request, Response};
+use monscope_core::view::job::{Job, Request, Response};
 use wasm_bindgen::prelude::*;
 use web_sys::{AbortController, AbortSignal, File, HtmlCanvasElement};
 
@@ -63,12 +63,12 @@ pub async fn run_job(
     files: Vec<File>,
     lang: Lang,
     controller: &AbortController,
-    on_progress: impl Fn(Progress) + 'static,
+    on_progress: impl Fn(Response) + 'static,
 ) -> Option<Response> {
     let kit = KIT.with_borrow(Clone::clone)?;
     let request = postcard::to_allocvec(&Request { lang: lang.tag().to_owned(), job }).ok()?;
     let progress = Closure::<dyn Fn(Vec<u8>)>::new(move |response: Vec<u8>| {
-        if let Ok(Response::Progress(progress)) = postcard::from_bytes(&response) {
+        if let Ok(progress) = postcard::from_bytes(&response) {
             on_progress(progress);
         }
     });

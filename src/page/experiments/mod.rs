@@ -1,6 +1,10 @@
 //! The Experiments sheet: Compare, Sweep and Find.
 
 mod compare;
+mod find;
+mod form;
+mod job;
+mod sweep;
 
 use monscope_core::text::Phrase;
 use yew::prelude::*;
@@ -9,19 +13,22 @@ use super::browser::icon;
 use super::state::{Change, Experiment, use_page};
 use super::widgets::{icon_button, on_tab_key, use_borrowed_focus};
 use compare::CompareForm;
+use job::use_job;
 
 /// Stays mounted while the sheet is closed, so that forms, jobs and results are kept.
 #[component]
 pub fn Experiments() -> Html {
     let page = use_page();
+    let (sweep, find) = (use_job(), use_job());
     let Some(open) = page.experiment else {
         return Html::default();
     };
-    html! {
-        <Sheet {open}>
-            if open == Experiment::Compare { <CompareForm /> }
-        </Sheet>
-    }
+    let content = match open {
+        Experiment::Compare => html! { <CompareForm /> },
+        Experiment::Sweep => sweep::view(&sweep),
+        Experiment::Find => find::view(&find),
+    };
+    html! { <Sheet {open}>{ content }</Sheet> }
 }
 
 #[derive(PartialEq, Properties)]

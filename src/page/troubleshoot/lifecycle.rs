@@ -134,7 +134,8 @@ impl Task {
             _ => Job::Diagnose { known_files: 0 },
         };
         let (task, reported_ms) = (self.clone(), Cell::new(None));
-        let on_progress = move |progress| {
+        let on_progress = move |response| {
+            let Response::Progress(progress) = response else { return };
             let is_due = reported_ms.get().is_none_or(|last| now_ms() - last >= PROGRESS_INTERVAL_MS);
             let Some(page) = task.page().filter(|_| is_due) else { return };
             if reported_ms.replace(Some(now_ms())).is_none() {

@@ -1,0 +1,157 @@
+//! The parts of the Sweep and Find forms, and the frame around their results.
+
+use std::num::{IntErrorKind, ParseIntError};
+use std::str::FromStr;
+
+use monscope_core::mon::Time;
+use monscope_core::scenario::syntax::value::Number;
+use monscope_core::text::{Lang, Phrase, Said};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+use super::job::{JobHandle, Results, StartedJob, Status};
+use crate::page::browser::use_element;
+use crate::page::widgets::with_code;
+
+pub fn text_field(label: &'static str, value: &str, placeholder: Option<&'static str>, set: Callback<String>) -> Html {
+    let oninput = Callback::from(move |event: InputEvent| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            set.emit(input.value());
+        }
+    });
+    html! {
+        <label class="field">
+            <span>{ label }</span>
+            <input type="text" value={value.to_owned()} {placeholder} {oninput}
+                autocomplete="off" autocapitalize="off" spellcheck="false" />
+        </label>
+    }
+}
+
+/// A radio button of `group`, or a checkbox if there is no group.
+pub fn option(group: Option<&'static str>, label: &'static str, checked: bool, onchange: Callback<Event>) -> Html {
+    let kind = if group.is_some() { "radio" } else { "checkbox" };
+    html! { <label class="check"><input type={kind} name={group} {checked} {onchange} />{ label }</label> }
+}
+
+pub fn parse_whole<T: FromStr<Err = ParseIntError>>(text: &str, field: Phrase) -> Result<T, Said> {
+    text.trim().replace(',', "").parse().map_err(|error: ParseIntError| match error.kind() {
+        IntErrorKind::PosOverflow => Phrase::ExperimentLargeNumber.with("field", field),
+        _ => Phrase::ExperimentBadNumber.with("field", field),
+    })
+}
+
+pub fn parse_end_time(text: &str) -> Result<Time, Said> {
+    let text = text.trim();
+    let seconds = Number::parse(text.strip_suffix('s').unwrap_or(text).trim_end());
+    seconds.and_then(|seconds| seconds.scaled(1_000_000)).map(Time).ok_or_else(|| Phrase::ExperimentBadTime.into())
+}
+
+pub fn seconds(time: Time) -> String {
+    Number::millionths(time.0).to_string()
+}
+
+/// `10,000`
+pub fn count(number: u32) -> String {
+    match number {
+        ..1_000 => number.to_string(),
+        _ => format!("{},{:03}", count(number / 1_000), number % 1_000),
+    }
+}
+
+pub struct Frame<F, R> {
+    pub fields: Html,
+    pub start_label: Phrase,
+    pub start: fn(&JobHandle<F, R>) -> Result<(), Said>,
+    /// Buttons beside the one that starts the job.
+    pub actions: Html,
+    pub results: Option<Html>,
+}
+
+impl<F: 'static, R: Results> Frame<F, R> {
+    pub fn view(self, handle: &JobHandle<F, R>) -> Html {
+        let (lang, state, start) = (handle.page.lang, handle.state(), self.start);
+        let onsubmit = handle.on(move |handle, event: SubmitEvent| {
+            event.prevent_default();
+            if let Err(error) = start(handle) {
+                handle.update(|state| state.error = Some(error.text(lang)));
+            }
+        });
+        let running = state.job.as_ref().filter(|job| job.status == Status::Running);
+        html! {
+            <>
+                <form {onsubmit} novalidate=true>
+                    { self.fields }
+                    if let Some(error) = &state.error {
+                        <p class="bad" role="alert">{ with_code(error) }</p>
+                    }
+                    <div class="actions">
+                        <button class="solid" ref={&handle.display.start_button}>{ lang.say(self.start_label) }</button>
+                        { self.actions }
+                    </div>
+                </form>
+                <div class="job">
+                    if let Some(job) = running {
+                        { progress(job.results.progress(), lang) }
+                        <button type="button" class="line" ref={&handle.display.cancel_button}
+                            onclick={handle.on(|handle, _| handle.cancel())}>
+                            { lang.say(Phrase::ExperimentCancel) }
+                        </button>
+                    }
+                    <p role="status">{ for state.job.iter().map(|job| with_code(&summary(job, lang))) }</p>
+                </div>
+                if let Some((job, results)) = state.job.as_ref().zip(self.results) {
+                    <ResultsView title={Phrase::ExperimentAbout.with("title", &job.title).text(lang)}>
+                        { results }
+                    </ResultsView>
+                }
+            </>
+        }
+    }
+}
+
+fn progress((done, total): (u32, u32), lang: Lang) -> Html {
+    let label = match done {
+        0 => Phrase::ExperimentStarting.into(),
+        _ => Phrase::ExperimentProgress.with("done", count(done)).with("total", count(total)),
+    };
+    html! {
+        <label>
+            { label.text(lang) }
+            // Without a value the bar is indeterminate.
+            <progress max={total.to_string()} value={(done > 0).then(|| done.to_string())} />
+        </label>
+    }
+}
+
+fn summary<R: Results>(job: &StartedJob<R>, lang: Lang) -> String {
+    match (job.status, job.results.progress()) {
+        (Status::Running, _) => String::new(),
+        (Status::Finished, _) => job.results.summary(lang),
+        (Status::Canceled, (0, _)) => lang.owned(Phrase::ExperimentCanceledEarly),
+        (Status::Canceled, (done, total)) => {
+            Phrase::ExperimentCanceled.with("done", count(done)).with("total", count(total)).text(lang)
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ResultsProps {
+    title: String,
+    children: Html,
+}
+
+/// When results appear, the form scrolls out of their way, except for its buttons.
+#[component]
+fn ResultsView(props: &ResultsProps) -> Html {
+    let node = use_node_ref();
+    use_element(&node, (), |results: Element| {
+        let panel = results.parent_element()?;
+        let actions: HtmlElement = panel.query_selector(".actions").ok()??.unchecked_into();
+        // `scrollIntoView` would also scroll a page that embeds the element.
+        panel.set_scroll_top(actions.offset_top() - 8);
+        Some(())
+    });
+    html! { <div class="results" ref={node}><h2>{ &props.title }</h2>{ props.children.clone() }</div> }
+}

@@ -1,0 +1,174 @@
+//! The state that Sweep and Find have in common: a form, and the job that it started last.
+
+use std::cell::{Ref, RefCell};
+use std::rc::Rc;
+
+use monscope_core::mon::Time;
+use monscope_core::scenario::Scenario;
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::job::{Job, Response};
+use monscope_core::view::still::title;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{AbortController, Element};
+use yew::prelude::*;
+
+use crate::page::browser::scripts::run_job;
+use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::widgets::focus;
+
+/// What a job has produced so far.
+pub trait Results: 'static {
+    fn receive(&mut self, response: Response);
+
+    /// The number of finished runs, and of all runs.
+    fn progress(&self) -> (u32, u32);
+
+    /// Describes the outcome of a job that has finished.
+    fn summary(&self, lang: Lang) -> String;
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Status {
+    Running,
+    Finished,
+    Canceled,
+}
+
+pub struct StartedJob<R> {
+    pub results: R,
+    pub status: Status,
+    /// The title of the scenario, which may have left the stage since.
+    pub title: String,
+    controller: AbortController,
+}
+
+impl<R> Drop for StartedJob<R> {
+    fn drop(&mut self) {
+        self.controller.abort();
+    }
+}
+
+pub struct State<F, R> {
+    pub form: F,
+    pub error: Option<String>,
+    pub job: Option<StartedJob<R>>,
+}
+
+impl<F, R> State<F, R> {
+    pub fn is_running(&self) -> bool {
+        self.job.as_ref().is_some_and(|job| job.status == Status::Running)
+    }
+
+    fn receive(&mut self, response: Option<Response>, status: Status, lang: Lang)
+    where
+        R: Results,
+    {
+        match (response, &mut self.job) {
+            (None, _) => (self.job, self.error) = (None, Some(lang.owned(Phrase::ExperimentNoWorker))),
+            (Some(Response::Failed(error)), _) => (self.job, self.error) = (None, Some(error)),
+            (Some(response), Some(job)) => {
+                job.results.receive(response);
+                job.status = status;
+            }
+            (Some(_), None) => {}
+        }
+    }
+}
+
+/// Shows changes of the state.
+#[derive(Clone)]
+pub struct Display {
+    pub start_button: NodeRef,
+    pub cancel_button: NodeRef,
+    refresh: UseForceUpdateHandle,
+}
+
+impl Display {
+    fn update(&self, is_running: bool) {
+        // The Cancel button is about to be removed.
+        if !is_running && self.cancel_button.cast::<Element>().is_some_and(|it| it.matches(":focus") == Ok(true)) {
+            focus(self.start_button.cast());
+        }
+        self.refresh.force_update();
+    }
+}
+
+pub struct JobHandle<F, R> {
+    pub page: PageHandle,
+    pub display: Display,
+    state: Rc<RefCell<State<F, R>>>,
+}
+
+#[hook]
+pub fn use_job<F, R>() -> JobHandle<F, R>
+where
+    F: Default + 'static,
+    R: 'static,
+{
+    let display = Display { start_button: use_node_ref(), cancel_button: use_node_ref(), refresh: use_force_update() };
+    let state = use_mut_ref(|| State { form: F::default(), error: None, job: None });
+    JobHandle { page: use_page(), display, state }
+}
+
+impl<F: 'static, R: Results> JobHandle<F, R> {
+    pub fn state(&self) -> Ref<'_, State<F, R>> {
+        self.state.borrow()
+    }
+
+    pub fn on<E>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let handle = Self { page: self.page.clone(), display: self.display.clone(), state: self.state.clone() };
+        Callback::from(move |event| act(&handle, event))
+    }
+
+    pub fn update(&self, change: impl FnOnce(&mut State<F, R>)) {
+        change(&mut self.state.borrow_mut());
+        let is_running = self.state().is_running();
+        self.display.update(is_running);
+    }
+
+    /// A callback that changes the form.
+    pub fn edit<T>(&self, change: impl Fn(&mut F, T) + 'static) -> Callback<T> {
+        self.on(move |handle, value| handle.update(|state| change(&mut state.form, value)))
+    }
+
+    /// Replaces the current job with one for this scenario.
+    pub fn start(&self, scenario: &Scenario, job: Job, results: R) {
+        let Ok(controller) = AbortController::new() else { return };
+        let (lang, signal) = (self.page.lang, controller.signal());
+        let title = title(scenario, lang).to_owned();
+        let started = StartedJob { results, status: Status::Running, title, controller: controller.clone() };
+        self.update(|state| (state.job, state.error) = (Some(started), None));
+        // A weak reference lets the job end when the element is removed.
+        let (state, display) = (Rc::downgrade(&self.state), self.display.clone());
+        let receive = move |response: Option<Response>, status: Status| {
+            let Some(state) = state.upgrade().filter(|_| !signal.aborted()) else { return };
+            state.borrow_mut().receive(response, status, lang);
+            let is_running = state.borrow().is_running();
+            display.update(is_running);
+        };
+        let receive_progress = receive.clone();
+        spawn_local(async move {
+            let on_progress = move |response| receive_progress(Some(response), Status::Running);
+            receive(run_job(job, Vec::new(), lang, &controller, on_progress).await, Status::Finished);
+        });
+    }
+
+    /// Keeps the results received so far. It does not wait for the worker, which may still be downloading.
+    pub fn cancel(&self) {
+        self.update(|state| {
+            if let Some(job) = state.job.as_mut().filter(|job| job.status == Status::Running) {
+                job.controller.abort();
+                job.status = Status::Canceled;
+            }
+        });
+    }
+
+    /// Plays a result. The sheet stays open unless it covers the stage.
+    pub fn open(&self, scenario: Scenario, at: Time) {
+        let sheet = self.display.start_button.cast::<Element>().and_then(|it| it.closest(".experiments").ok()?);
+        let is_beside_stage = sheet
+            .is_some_and(|sheet| sheet.parent_element().is_some_and(|root| sheet.client_width() < root.client_width()));
+        self.page.show(scenario, at);
+        self.page.dispatch(Change::Experiment(self.page.experiment.filter(|_| is_beside_stage)));
+    }
+}

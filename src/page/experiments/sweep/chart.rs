@@ -1,0 +1,108 @@
+//! One histogram for each variant, on shared axes. Each bar is a button.
+
+use monscope_core::experiment::{Bin, Distribution, Tally};
+use monscope_core::mon::Time;
+use monscope_core::text::{Lang, Phrase, Said};
+use monscope_core::view::histogram::HistogramAxis;
+use yew::prelude::*;
+
+use crate::page::experiments::form::{count, seconds};
+use crate::page::widgets::{along, focus};
+
+const MAX_BINS: u64 = 25;
+const MAX_TICKS: u64 = 8;
+/// Keeps rare outcomes visible.
+const MIN_BAR_PERCENT: u64 = 7;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Measure {
+    Blocked,
+    Elections,
+}
+
+impl Measure {
+    const fn title(self) -> Phrase {
+        match self {
+            Self::Blocked => Phrase::SweepChartBlocked,
+            Self::Elections => Phrase::SweepChartElections,
+        }
+    }
+
+    const fn of(self, tally: &Tally) -> &Distribution {
+        match self {
+            Self::Blocked => &tally.unwritable_ms,
+            Self::Elections => &tally.elections,
+        }
+    }
+
+    fn format(self, value: u64) -> String {
+        match self {
+            Self::Blocked => seconds(Time::from_ms(value)),
+            Self::Elections => value.to_string(),
+        }
+    }
+
+    fn describe_bin(self, from: u64, width: u64) -> Said {
+        let range = |to| Phrase::SweepBarRange.with("from", self.format(from)).with("to", self.format(to));
+        match self {
+            Self::Blocked => Phrase::SweepBarBlocked.with("range", range(from + width)),
+            Self::Elections if width == 1 => Phrase::SweepBarElections.with("range", from),
+            Self::Elections => Phrase::SweepBarElections.with("range", range(from + width - 1)),
+        }
+    }
+}
+
+/// `open` receives the index of a variant and of one of its runs.
+pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usize, u32)>, lang: Lang) -> Html {
+    let distributions = || series.iter().map(|(_, tally)| measure.of(tally));
+    let axis = HistogramAxis::fitting(distributions(), MAX_BINS);
+    let histograms: Vec<Vec<Bin>> = distributions().map(|it| it.histogram(axis.bin_width)).collect();
+    let tallest = histograms.iter().flatten().map(|bin| bin.count).max().unwrap_or(1);
+    let starts = || (0..axis.bins).map(|index| index * axis.bin_width);
+    let title = lang.say(measure.title());
+
+    let histogram = |(variant, bins): (usize, &Vec<Bin>)| {
+        let (label, tally) = &series[variant];
+        let bar = |from: u64| {
+            let Some(&Bin { count: runs, run, .. }) = bins.iter().find(|bin| bin.from == from) else {
+                return html! { <span key={from} /> };
+            };
+            let name =
+                Phrase::SweepBar.with("variant", label).with("value", measure.describe_bin(from, axis.bin_width));
+            let name = name.with("count", count(runs)).with("runs", count(tally.runs)).text(lang);
+            let percent = (u64::from(runs) * 100 / u64::from(tallest)).max(MIN_BAR_PERCENT);
+            html! {
+                <button key={from} type="button" class="bin" aria-label={name.clone()} title={name}
+                    tabindex={if from == bins[0].from { "0" } else { "-1" }}
+                    onclick={open.reform(move |_| (variant, run))}>
+                    <svg aria-hidden="true">
+                        <rect y={format!("{}%", 100 - percent)} width="100%" height={format!("{percent}%")} />
+                    </svg>
+                </button>
+            }
+        };
+        html! {
+            <>
+                <p aria-hidden="true">{ label }</p>
+                <div class="row" role="toolbar" onkeydown={Callback::from(|event| focus(along(&event)))}
+                    aria-label={Phrase::SweepChartName.with("variant", label).with("measure", title).text(lang)}>
+                    { for starts().map(bar) }
+                </div>
+            </>
+        }
+    };
+    let ticks: Vec<u64> = axis.ticks(MAX_TICKS).collect();
+    let tick = |from: u64| html! { <span>if ticks.contains(&from) { <i>{ measure.format(from) }</i> }</span> };
+    // A label stands below its bar if the bar is for one value, and otherwise at the bar's left edge.
+    let is_discrete = measure == Measure::Elections && axis.bin_width == 1;
+    html! {
+        <div class="histograms">
+            <h3>{ title }</h3>
+            <small>{ Phrase::SweepChartScale.with("runs", count(tallest)).text(lang) }</small>
+            <>{ for histograms.iter().enumerate().map(histogram) }</>
+            <div class={classes!("bin-labels", is_discrete.then_some("discrete"))} aria-hidden="true">
+                { for starts().map(tick) }
+            </div>
+        </div>
+    }
+}

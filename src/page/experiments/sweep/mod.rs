@@ -1,0 +1,139 @@
+//! The Sweep tab.
+
+mod chart;
+mod results;
+mod settings;
+
+use monscope_core::experiment::{Sweep, SweepSpec, shorter_lease};
+use monscope_core::player::Player;
+use monscope_core::text::{Phrase, Said};
+use monscope_core::view::job::Job;
+use yew::prelude::*;
+
+use super::form::{Frame, parse_end_time, parse_whole, seconds, text_field};
+use super::job::JobHandle;
+use crate::page::state::Change;
+use crate::page::widgets::select;
+use results::SweepResults;
+
+type Handle = JobHandle<SweepForm, SweepResults>;
+
+/// The labels of each varied setting and of its values.
+const AXIS_LABELS: [(Phrase, Phrase); 2] =
+    [(Phrase::SweepVary, Phrase::SweepValues), (Phrase::SweepVarySecond, Phrase::SweepValuesSecond)];
+
+#[derive(Default)]
+struct Axis {
+    /// Empty if nothing is varied.
+    name: String,
+    values: String,
+}
+
+pub struct SweepForm {
+    axes: [Axis; 2],
+    runs: String,
+    /// Empty for the scenario's default.
+    until: String,
+    /// Counts the times that the preset filled in the form. A `<select>` that the user has changed ignores the
+    /// `selected` attribute, so it has to be replaced.
+    fills: u32,
+}
+
+impl Default for SweepForm {
+    fn default() -> Self {
+        Self { axes: Default::default(), runs: "1000".to_owned(), until: String::new(), fills: 0 }
+    }
+}
+
+impl SweepForm {
+    fn fill(&mut self, spec: &SweepSpec) {
+        let mut varied = spec.vary.iter().filter_map(|text| text.split_once('='));
+        for axis in &mut self.axes {
+            let (name, values) = varied.next().unwrap_or_default();
+            *axis = Axis { name: name.to_owned(), values: values.to_owned() };
+        }
+        (self.runs, self.until) = (spec.runs.to_string(), spec.until.map(seconds).unwrap_or_default());
+        self.fills += 1;
+    }
+
+    /// The second setting is offered only after the first.
+    fn shown_axes(&self) -> &[Axis] {
+        &self.axes[..if self.axes.iter().all(|axis| axis.name.is_empty()) { 1 } else { 2 }]
+    }
+
+    fn spec(&self) -> Result<SweepSpec, Said> {
+        let varied = self.axes.iter().filter(|axis| !axis.name.is_empty());
+        Ok(SweepSpec {
+            vary: varied.map(|Axis { name, values }| format!("{name}={values}")).collect(),
+            runs: parse_whole(&self.runs, Phrase::SweepRuns)?,
+            until: (!self.until.trim().is_empty()).then(|| parse_end_time(&self.until)).transpose()?,
+        })
+    }
+}
+
+fn start(handle: &Handle) -> Result<(), Said> {
+    let (scenario, spec) = (handle.page.run.look(Player::as_made), handle.state().form.spec()?);
+    let is_preset = {
+        let (preset, preset_spec) = shorter_lease(handle.page.lang);
+        preset == scenario && preset_spec.vary == spec.vary
+    };
+    let results = SweepResults::new(Sweep::new(&scenario, &spec)?, &scenario, is_preset);
+    handle.start(&scenario, Job::Sweep { scenario: scenario.to_text(), spec }, results);
+    Ok(())
+}
+
+/// Puts the preset's scenario on the stage, so that the user can go on to sweep it with other values.
+fn start_preset(handle: &Handle) {
+    let (scenario, spec) = shorter_lease(handle.page.lang);
+    handle.page.show_paused(scenario);
+    handle.page.dispatch(Change::Experiment(handle.page.experiment));
+    handle.update(|state| state.form.fill(&spec));
+    let _the_preset_is_valid = start(handle);
+}
+
+pub fn view(handle: &Handle) -> Html {
+    let (lang, state) = (handle.page.lang, handle.state());
+    let form = &state.form;
+    let fields = html! {
+        <>
+            <>{ for form.shown_axes().iter().enumerate().map(|(index, axis)| axis_fields(handle, index, axis)) }</>
+            <div class="fields">
+                { text_field(lang.say(Phrase::SweepRuns), &form.runs, None,
+                    handle.edit(|form, text| form.runs = text)) }
+                { text_field(lang.say(Phrase::ExperimentEnd), &form.until, Some(lang.say(Phrase::SweepEndDefault)),
+                    handle.edit(|form, text| form.until = text)) }
+            </div>
+        </>
+    };
+    let actions = html! {
+        <button type="button" class="line" onclick={handle.on(|handle, _| start_preset(handle))}>
+            { lang.say(Phrase::SweepPreset) }
+        </button>
+    };
+    let results = state.job.as_ref().and_then(|job| results::view(handle, job));
+    Frame { fields, start_label: Phrase::SweepStart, start, actions, results }.view(handle)
+}
+
+fn axis_fields(handle: &Handle, index: usize, axis: &Axis) -> Html {
+    let (lang, (setting, values)) = (handle.page.lang, AXIS_LABELS[index]);
+    let names = || [""].into_iter().chain(settings::names());
+    let options = names().map(|name| if name.is_empty() { lang.owned(Phrase::SweepNothing) } else { name.to_owned() });
+    let chosen = names().position(|name| name == axis.name).unwrap_or_default();
+    let choose = handle.on(move |handle, position: usize| {
+        let name = names().nth(position).unwrap_or_default();
+        let values = settings::example_values(name, &handle.page.run.look(Player::as_made));
+        handle.update(|state| state.form.axes[index] = Axis { name: name.to_owned(), values });
+    });
+    html! {
+        <div class="fields" key={format!("{index} {}", handle.state().form.fills)}>
+            <label class="field">
+                <span>{ lang.say(setting) }</span>
+                { select(Classes::new(), lang.say(setting), options, chosen, choose) }
+            </label>
+            if !axis.name.is_empty() {
+                { text_field(lang.say(values), &axis.values, None,
+                    handle.edit(move |form, text| form.axes[index].values = text)) }
+            }
+        </div>
+    }
+}

@@ -1,0 +1,159 @@
+//! The results of a sweep: notes, charts and tables.
+
+use monscope_core::experiment::{Sweep, Tally, Variant};
+use monscope_core::mon::{MonId, Time};
+use monscope_core::scenario::Scenario;
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::job::Response;
+use monscope_core::view::wording::tenths;
+use yew::prelude::*;
+
+use super::Handle;
+use super::chart::{self, Measure};
+use crate::page::experiments::form::{count, seconds};
+use crate::page::experiments::job::{Results, StartedJob};
+use crate::page::widgets::with_code;
+
+/// How long before its first fault a run opens.
+const LEAD_IN: Time = Time::from_ms(1_000);
+/// Titles have a length limit, and grow if a run that was opened is swept again.
+const MAX_TITLE_PART_CHARS: usize = 80;
+
+pub struct SweepResults {
+    sweep: Sweep,
+    /// One for each variant.
+    tallies: Vec<Tally>,
+    notes: Vec<Phrase>,
+}
+
+impl SweepResults {
+    pub fn new(sweep: Sweep, original: &Scenario, is_preset: bool) -> Self {
+        let any = |test: &dyn Fn(&Scenario) -> bool| sweep.variants().iter().any(|variant| test(&variant.scenario));
+        let notes = [
+            (is_preset, Phrase::SweepPresetHint),
+            (any(&|it| it.edition != original.edition), Phrase::SweepUsesModern),
+            (any(&|it| it.network.session != original.network.session), Phrase::SweepUsesMessenger),
+            (!any(&|it| first_fault(it).is_some()), Phrase::SweepNoFaults),
+        ];
+        let notes = notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect();
+        Self { tallies: vec![Tally::default(); sweep.variants().len()], sweep, notes }
+    }
+
+    fn rows(&self) -> impl Iterator<Item = (&Variant, &Tally)> {
+        self.sweep.variants().iter().zip(&self.tallies)
+    }
+}
+
+impl Results for SweepResults {
+    fn receive(&mut self, response: Response) {
+        if let Response::Swept(added) = response {
+            self.tallies.iter_mut().zip(&added).for_each(|(tally, added)| tally.merge(added));
+        }
+    }
+
+    fn progress(&self) -> (u32, u32) {
+        (self.tallies.iter().map(|tally| tally.runs).sum(), self.sweep.runs() * self.tallies.len() as u32)
+    }
+
+    fn summary(&self, lang: Lang) -> String {
+        Phrase::SweepDone.with("total", count(self.progress().1)).with("until", seconds(self.sweep.until())).text(lang)
+    }
+}
+
+/// Actions at 0 s only set the cluster up.
+fn first_fault(scenario: &Scenario) -> Option<Time> {
+    scenario.script.iter().map(|scripted| scripted.at).find(|at| *at > Time::ZERO)
+}
+
+fn open_run(handle: &Handle, (variant, run): (usize, u32)) {
+    let scenario = handle.state().job.as_ref().map(|job| titled_run(job, variant, run, handle.page.lang));
+    if let Some(scenario) = scenario {
+        let at = Time(first_fault(&scenario).unwrap_or_default().0.saturating_sub(LEAD_IN.0));
+        handle.open(scenario, at);
+    }
+}
+
+fn titled_run(job: &StartedJob<SweepResults>, variant: usize, run: u32, lang: Lang) -> Scenario {
+    let shorten = |text: &str| text.chars().take(MAX_TITLE_PART_CHARS).collect::<String>();
+    let sweep = &job.results.sweep;
+    let label = sweep.variants()[variant].label();
+    let title = if label.is_empty() { Phrase::SweepRunTitle } else { Phrase::SweepVariantRunTitle };
+    let title = title.with("title", shorten(&job.title)).with("variant", shorten(&label)).with("run", count(run + 1));
+    let mut scenario = sweep.scenario(variant, run);
+    scenario.title = title.text(lang);
+    // Translations of the old title would replace the new one.
+    scenario.lesson.title.clear();
+    scenario
+}
+
+fn label(variant: &Variant, lang: Lang) -> String {
+    if variant.values.is_empty() { lang.owned(Phrase::SweepOnlyVariant) } else { variant.label() }
+}
+
+pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
+    let (lang, results) = (handle.page.lang, &job.results);
+    if results.progress().0 == 0 {
+        return None;
+    }
+    let series: Vec<(String, &Tally)> = results.rows().map(|(variant, tally)| (label(variant, lang), tally)).collect();
+    let open = handle.on(open_run);
+    let blocked_columns =
+        [Phrase::SweepColumnMin, Phrase::SweepColumnMedian, Phrase::SweepColumnP95, Phrase::SweepColumnMax];
+    let outcome_columns = [Phrase::SweepColumnElections, Phrase::SweepColumnLeader, Phrase::SweepColumnUnrecovered];
+    Some(html! {
+        <>
+            { for results.notes.iter().map(|note| html! { <p>{ with_code(lang.say(*note)) }</p> }) }
+            <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
+            <div class="pair">
+                { for [Measure::Blocked, Measure::Elections].map(|measure| chart::view(measure, &series, &open, lang)) }
+            </div>
+            <div class="pair">
+                { table(results, Phrase::SweepChartBlocked, &blocked_columns, blocked_cells, lang) }
+                { table(results, Phrase::SweepTableOutcomes, &outcome_columns, outcome_cells, lang) }
+            </div>
+        </>
+    })
+}
+
+/// The cells of a variant's row. `None` if it has no runs yet.
+type Cells = fn(&Variant, &Tally, Lang) -> Option<Vec<String>>;
+
+fn blocked_cells(_: &Variant, tally: &Tally, _: Lang) -> Option<Vec<String>> {
+    let ms = tally.unwritable_ms.quantiles()?;
+    Some([ms.min, ms.median, ms.p95, ms.max].map(|ms| tenths(ms * 1_000)).into())
+}
+
+fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<String>> {
+    let elections = tally.elections.quantiles()?;
+    let elections = if elections.min == elections.max {
+        elections.median.to_string()
+    } else {
+        format!("{} ({}–{})", elections.median, elections.min, elections.max)
+    };
+    let leader = |(mon, runs): (MonId, u32)| {
+        let name = variant.scenario.monitors.get(mon.index()).map_or("?", |mon| &mon.name);
+        Phrase::SweepLeaderRuns.with("mon", Phrase::Mon.with("mon", name)).with("runs", count(runs)).text(lang)
+    };
+    let leaders: Vec<String> = tally.leaders().map(leader).collect();
+    let leaders = if leaders.is_empty() { lang.owned(Phrase::SweepNothing) } else { leaders.join("\n") };
+    Some(vec![elections, leaders, count(tally.unrecovered())])
+}
+
+fn table(results: &SweepResults, caption: Phrase, columns: &[Phrase], cells: Cells, lang: Lang) -> Html {
+    let row = |(variant, tally): (&Variant, &Tally)| {
+        Some(html! {
+            <tr>
+                <th scope="row">{ label(variant, lang) }</th>
+                { for cells(variant, tally, lang)?.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
+            </tr>
+        })
+    };
+    let columns = [Phrase::SweepColumnVariant].iter().chain(columns);
+    html! {
+        <table>
+            <caption>{ lang.say(caption) }</caption>
+            <thead><tr>{ for columns.map(|column| html! { <th scope="col">{ lang.say(*column) }</th> }) }</tr></thead>
+            <tbody>{ for results.rows().filter_map(row) }</tbody>
+        </table>
+    }
+}

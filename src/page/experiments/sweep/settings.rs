@@ -1,0 +1,41 @@
+//! The settings that the Sweep form offers, and example values for them.
+
+use monscope_core::mon::release::options::{OPTIONS, OptionInfo, Unit};
+use monscope_core::scenario::syntax::value::Number;
+use monscope_core::scenario::{Change, Scenario};
+
+pub fn names() -> impl Iterator<Item = &'static str> {
+    let is_numeric = |unit| matches!(unit, Unit::Seconds | Unit::Factor | Unit::Count | Unit::Margin);
+    let options = OPTIONS.iter().filter(move |option| !option.idle && is_numeric(option.unit));
+    ["monitors", "strategy", "latency", "loss"].into_iter().chain(options.map(|option| option.name))
+}
+
+pub fn example_values(name: &str, scenario: &Scenario) -> String {
+    match name {
+        "monitors" => monitor_counts(scenario).join(","),
+        "strategy" => "classic,connectivity".to_owned(),
+        "latency" => "1ms,100ms,1s".to_owned(),
+        "loss" => "0%,1%,10%".to_owned(),
+        _ => OPTIONS.iter().find(|it| it.name == name).map(|it| option_values(it, scenario)).unwrap_or_default(),
+    }
+}
+
+/// The first three odd sizes that have all monitors which the script names.
+fn monitor_counts(scenario: &Scenario) -> Vec<String> {
+    let counts = (3..32).step_by(2).filter(|count| scenario.variant(&[Change::Monitors(*count)]).is_ok());
+    counts.take(3).map(|count| count.to_string()).collect()
+}
+
+/// The scenario's value, and half and twice that.
+fn option_values(option: &OptionInfo, scenario: &Scenario) -> String {
+    let value = option.get(&scenario.options);
+    let mut values = vec![value.div_ceil(2), value, value.saturating_mul(2)];
+    values.dedup();
+    let write = |value: u64| match option.unit {
+        Unit::Seconds => format!("{}s", Number::millionths(value)),
+        Unit::Factor => Number::thousandths(value).to_string(),
+        Unit::Margin => Number::millionths(value).to_string(),
+        _ => value.to_string(),
+    };
+    values.into_iter().map(write).collect::<Vec<_>>().join(",")
+}

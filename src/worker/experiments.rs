@@ -1,0 +1,90 @@
+//! Runs sweeps and searches in time slices, so that the thread can handle a cancellation or the user's input.
+
+use monscope_core::experiment::{Found, Scan, Search, SearchSpec, Sweep, SweepSpec, Tally};
+use monscope_core::mon::MonId;
+use monscope_core::scenario::{self, Scripted};
+use monscope_core::text::Lang;
+use monscope_core::view::job::{FoundRun, Response, SearchReport};
+use monscope_core::view::verdict::{Telling, action};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+use crate::Host;
+
+/// Shorter than a frame, because the job may be running on the page's thread.
+const SLICE_MS: f64 = 10.0;
+const REPORT_INTERVAL_MS: f64 = 200.0;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = performance, js_name = now)]
+    fn now_ms() -> f64;
+}
+
+struct Slices<'a> {
+    host: &'a Host,
+    slice_end_ms: f64,
+    next_report_ms: f64,
+}
+
+impl<'a> Slices<'a> {
+    const fn new(host: &'a Host) -> Self {
+        Self { host, slice_end_ms: 0.0, next_report_ms: 0.0 }
+    }
+
+    /// Call this after each run. At the end of a slice it yields, and reports progress if that is due. Returns `false`
+    /// if the job was canceled.
+    async fn proceed(&mut self, progress: impl FnOnce() -> Response) -> bool {
+        let now = now_ms();
+        if now < self.slice_end_ms {
+            return true;
+        }
+        if now >= self.next_report_ms {
+            self.next_report_ms = now + REPORT_INTERVAL_MS;
+            self.host.report(&progress());
+        }
+        let _never_rejected = JsFuture::from(self.host.next_task()).await;
+        self.slice_end_ms = now_ms() + SLICE_MS;
+        !self.host.is_cancelled()
+    }
+}
+
+pub async fn sweep(scenario: &str, spec: &SweepSpec, host: &Host, lang: Lang) -> Result<Response, String> {
+    let scenario = scenario::read(scenario).map_err(|error| error.text(lang))?;
+    let sweep = Sweep::new(&scenario, spec).map_err(|error| error.text(lang))?;
+    let variants = sweep.variants().len();
+    let mut unsent = vec![Tally::default(); variants];
+    let mut slices = Slices::new(host);
+    // The variants take turns, so that partial results can be compared.
+    for (run, variant) in (0..sweep.runs()).flat_map(|run| (0..variants).map(move |variant| (run, variant))) {
+        unsent[variant].merge(&sweep.measure(variant, run..run + 1).map_err(|error| error.text(lang))?);
+        if !slices.proceed(|| Response::Swept(unsent.iter_mut().map(std::mem::take).collect())).await {
+            break;
+        }
+    }
+    Ok(Response::Swept(unsent))
+}
+
+pub async fn find(scenario: &str, spec: &SearchSpec, host: &Host, lang: Lang) -> Result<Response, String> {
+    let scenario = scenario::read(scenario).map_err(|error| error.text(lang))?;
+    let search = Search::new(&scenario, spec).map_err(|error| error.text(lang))?;
+    let (mut scan, mut slices) = (Scan::default(), Slices::new(host));
+    for run in 0..spec.runs {
+        scan = scan.then(search.scan(run..run + 1));
+        if scan.hit.is_some() || !slices.proceed(|| Response::Scanned(scan.runs)).await {
+            break;
+        }
+    }
+    let found = scan.hit.and_then(|run| search.shrink(run, lang));
+    Ok(Response::Searched(SearchReport {
+        runs: scan.runs,
+        ignored_actions: search.ignored_actions(),
+        found: found.map(|found| describe(&found, lang)).ok_or_else(|| search.not_found(scan, lang)),
+    }))
+}
+
+fn describe(Found { scenario, faults, at }: &Found, lang: Lang) -> FoundRun {
+    let name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("?", |mon| mon.name.as_str());
+    let in_words = |fault: &Scripted| (fault.at, action(&fault.action, &name, Telling::Command, lang));
+    FoundRun { scenario: scenario.to_text(), faults: faults.iter().map(in_words).collect(), at: *at }
+}
