@@ -94,6 +94,18 @@ pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<()> 
     created.and_then(|()| fs::write(path, contents)).map_err(|error| Error::write(path, error))
 }
 
+/// Rejects a name that suggests another format, and the scenario's own file.
+pub(crate) fn check_svg_path(file: &Path, scenario: &Path) -> Result<()> {
+    let extension = file.extension().unwrap_or_default();
+    if ["gif", "jpeg", "jpg", "mp4", "pdf", "png", "webp"].iter().any(|other| extension.eq_ignore_ascii_case(other)) {
+        return Err(Error::write(file, "the only output format is SVG").help("use a file name that ends in `.svg`"));
+    }
+    if file.canonicalize().is_ok_and(|file| scenario.canonicalize().is_ok_and(|scenario| scenario == file)) {
+        return Err(Error::write(file, "it is the input file"));
+    }
+    Ok(())
+}
+
 /// Fails if [`write_file`] would, so that long work is not wasted. An existing file keeps its contents.
 pub(crate) fn check_writable(path: &Path) -> Result<()> {
     let is_new = path.symlink_metadata().is_err();

@@ -23,7 +23,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     args.unused_options().iter().for_each(output::warn);
     let file = args.output.as_deref().filter(|path| path.as_os_str() != "-");
     if let Some(file) = file {
-        check_output(file, &args.scenario)?;
+        output::check_svg_path(file, &args.scenario)?;
     }
     let kind = args.kind();
     let scenario = if kind == Kind::Sample { Scenario::of(0) } else { input::load_scenario(&args.scenario, lang)? };
@@ -48,17 +48,6 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 /// The picture that the site shows for a built-in scenario until the simulator has loaded.
 pub(crate) fn preview(scenario: &Scenario, animated: bool) -> Result<String> {
     Renderer::new(scenario, &Args { for_page: animated, ..Args::default() }, Lang::En).picture()
-}
-
-fn check_output(file: &Path, scenario: &Path) -> Result<()> {
-    let extension = file.extension().unwrap_or_default();
-    if ["gif", "jpeg", "jpg", "mp4", "pdf", "png", "webp"].iter().any(|other| extension.eq_ignore_ascii_case(other)) {
-        return Err(Error::write(file, "the only output format is SVG").help("use a file name that ends in `.svg`"));
-    }
-    if file.canonicalize().is_ok_and(|file| scenario.canonicalize().is_ok_and(|scenario| scenario == file)) {
-        return Err(Error::write(file, "it is the input file"));
-    }
-    Ok(())
 }
 
 fn write_slides(folder: &Path, slides: &[String]) -> Result<()> {

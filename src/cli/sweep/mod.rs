@@ -64,7 +64,9 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let scenario = input::load_scenario(&args.input, lang)?;
     let spec = SweepSpec { vary: args.vary.clone(), runs: args.runs, until: args.until };
     let sweep = Arc::new(Sweep::new(&scenario, &spec).map_err(fail)?);
-    args.plot.as_deref().map(check_plot_path).transpose()?;
+    if let Some(path) = &args.plot {
+        check_plot_path(path, &args.input)?;
+    }
     let workers = Workers::start(&args.jobs)?;
     note_implied_settings(&scenario, &sweep, lang);
 
@@ -87,10 +89,11 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     Ok(ExitCode::from(if results.is_partial() { INTERRUPTED_STATUS } else { 0 }))
 }
 
-fn check_plot_path(path: &Path) -> Result<()> {
-    if input::is_stdin(path) || path.extension().is_some_and(|extension| !extension.eq_ignore_ascii_case("svg")) {
-        return Err(Error::write(path, "`--plot` needs the name of an SVG file").help("use a name such as `plot.svg`"));
+fn check_plot_path(path: &Path, scenario: &Path) -> Result<()> {
+    if path.as_os_str() == "-" {
+        return Err(Error::new("`--plot` cannot write to standard output").help("use a file name that ends in `.svg`"));
     }
+    output::check_svg_path(path, scenario)?;
     output::check_writable(path)
 }
 

@@ -157,7 +157,18 @@ fn no_color_turns_colour_off() {
 
 #[test]
 fn arguments_cannot_control_the_terminal() {
-    for prefix in ["", "--", "help ", "why ", "run --log ", "run x --until ", "run x --format=", "list "] {
+    for prefix in [
+        "",
+        "--",
+        "help ",
+        "why ",
+        "run --log ",
+        "run x --until ",
+        "run x --format=",
+        "list ",
+        "sweep cold-start --vary ",
+        "find x --faults ",
+    ] {
         // With colour on, nothing downstream strips escape sequences.
         let args = format!("{prefix}\x1b]0;HELLO\x07\u{9b}\nforged");
         let stderr = capture(monscope(&args).env("CLICOLOR_FORCE", "1")).stderr;
@@ -167,7 +178,15 @@ fn arguments_cannot_control_the_terminal() {
 
 #[test]
 fn a_closed_pipe_is_not_an_error() -> io::Result<()> {
-    for args in ["--help", "list", "completions zsh", "run leader-dies", "picture leader-dies"] {
+    for args in [
+        "--help",
+        "list",
+        "completions zsh",
+        "run leader-dies",
+        "picture leader-dies",
+        "sweep cold-start --runs 2",
+        "sweep cold-start --runs 2 --format csv",
+    ] {
         let (_, writer) = io::pipe()?;
         let output = capture(monscope(args).stdout(writer));
         assert_eq!((output.status, output.stderr.as_str()), (0, ""), "{args}");
@@ -179,7 +198,7 @@ fn a_closed_pipe_is_not_an_error() -> io::Result<()> {
 fn completions_cover_the_options() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
         let script = stdout(&format!("completions {shell}"));
-        for option in ["until-ms", "no-browser", "lang", "version"] {
+        for option in ["until-ms", "no-browser", "lang", "version", "vary", "max-faults"] {
             assert!(script.contains(option), "{shell}: {option}");
         }
         assert!(!script.contains("write-previews"), "{shell}");

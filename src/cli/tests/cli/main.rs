@@ -3,13 +3,14 @@
 mod commands;
 mod election;
 mod embed;
+mod experiments;
 mod experiments_manual;
 mod page;
 mod picture;
 mod server;
 mod snapshots;
 
-use std::process::{Command, Stdio};
+use std::process::{self, Command, Stdio};
 
 /// Status output in which mon.b leads and mon.a is down.
 const STATUS: &str = "../../../../tests/pasted/mon_status.leader_down.json";
@@ -29,14 +30,19 @@ struct Output {
     stderr: String,
 }
 
-fn capture(command: &mut Command) -> Output {
-    let output = command.output().expect("the CLI starts");
-    let text = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
-    Output {
-        status: output.status.code().expect("no signal"),
-        stdout: text(output.stdout),
-        stderr: text(output.stderr),
+impl From<process::Output> for Output {
+    fn from(output: process::Output) -> Self {
+        let text = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
+        Self {
+            status: output.status.code().expect("no signal"),
+            stdout: text(output.stdout),
+            stderr: text(output.stderr),
+        }
     }
+}
+
+fn capture(command: &mut Command) -> Output {
+    command.output().expect("the CLI starts").into()
 }
 
 fn run(args: &str) -> Output {

@@ -27,6 +27,11 @@ fn errors() {
 }
 
 #[test]
+fn experiments() {
+    replay("experiments.txt");
+}
+
+#[test]
 fn results() {
     replay("results.txt");
 }

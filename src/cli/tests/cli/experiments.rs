@@ -1,0 +1,183 @@
+//! `sweep` and `find`: behavior that a transcript cannot show.
+
+use std::fs::{self, File};
+use std::io;
+
+use serde_json::Value;
+
+use crate::{Output, STATUS, capture, monscope, run, stdout};
+
+fn json_lines(text: &str) -> Vec<Value> {
+    text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
+}
+
+fn run_on_stdin(args: &str, input: &str) -> Output {
+    let file = tempfile::NamedTempFile::new().expect("a temporary file");
+    fs::write(&file, input).expect("the file is writable");
+    capture(monscope(args).stdin(File::open(&file).expect("the file is readable")))
+}
+
+#[test]
+fn a_sweep_reports_and_plots_each_variant() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("plots/lease.svg");
+    let args = "sweep leader-dies --runs 1000 --vary mon_lease=2s,5s,10s --format json --plot";
+    let output = capture(monscope(args).arg(&path));
+    assert_eq!((output.status, output.stderr.as_str()), (0, ""));
+    let (rows, svg) = (json_lines(&output.stdout), fs::read_to_string(path)?);
+    assert_eq!(rows.len(), 3);
+    assert!(rows.is_sorted_by_key(|row| row["unwritable_ms"]["median"].as_u64().expect("a number")));
+    for (row, lease) in rows.iter().zip(["2s", "5s", "10s"]) {
+        assert_eq!(row["vary"]["mon_lease"], lease);
+        assert!(row["runs"] == 1_000 && row["unrecovered"] == 0 && row["partial"] == false, "{row}");
+        assert!(svg.contains(&format!(">mon_lease={lease}</text>")));
+    }
+    assert!(svg.contains("<title>The leader dies</title>\n<desc>Runs per variant: 1000"));
+    Ok(())
+}
+
+#[test]
+fn a_title_stays_text() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    let (input, plot) = (folder.path().join("input.json"), folder.path().join("plot.svg"));
+    fs::write(&input, r#"{"monscope": 1, "monitors": 1, "title": "<script>&\uffff"}"#)?;
+    let output = capture(monscope("sweep --runs 1 --plot").arg(&plot).arg(&input));
+    assert_eq!(output.status, 0, "{output:?}");
+    let svg = fs::read_to_string(plot)?;
+    assert!(svg.contains("<title>&lt;script&gt;&amp; </title>") && !svg.contains("<script"));
+    Ok(())
+}
+
+#[test]
+fn a_failed_sweep_leaves_the_plot_file_alone() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    let (old, new) = (folder.path().join("old.svg"), folder.path().join("new.svg"));
+    fs::write(&old, "precious")?;
+    // The first is rejected at once, and the second during its first run.
+    for args in ["leader-dies --vary mon_lease=soon", "too-many-messages.txt --until 1000s --runs 1"] {
+        for path in [&old, &new] {
+            assert_eq!(capture(monscope(&format!("sweep {args} --plot")).arg(path)).status, 2, "{args}");
+        }
+    }
+    assert_eq!((fs::read_to_string(&old)?.as_str(), new.exists()), ("precious", false));
+
+    let output = capture(monscope("sweep leader-dies --runs 1 --plot").arg(old.join("plot.svg")));
+    assert!(output.status == 2 && output.stdout.is_empty() && output.stderr.contains("cannot write"), "{output:?}");
+    Ok(())
+}
+
+#[test]
+fn status_output_and_standard_input_are_accepted() {
+    assert_eq!(json_lines(&stdout(&format!("sweep {STATUS} --runs 3 --format json")))[0]["leaders"]["b"], 3);
+    assert!(stdout(&format!("find {STATUS} --goal left_out")).contains("expect at"));
+    assert_eq!(run_on_stdin("find - --goal left_out", "monitors 5"), run("find cluster.txt --goal left_out"));
+}
+
+#[test]
+fn the_number_of_jobs_does_not_change_the_output() {
+    for args in [
+        "sweep leader-dies --runs 101 --vary mon_lease=2s,5s --vary monitors=3,4 --format json",
+        "find cluster.txt --goal two_leaders",
+        "find cluster.txt --goal two_leaders --seed 7 --faults kill,restart,pause,cut --runs 200",
+        "find cluster.txt --goal two_leaders --faults kill --runs 101",
+    ] {
+        let serial = run(&format!("{args} --jobs 1"));
+        assert!(serial.status < 2, "{serial:?}");
+        assert_eq!(run(&format!("{args} --jobs 3")), serial, "{args}");
+    }
+}
+
+#[test]
+fn run_confirms_a_found_scenario_and_every_fault_is_needed() {
+    for (args, condition) in [
+        ("--faults kill,restart,cut --max-faults 3 --goal", "two_leaders"),
+        ("--goal", "all_up elections >= 7 from 60s to 120s"),
+        ("--faults cut --goal", "left_out"),
+        ("--faults kill,pause --violate", "unwritable <= 60s"),
+    ] {
+        let found = capture(monscope(&format!("find cluster.txt {args}")).arg(condition));
+        assert_eq!(found.status, 0, "{condition}: {found:?}");
+        assert_eq!(run_on_stdin("run - --format text", &found.stdout).status, 0, "{}", found.stdout);
+        let lines: Vec<_> = found.stdout.lines().collect();
+        let is_fault = |index: &usize| lines[*index].starts_with("at ") && lines[*index] != "at 0s boot";
+        let faults: Vec<_> = (0..lines.len()).filter(is_fault).collect();
+        assert!((1..=3).contains(&faults.len()), "{}", found.stdout);
+        for index in faults {
+            let fewer = [&lines[..index], &lines[index + 1..]].concat().join("\n");
+            assert_eq!(run_on_stdin("run - --format text", &fewer).status, 1, "{fewer}");
+        }
+    }
+}
+
+#[test]
+fn quorum_exit_has_three_spellings() {
+    let find = |faults| capture(monscope("find cluster.txt --goal left_out --faults").arg(faults));
+    let expected = find("quorum-exit");
+    assert!(expected.stdout.contains("quorum exit"), "{expected:?}");
+    assert_eq!(find("quorum_exit"), expected);
+    assert_eq!(find("quorum exit"), expected);
+    assert_eq!(find("kill, quorum exit"), find("quorum-exit,kill"));
+}
+
+#[test]
+fn find_tolerates_a_closed_pipe() -> io::Result<()> {
+    let (_, writer) = io::pipe()?;
+    assert_eq!(capture(monscope("find cluster.txt --goal left_out").stdout(writer)).status, 0);
+    Ok(())
+}
+
+#[cfg(target_os = "linux")]
+mod interruption {
+    use std::io::Read;
+    use std::process::{Command, Stdio};
+    use std::thread;
+    use std::time::Duration;
+
+    use super::*;
+
+    /// The CPU time of a process in user mode, in hundredths of a second.
+    fn cpu_ticks(pid: u32) -> u64 {
+        let stat = fs::read_to_string(format!("/proc/{pid}/stat")).expect("the process exists");
+        let after_name = stat.rsplit_once(") ").expect("a process name").1;
+        after_name.split(' ').nth(11).and_then(|field| field.parse().ok()).expect("a user time")
+    }
+
+    /// Sends Ctrl-C once the command has printed its first note, which shows that it handles the signal, and has then
+    /// computed for as long as hundreds of runs take.
+    fn interrupt(command: &mut Command) -> Output {
+        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the CLI starts");
+        let mut label = [0; 5];
+        child.stderr.as_mut().expect("a pipe").read_exact(&mut label).expect("a message");
+        assert_eq!(&label, b"note:");
+        let start = cpu_ticks(child.id());
+        while cpu_ticks(child.id()) < start + 50 {
+            assert_eq!(child.try_wait().expect("the status is available"), None);
+            thread::sleep(Duration::from_millis(10));
+        }
+        let kill = Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status();
+        assert!(kill.expect("the shell starts").success());
+        Output::from(child.wait_with_output().expect("the CLI ends"))
+    }
+
+    #[test]
+    fn a_sweep_keeps_the_same_number_of_runs_for_each_variant() -> io::Result<()> {
+        let folder = tempfile::tempdir()?;
+        let path = folder.path().join("plot.svg");
+        let args = "sweep leader-dies --vary strategy=classic,connectivity --until 30s --format json";
+        let output = interrupt(monscope(&format!("{args} --jobs 2 --runs 5000000 --plot")).arg(&path));
+        assert!(output.status == 130 && output.stderr.contains("the results are partial"), "{output:?}");
+        assert!(fs::read_to_string(path)?.contains("Partial results"));
+        let runs = &json_lines(&output.stdout)[0]["runs"];
+        let complete = stdout(&format!("{args} --runs {runs}"));
+        assert_eq!(output.stdout, complete.replace("\"partial\":false", "\"partial\":true"));
+        assert_ne!(output.stdout, complete);
+        Ok(())
+    }
+
+    #[test]
+    fn a_search_says_how_far_it_got() {
+        let output = interrupt(&mut monscope("find leader-dies --goal two_leaders --faults kill --runs 5000000"));
+        assert_eq!((output.status, output.stdout.as_str()), (130, ""));
+        assert!(output.stderr.contains("of 5000000 runs") && output.stderr.contains("Runs searched"), "{output:?}");
+    }
+}
