@@ -11,7 +11,7 @@ env := . .ci/env &&
 scripts := www .ci benches examples/embed tests/e2e tests/released/run tests/released/rust
 python := www/sphinx/sphinx_monscope examples/embed/sphinx tests/sphinx tests/ceph
 wasm := --package monscope-page --target wasm32-unknown-unknown --features web
-native_benches := --bench core --bench calls --bench logs
+native_benches := --bench core --bench calls --bench logs --bench sweep
 # Unlike the profile test-fast, this reuses the dependencies that `cargo test` has built.
 optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-page monscope-test-support)
 
@@ -122,7 +122,7 @@ branches: ## list each branch of the specification and the tests that cover it
 
 bench: setup ## benchmark the core, natively and in headless Chromium
 	$(env) cargo bench --locked $(native_benches)
-	$(env) WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile release $(wasm) --bench web
+	$(env) WASM_BINDGEN_TEST_TIMEOUT=600 cargo bench --locked --profile wasm-release $(wasm) --bench web
 
 bench-page: tests/e2e/node_modules/.complete ## measure the built page's download size, startup time and frame time
 	$(env) node benches/page.mjs $(if $(PEER),--peer "$(PEER)")

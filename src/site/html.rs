@@ -7,9 +7,14 @@ use crate::Profile;
 const CHARSET: &str = r#"<meta charset="utf-8">"#;
 const SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
 
-/// Removes Trunk's directives, which take one line each, and adds the security policy to a release.
+/// Removes Trunk's directives, which have lines of their own, and adds the security policy to a release.
 pub(crate) fn finish(html: &str, profile: Profile) -> Result<String> {
-    let is_content = |line: &&str| !line.trim().is_empty() && !line.contains("<link data-trunk");
+    let mut continues = false;
+    let is_content = |line: &&str| {
+        let is_directive = continues || line.contains("<link data-trunk");
+        continues = is_directive && !line.contains('>');
+        !is_directive && !line.trim().is_empty()
+    };
     let html: String = html.split_inclusive('\n').filter(is_content).collect();
     if profile == Profile::Debug {
         return Ok(html);
@@ -23,7 +28,7 @@ pub(crate) fn finish(html: &str, profile: Profile) -> Result<String> {
 mod tests {
     use super::*;
 
-    const SOURCE: &str = "<meta charset=\"utf-8\">\n  <link data-trunk rel=\"rust\">\n<script src=\"page.js\">\n";
+    const SOURCE: &str = "<meta charset=\"utf-8\">\n  <link data-trunk\n    rel=\"rust\">\n<script src=\"page.js\">\n";
 
     #[test]
     fn a_debug_build_has_no_policy_and_no_directives() -> Result<()> {

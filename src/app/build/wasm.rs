@@ -27,6 +27,9 @@ pub const INPUTS: [&str; 12] = [
     "src/page",
 ];
 
+/// Optimized for size; defined in the page's manifest.
+const PROFILE: &str = "wasm-release";
+
 const BINARIES: [&str; 2] = ["monscope-page", "monscope-files"];
 
 /// Flags and wrappers of the native build, which must not reach the wasm build.
@@ -50,7 +53,7 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
     // The outer build holds the lock on its own target directory.
     let target_dir = out.join("target");
     let status = cargo_build(sources, out)?
-        .args(["--release", "--quiet", "--package", "monscope-page", "--bins", "--features", "web"])
+        .args(["--profile", PROFILE, "--quiet", "--package", "monscope-page", "--bins", "--features", "web"])
         .args(["--target", TARGET, "--target-dir"])
         .arg(&target_dir)
         .status()
@@ -58,7 +61,7 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
     ensure!(status.success(), "cannot compile the page");
     for name in BINARIES {
         Bindgen::new()
-            .input_path(target_dir.join(TARGET).join("release").join(name).with_extension("wasm"))
+            .input_path(target_dir.join(TARGET).join(PROFILE).join(name).with_extension("wasm"))
             .web(true)?
             .typescript(false)
             .omit_default_module_path(false)
