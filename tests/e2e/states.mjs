@@ -1,5 +1,6 @@
 // Everything that can stand on the page, each entered as a person enters it. What must hold everywhere (axe.test.mjs,
 // touch.test.mjs) goes through this list: a new panel, menu or window is one more entry.
+import { STATES as EXPERIMENT_STATES } from "./states/experiments.mjs";
 import { STATES as LESSON_STATES } from "./states/lesson.mjs";
 import { STATES as OVERLAY_STATES } from "./states/overlays.mjs";
 import { STATES as TIMELINE_STATES } from "./states/timeline.mjs";
@@ -54,6 +55,7 @@ export const STATES = [
     search: "?scenario=leader-dies&autoplay=0&seed=x",
     enter: (page) => page.region.getByRole("alert").getByText("expected a whole number").waitFor(),
   },
+  ...EXPERIMENT_STATES,
   ...LESSON_STATES,
   ...OVERLAY_STATES,
   ...TIMELINE_STATES,

@@ -168,7 +168,8 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         let sheet = self.display.start_button.cast::<Element>().and_then(|it| it.closest(".experiments").ok()?);
         let is_beside_stage = sheet
             .is_some_and(|sheet| sheet.parent_element().is_some_and(|root| sheet.client_width() < root.client_width()));
+        let tab = self.page.experiment.filter(|_| is_beside_stage);
         self.page.show(scenario, at);
-        self.page.dispatch(Change::Experiment(self.page.experiment.filter(|_| is_beside_stage)));
+        self.page.dispatch(Change::Experiment(tab));
     }
 }

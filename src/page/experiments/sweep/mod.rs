@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::form::{Frame, parse_end_time, parse_whole, seconds, text_field};
 use super::job::JobHandle;
-use crate::page::state::Change;
+use crate::page::state::{Change, Experiment};
 use crate::page::widgets::select;
 use results::SweepResults;
 
@@ -86,7 +86,7 @@ fn start(handle: &Handle) -> Result<(), Said> {
 fn start_preset(handle: &Handle) {
     let (scenario, spec) = shorter_lease(handle.page.lang);
     handle.page.show_paused(scenario);
-    handle.page.dispatch(Change::Experiment(handle.page.experiment));
+    handle.page.dispatch(Change::Experiment(Some(Experiment::Sweep)));
     handle.update(|state| state.form.fill(&spec));
     let _the_preset_is_valid = start(handle);
 }
