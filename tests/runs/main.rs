@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod clock_skew;
+mod experiments;
 mod long;
 mod program;
 mod properties;

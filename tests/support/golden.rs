@@ -1,5 +1,8 @@
 //! Eventful runs whose hashes are pinned: natively and in the browser they must be the same to the bit.
 
+use monscope_core::experiment::{GoalPreset, Search, Sweep, SweepSpec};
+use monscope_core::scenario::gallery;
+use monscope_core::text::Lang;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Action, Edition, How, Strategy};
@@ -58,4 +61,22 @@ pub fn run_modern() -> Player {
     }
     player.advance_to(Time::from_ms(120_000));
     player
+}
+
+/// What [`experiments`] returns, natively and in wasm.
+pub const EXPERIMENTS: &str = "";
+
+/// The results of a small sweep and a search.
+pub fn experiments() -> String {
+    let spec = SweepSpec { vary: vec!["strategy=classic,connectivity".to_owned()], runs: 20, until: None };
+    let sweep = Sweep::new(&gallery::first(), &spec).expect("a valid sweep");
+    let mut results = String::new();
+    for variant in 0..2 {
+        let blocked = sweep.measure(variant, 0..20).expect("small runs").unwritable_ms.quantiles().expect("20 runs");
+        results += &format!("{} {} {} {}; ", blocked.min, blocked.median, blocked.p95, blocked.max);
+    }
+    let search = Search::new(&gallery::first(), &GoalPreset::TwoLeaders.spec()).expect("a valid search");
+    let hit = search.scan(0..1_000).hit.expect("a hit");
+    let found = search.shrink(hit, Lang::En).expect("a hit");
+    results + &format!("run {hit}, {} faults, at {}", found.faults.len(), found.at)
 }

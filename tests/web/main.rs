@@ -17,6 +17,11 @@ fn an_eventful_run_is_the_same_to_the_bit_here_as_natively() {
     assert_eq!(golden::run_modern().world().hash(), golden::HASH_MODERN);
 }
 
+#[wasm_bindgen_test]
+fn experiments_give_the_same_results_here_as_natively() {
+    assert_eq!(golden::experiments(), golden::EXPERIMENTS);
+}
+
 #[wasm_bindgen(module = "/tests/web/kit.js")]
 extern "C" {
     fn kit() -> Kit;

@@ -281,6 +281,9 @@ fn conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
         few(1, (mon(count), 0..=limits::VERSION_MAX), |(id, v)| Condition::LastCommitted(id, v)),
         few(2, (mon(count), select(&LeaseState::ALL[..])), |(id, state)| Condition::Lease(id, state)),
         few(2, of(mon(count)), Condition::ClockWarning),
+        few(1, Just(()), |()| Condition::AllUp),
+        few(1, Just(()), |()| Condition::LeftOut),
+        few(2, (0..100_u32, stretch()), |(count, (from, to))| Condition::ElectionsAtLeast { count, from, to }),
     ];
     all.prop_map(|all| all.concat()).prop_filter("something is expected", |all| !all.is_empty())
 }
@@ -383,6 +386,7 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                 lesson: LessonSpec::default(),
                 loops: told.3,
                 overlays: setting.5.into_iter().collect(),
+                compare: Vec::new(),
                 origin: setting.3,
                 import_remarks: Vec::new(),
                 engine: setting.4,

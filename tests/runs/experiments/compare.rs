@@ -1,0 +1,127 @@
+use monscope_core::experiment::{Comparison, Outcome};
+use monscope_core::player::Clock;
+use monscope_core::text::Lang;
+use monscope_core::view::comparison::{Difference, labels};
+use monscope_core::{Action, MonId, Player, Span, Time, parse_scenario};
+
+use super::{replay, scenario, seconds};
+
+const KILL: &str = "monitors 3\nedition modern\nsession messenger\nat 12s kill 0\n";
+
+fn comparison(player: &Player) -> Comparison {
+    Comparison::of(player).expect("a comparison")
+}
+
+#[test]
+fn each_change_is_read_printed_and_applied() {
+    for (lines, second, names) in [
+        ("compare strategy connectivity", "strategy connectivity", ["classic", "connectivity"]),
+        ("compare edition luminous", "monitors 3\nsession", ["modern", "luminous"]),
+        ("compare monitors 4", "monitors 4", ["3 monitors", "4 monitors"]),
+        ("compare option mon_lease 2s", "option mon_lease 2s", ["mon_lease 5s", "mon_lease 2s"]),
+        ("compare latency 10ms..20ms", "latency 10ms..20ms", ["latency 1ms..5ms", "latency 10ms..20ms"]),
+        ("compare loss 0.1", "loss 0.1", ["loss 0", "loss 0.1"]),
+        ("compare at 20s restart 0", "at 12s kill 0\nat 20s restart 0", ["no action at 20 s", "restart mon.a"]),
+        ("compare without 12s kill 0\ncompare at 12s pause 0", "boot\nat 12s pause 0", ["kill mon.a", "pause mon.a"]),
+        (
+            "compare without 12s kill 0\ncompare at 13s kill 0",
+            "boot\nat 13s kill 0",
+            ["kill mon.a (run 1)", "kill mon.a (run 2)"],
+        ),
+    ] {
+        let first = scenario(&format!("{KILL}{lines}"));
+        assert!(first.to_text().contains(lines), "{}", first.to_text());
+        assert_eq!(scenario(&first.to_json()), first);
+        assert_eq!(labels(&first, Lang::En), names);
+        let text = comparison(&Player::new(first)).second().to_text();
+        assert!(text.contains(second) && !text.contains("compare"), "{lines}:\n{text}");
+    }
+}
+
+#[test]
+fn invalid_comparisons_are_explained() {
+    for (text, message) in [
+        ("monitors 3\ncompare strategy connectivity", "edition modern"),
+        ("monitors 3\ncompare monitor 4", "did you mean `monitors`?"),
+        ("monitors 3\ncompare monitors 0", "the number of monitors"),
+        ("monitors 3\ncompare option mon_leas 2s", "did you mean `mon_lease`?"),
+        ("monitors 3\ncompare without 12s kill 0", "the script has no action `at 12s kill 0`"),
+        ("monitors 5\nat 9s kill 1 4\ncompare monitors 3", "`at 9s kill 1 4` names mon.e, which does not exist"),
+        ("monitors 3\nedition modern\nstrategy connectivity\ncompare edition luminous", "requires `edition modern`"),
+        (r#"{"monscope": 1, "monitors": 3, "compare": [{"monitors": 4, "loss": 0}]}"#, "exactly one change"),
+        (r#"{"monscope": 1, "monitors": 3, "compare": [{"option": {}}]}"#, "exactly one change"),
+    ] {
+        let error = parse_scenario(text).expect_err(text).to_string();
+        assert!(error.contains(message), "{text}: {error}");
+    }
+}
+
+#[test]
+fn an_injected_fault_goes_to_both_runs() {
+    let mut player = replay(&scenario("monitors 3\ncompare monitors 5"), seconds(10));
+    let before = comparison(&player);
+    player.apply(Action::Kill(vec![MonId(0), MonId(1)])).expect("a valid action");
+    assert!(!before.is_current(&player));
+
+    let second = replay(comparison(&player).second(), seconds(40));
+    player.advance_to(seconds(40));
+    assert_eq!((player.world().serving(), second.world().serving()), (None, Some(MonId(2))));
+    let difference = Difference::of(&player, &second, Lang::En);
+    assert!(difference.sentence.ends_with("longer with “3 monitors” than with “5 monitors”."), "{difference:?}");
+    let rows = difference.rows.map(|row| (row.leader, row.elections));
+    assert_eq!(rows, [("none".to_owned(), 0), ("mon.c".to_owned(), 1)]);
+    assert_eq!(Outcome::of(player.world()).blocked, Span::from_secs(30));
+    assert_eq!(scenario(&player.document().to_text()).compare.len(), 1, "the saved run is still a comparison");
+}
+
+#[test]
+fn a_fault_on_a_monitor_of_only_one_run_is_refused() {
+    let kill_e = || Action::Kill(vec![MonId(4)]);
+    for (text, of_second) in [("monitors 5\ncompare monitors 3", false), ("monitors 3\ncompare monitors 5", true)] {
+        let refusal = comparison(&Player::new(scenario(text))).for_both(seconds(1), kill_e(), of_second);
+        assert!(refusal.expect_err(text).text(Lang::En).starts_with("mon.e exists in only one run"));
+    }
+    // A program can still apply it. That ends the comparison, so that the saved run remains valid.
+    let mut player = Player::new(scenario("monitors 5\ncompare monitors 3"));
+    player.apply(kill_e()).expect("a valid action");
+    assert!(Comparison::of(&player).is_none());
+    assert!(scenario(&player.document().to_text()).compare.is_empty());
+}
+
+#[test]
+fn the_first_difference_ignores_latency_and_is_where_the_outcomes_part() {
+    let difference = |text: &str| comparison(&Player::new(scenario(text))).first_difference();
+    assert_eq!(difference("monitors 3\nat 10s restart 2\ncompare monitors 4"), None);
+    assert_eq!(difference("monitors 3\ncompare at 20s kill 0"), Some(seconds(20)));
+
+    let first = scenario("monitors 3\nat 12s kill 0\ncompare option mon_lease 2s");
+    let found = comparison(&Player::new(first.clone()));
+    let at = found.first_difference().expect("a shorter lease ends the outage sooner");
+    let leaders = |at| [&first, found.second()].map(|run| replay(run, at).world().serving());
+    assert_eq!(leaders(Time(at.0 - 1)), [None, None]);
+    assert_eq!(leaders(at), [None, Some(MonId(1))]);
+}
+
+#[test]
+fn a_comparison_can_end_before_the_run() {
+    let player = Player::new(scenario("monitors 4\nat 30s kill 3\ncompare monitors 3\ncompare until 20s"));
+    let found = comparison(&player);
+    assert!(found.includes(seconds(20)) && !found.includes(seconds(21)));
+    assert!(!found.second().to_text().contains("kill"));
+}
+
+#[test]
+fn one_clock_plays_both_runs_and_slows_down_for_either() {
+    let first = scenario("monitors 3\nlatency 40ms\ncompare at 8s restart 2");
+    let second = comparison(&Player::new(first.clone())).second().clone();
+    let [mut one, mut other] = [&first, &second].map(|run| replay(run, seconds(7)));
+    let (mut clock, mut was_slowed) = (Clock::default(), false);
+    while one.now() < seconds(12) {
+        clock.play_beside(16_000, &mut one, Some(&mut other));
+        assert_eq!(one.now(), other.now());
+        was_slowed |= clock.stretch() > 1;
+    }
+    assert!(was_slowed, "only the second run has an election");
+    assert_eq!(other.world().hash(), replay(&second, other.now()).world().hash());
+    assert_eq!(one.world().hash(), replay(&first, one.now()).world().hash());
+}

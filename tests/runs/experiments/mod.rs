@@ -1,0 +1,29 @@
+//! Comparisons, sweeps and searches. Their results are checked against a full `Player`.
+
+mod compare;
+mod conditions;
+mod search;
+mod sweep;
+
+use monscope_core::player::Met;
+use monscope_core::{Player, Scenario, Time, parse_scenario};
+
+fn scenario(text: &str) -> Scenario {
+    parse_scenario(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+fn seconds(seconds: u64) -> Time {
+    Time::from_ms(seconds * 1_000)
+}
+
+/// Plays the scenario's text, as a user would who saved it.
+fn replay(saved: &Scenario, until: Time) -> Player {
+    let mut player = Player::new(scenario(&saved.to_text()));
+    player.advance_to(until);
+    player
+}
+
+fn meets_expectations(scenario: &Scenario) -> bool {
+    assert!(!scenario.expects.is_empty());
+    replay(scenario, scenario.default_end()).score().rows().iter().all(|(_, met)| *met == Met::Yes)
+}
