@@ -1,6 +1,7 @@
 // Everything that can stand on the page, each entered as a person enters it. What must hold everywhere (axe.test.mjs,
 // touch.test.mjs) goes through this list: a new panel, menu or window is one more entry.
 import { STATES as EXPERIMENT_STATES } from "./states/experiments.mjs";
+import { STATES as COMPARE_STATES } from "./states/compare.mjs";
 import { STATES as LESSON_STATES } from "./states/lesson.mjs";
 import { STATES as OVERLAY_STATES } from "./states/overlays.mjs";
 import { STATES as TIMELINE_STATES } from "./states/timeline.mjs";
@@ -58,6 +59,7 @@ export const STATES = [
   ...EXPERIMENT_STATES,
   ...LESSON_STATES,
   ...OVERLAY_STATES,
+  ...COMPARE_STATES,
   ...TIMELINE_STATES,
   ...TROUBLESHOOT_STATES,
   {

@@ -1,11 +1,11 @@
 //! Eventful runs whose hashes are pinned: natively and in the browser they must be the same to the bit.
 
 use monscope_core::experiment::{GoalPreset, Search, Sweep, SweepSpec};
-use monscope_core::scenario::gallery;
-use monscope_core::text::Lang;
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::Player;
+use monscope_core::scenario::gallery;
 use monscope_core::scenario::{Action, Edition, How, Strategy};
+use monscope_core::text::Lang;
 
 use crate::cluster::scenario;
 
@@ -69,7 +69,7 @@ pub const EXPERIMENTS: &str = "";
 /// The results of a small sweep and a search.
 pub fn experiments() -> String {
     let spec = SweepSpec { vary: vec!["strategy=classic,connectivity".to_owned()], runs: 20, until: None };
-    let sweep = Sweep::new(&gallery::first(), &spec).expect("a valid sweep");
+    let sweep = Sweep::new(&gallery::find("broken-link").expect("a story").scenario(), &spec).expect("a valid sweep");
     let mut results = String::new();
     for variant in 0..2 {
         let blocked = sweep.measure(variant, 0..20).expect("small runs").unwritable_ms.quantiles().expect("20 runs");

@@ -35,6 +35,17 @@ const ROOM = `
   @container (max-width: 959px) {
     :host(:not([show]))::before { height: var(--monscope-height, max(880px, 48em)); }
   }
+  /* Two compared runs need more height. The page sets this attribute. */
+  :host([data-compares])::before { min-height: var(--monscope-height, 720px); }
+  :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+    min-height: var(--monscope-height, 600px);
+  }
+  @container (max-width: 559px) {
+    :host([data-compares])::before { min-height: var(--monscope-height, 1080px); }
+    :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+      min-height: var(--monscope-height, 820px);
+    }
+  }
 `;
 
 /** A style sheet, where the browser can have one without a file; older ones are told that they are too old. */

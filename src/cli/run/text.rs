@@ -4,11 +4,13 @@ use std::collections::VecDeque;
 use std::convert::Infallible;
 
 use clap::builder::styling::Style;
+use monscope_core::experiment::Comparison;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
 use monscope_core::sim::EventKind;
 use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::comparison::{Difference, Row};
 use monscope_core::view::inspect::fields::Names;
 use monscope_core::view::verdict::verdict;
 use monscope_core::view::{gather, log, still};
@@ -86,7 +88,23 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
         let tally = Phrase::CliExpectations.with("met", met).with("failed", failed).with("skipped", skipped);
         report.line(if outcome.passed() { PLAIN } else { BAD }, tally.text(lang));
     }
+    write_comparison(&mut report, player, lang);
     (outcome, report)
+}
+
+/// Everything above is about the first run of a comparison. This adds the outcomes of both.
+fn write_comparison(report: &mut Report, first: &Player, lang: Lang) {
+    let Some(comparison) = Comparison::of(first).filter(|comparison| comparison.includes(first.now())) else {
+        return;
+    };
+    let mut second = Player::new(comparison.second().clone());
+    second.advance_to(first.now());
+    let difference = Difference::of(first, &second, lang);
+    report.newline().line(BOLD, &difference.sentence);
+    for Row { label, leader, elections, blocked } in difference.rows {
+        let row = Phrase::CompareCliRow.with("run", label).with("leader", leader).with("n", u64::from(elections));
+        report.line(PLAIN, row.with("span", lang.span_left(blocked)).text(lang));
+    }
 }
 
 fn describe(player: &Player, lang: Lang) -> String {

@@ -101,13 +101,14 @@ pub fn second_run(first: &Scenario) -> Result<Scenario, Said> {
     first.variant(&first.compare)
 }
 
-/// The first time, up to `until`, from which the runs differ in their leader or number of elections for a second.
+/// The first time, up to `until`, from which the runs differ for a second: one is blocked and the other is not, or both
+/// have a quorum, but with different leaders or after a different number of elections.
 pub fn first_difference(first: &Scenario, second: &Scenario, until: Time) -> Option<Time> {
     let mut runs = [first, second].map(|scenario| Simulation::of(scenario).with_event_limit(MAX_EVENTS));
     let state = |run: &Simulation, scenario: &'_ Scenario| {
         let Outcome { leader, elections, .. } = Outcome::of(&run.world);
         // Ids can differ between the runs if the number of monitors does.
-        (leader.map(|mon| scenario.monitors[mon.index()].name.clone()), elections)
+        leader.map(|mon| (scenario.monitors[mon.index()].name.clone(), elections))
     };
     let mut since = None;
     loop {

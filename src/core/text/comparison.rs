@@ -17,6 +17,7 @@ phrases! {
     CompareUnchanged = "unchanged",
     CompareNoAction = "no action at {at}",
     CompareNumbered = "{label} (run {n})",
+    CompareCliRow = "{run}: leader {leader}; since the first quorum, elections: {n}, map updates blocked: {span}",
     CompareMarker = "First difference: {at}",
     CompareTimeline = "{timeline}: {run}",
     CompareInspected = "Run shown in this panel",
@@ -36,7 +37,7 @@ phrases! {
     CompareSecondAction = "Action in the second run",
     CompareAddAction = "None (add an action)",
     CompareActionTime = "Time",
-    CompareActionHint = "Use scenario syntax, such as `kill a`, `quorum exit a` or `cut a - b`. Leave it empty for \
+    CompareActionHint = "Use scenario syntax, such as `kill mon.a` or `cut mon.a - mon.b`. Leave it empty for \
         no action.",
     CompareUsesModern = "Both runs will use the modern edition, because luminous has only the classic strategy.",
     CompareNoDifference = "the two runs would be the same; choose another value for the second run",

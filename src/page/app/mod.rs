@@ -136,6 +136,7 @@ pub fn App(props: &AppProps) -> Html {
     let tick = use_tick(opening, &root);
     let (second, inspected) = (page.second(), page.inspected());
     let second_ring = comparison::use_second_ring(second.as_ref(), &opening.ring);
+    comparison::use_room_for_two(&root, &page);
     let inspected_ring = second_ring.as_ref().filter(|_| inspected.run.is_second()).unwrap_or(&opening.ring);
     use_clock(run, page.lang, &clock, has_time && parts.has(Panel::Transport));
     troubleshoot::use_case(&page, standalone);

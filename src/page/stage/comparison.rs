@@ -2,11 +2,14 @@
 
 use monscope_core::view::comparison::{Difference, Row};
 use monscope_core::view::wording::Phrase;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, ShadowRoot};
 use yew::prelude::*;
 
 use super::ring::Ring;
 use super::svg::line;
 use super::verdict;
+use crate::page::browser::use_element;
 use crate::page::state::PageHandle;
 
 /// The second run's ring. It lasts as long as the comparison is shown.
@@ -19,6 +22,16 @@ pub fn use_second_ring(second: Option<&PageHandle>, first: &Ring) -> Option<Ring
         Ring::new(&parent, run.as_ref()?, lang?)
     });
     (*ring).clone()
+}
+
+/// Marks the element while its scenario is a comparison, so that `www/element/room.js` gives it more height.
+#[hook]
+pub fn use_room_for_two(root: &NodeRef, page: &PageHandle) {
+    let compares = page.run.look(|player| !player.scenario().compare.is_empty());
+    use_element(root, compares, move |root: Element| {
+        let host = root.get_root_node().dyn_into::<ShadowRoot>().ok()?.host();
+        host.toggle_attribute_with_force("data-compares", compares).ok()
+    });
 }
 
 /// The sentence and the table. They take the place of the verdict.

@@ -39,7 +39,7 @@ fn each_preset_is_found_on_healthy_clusters_with_any_seed() {
 fn any_condition_can_be_a_goal() {
     for goal in [
         "leader none",
-        "leader 2 serving",
+        "leader 1 serving",
         "never serving",
         "state 1 probing state 0 leader",
         "epoch 9",

@@ -67,13 +67,13 @@ impl Draft {
 
     pub fn replacing(&self, replaced: Option<Scripted>, scenario: &Scenario) -> Self {
         let suggestion = match replaced.as_ref().map(|it| &it.action) {
-            Some(Action::Kill(mons)) if mons.len() == 1 => Some(Action::QuorumExit(mons[0])),
-            Some(Action::QuorumExit(mon)) => Some(Action::Kill(vec![*mon])),
+            Some(Action::Kill(mons)) if mons.len() == 1 => Some(("quorum exit", mons[0])),
+            Some(Action::QuorumExit(mon)) => Some(("kill", *mon)),
             Some(_) => None,
-            None => scenario.by_rank().first().map(|mon| Action::Kill(vec![*mon])),
+            None => scenario.by_rank().first().map(|mon| ("kill", *mon)),
         };
-        let value = suggestion.map(|action| scenario.action_words(&action)).unwrap_or_default();
-        Self { replaced, value, ..self.clone() }
+        let value = suggestion.map(|(verb, mon)| format!("{verb} mon.{}", scenario.monitors[mon.index()].name));
+        Self { replaced, value: value.unwrap_or_default(), ..self.clone() }
     }
 
     pub fn with_option(&self, option: usize, scenario: &Scenario) -> Self {
