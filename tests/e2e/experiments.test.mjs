@@ -247,7 +247,8 @@ test("experiments work on an imported cluster", () =>
     await sheet.getByRole("tab", { name: "Find" }).click();
     await search(sheet, "A quorum that leaves out");
     await button(sheet, "Open this run").click();
-    assert.match(JSON.stringify(await scenarioOf(page)), /10\.0\.0\.5/);
+    const { title, imported } = await scenarioOf(page);
+    assert.deepEqual([title, imported], ["Search result: left_out", { command: "ceph mon stat" }]);
     page.assertNoComplaints();
   }));
 
@@ -265,7 +266,7 @@ test("only one sheet is open, and the tools fit their row in both languages", ()
   withPage({}, async (page) => {
     await page.open(SANDBOX);
     const sheet = await openExperiment(page, "Sweep");
-    await page.button("Settings of this run").click();
+    await page.region.getByRole("button", { name: /5 monitors/ }).click();
     await sheet.waitFor({ state: "detached" });
     await openExperiment(page, "Find");
     assert.equal(await page.region.getByRole("region", { name: "Settings of this run" }).count(), 0);

@@ -8,9 +8,9 @@ const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch:
 
 /**
  * These lead to the same window as the id of the branch that was taken, which is large enough. Words that explain
- * themselves are as high as their line, as links in a text are.
+ * themselves are as high as their line, as links in a text are. The bars of a histogram are as wide as their bins.
  */
-const ELSEWHERE = ".no, .id:not(.hit .id), .term > [role]";
+const ELSEWHERE = ".no, .id:not(.hit .id), .term > [role], .bin";
 
 const withPage = harness();
 

@@ -15,11 +15,12 @@ phrases! {
     ExperimentCancel = "Cancel",
     ExperimentStarting = "Starting…",
     ExperimentProgress = "Runs: {done} of {total}",
-    ExperimentCanceled = "Canceled after {done} of {total} runs. The results are partial.",
+    SweepCanceled = "Canceled after {done} of {total} runs. The results are partial.",
     ExperimentCanceledEarly = "Canceled before the first result.",
     ExperimentNoWorker = "The experiment could not be run, because its code failed to load or crashed. Check your \
         connection and try again.",
     ExperimentAbout = "Results for: {title}",
+    ExperimentAboutPartial = "Partial results for: {title}",
     SweepTitle = "Sweep",
     SweepPurpose = "Run this scenario many times, with different seeds and fault timing, and measure the outcomes.",
     SweepVary = "Setting to vary",
@@ -32,7 +33,7 @@ phrases! {
     SweepStart = "Run sweep",
     SweepPreset = "Example: a shorter lease",
     SweepPresetHint = "A peon stalls for 6 s, and later the leader dies. Compare the failover time with the number of \
-        elections: the crash causes one election, and any more are needless.",
+        elections: the crash requires one election, and any more are needless.",
     SweepDone = "Sweep finished. Total runs: {total}, each {until} s long.",
     SweepUsesModern = "All variants use `edition modern`, because the strategy is varied.",
     SweepUsesMessenger = "All variants use messenger sessions, so that packets can be lost.",
@@ -81,6 +82,7 @@ phrases! {
     FindViolated = "`{condition}` is violated",
     FindHolds = "`{condition}` holds",
     FindNothing = "The search ended without a match. Runs searched: {runs}.",
+    FindCanceled = "Canceled after {done} of {total} runs. None of them reached the goal.",
     FindOpen = "Open this run",
     FindIgnored = "The search starts at the first full quorum, so it ignored the scenario's later actions ({count}).",
 }

@@ -84,6 +84,8 @@ pub struct FindResults {
 }
 
 impl Results for FindResults {
+    const CANCELED: Phrase = Phrase::FindCanceled;
+
     fn receive(&mut self, response: Response) {
         match response {
             Response::Scanned(runs) => self.runs = runs,

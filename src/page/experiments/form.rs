@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::job::{JobHandle, Results, StartedJob, Status};
-use crate::page::browser::use_element;
+use crate::page::browser::{into_sight, use_element};
 use crate::page::widgets::with_code;
 
 pub fn text_field(label: &'static str, value: &str, placeholder: Option<&'static str>, set: Callback<String>) -> Html {
@@ -84,7 +84,7 @@ impl<F: 'static, R: Results> Frame<F, R> {
                 <form {onsubmit} novalidate=true>
                     { self.fields }
                     if let Some(error) = &state.error {
-                        <p class="bad" role="alert">{ with_code(error) }</p>
+                        <ErrorView text={error.clone()} />
                     }
                     <div class="actions">
                         <button class="solid" ref={&handle.display.start_button}>{ lang.say(self.start_label) }</button>
@@ -102,7 +102,7 @@ impl<F: 'static, R: Results> Frame<F, R> {
                     <p role="status">{ for state.job.iter().map(|job| with_code(&summary(job, lang))) }</p>
                 </div>
                 if let Some((job, results)) = state.job.as_ref().zip(self.results) {
-                    <ResultsView title={Phrase::ExperimentAbout.with("title", &job.title).text(lang)}>
+                    <ResultsView title={heading(job, lang)}>
                         { results }
                     </ResultsView>
                 }
@@ -116,12 +116,13 @@ fn progress((done, total): (u32, u32), lang: Lang) -> Html {
         0 => Phrase::ExperimentStarting.into(),
         _ => Phrase::ExperimentProgress.with("done", count(done)).with("total", count(total)),
     };
+    let label = label.text(lang);
     html! {
-        <label>
-            { label.text(lang) }
+        <div>
+            <span aria-hidden="true">{ &label }</span>
             // Without a value the bar is indeterminate.
-            <progress max={total.to_string()} value={(done > 0).then(|| done.to_string())} />
-        </label>
+            <progress aria-label={label.clone()} max={total.to_string()} value={(done > 0).then(|| done.to_string())} />
+        </div>
     }
 }
 
@@ -131,9 +132,26 @@ fn summary<R: Results>(job: &StartedJob<R>, lang: Lang) -> String {
         (Status::Finished, _) => job.results.summary(lang),
         (Status::Canceled, (0, _)) => lang.owned(Phrase::ExperimentCanceledEarly),
         (Status::Canceled, (done, total)) => {
-            Phrase::ExperimentCanceled.with("done", count(done)).with("total", count(total)).text(lang)
+            R::CANCELED.with("done", count(done)).with("total", count(total)).text(lang)
         }
     }
+}
+
+fn heading<R>(job: &StartedJob<R>, lang: Lang) -> String {
+    let heading = if job.status == Status::Finished { Phrase::ExperimentAbout } else { Phrase::ExperimentAboutPartial };
+    heading.with("title", &job.title).text(lang)
+}
+
+#[derive(PartialEq, Properties)]
+struct ErrorProps {
+    text: String,
+}
+
+#[component]
+fn ErrorView(props: &ErrorProps) -> Html {
+    let node = use_node_ref();
+    use_element(&node, props.text.clone(), |error: Element| into_sight(&error));
+    html! { <p class="bad" role="alert" ref={node}>{ with_code(&props.text) }</p> }
 }
 
 #[derive(PartialEq, Properties)]

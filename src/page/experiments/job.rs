@@ -18,6 +18,9 @@ use crate::page::widgets::focus;
 
 /// What a job has produced so far.
 pub trait Results: 'static {
+    /// Describes a job that was canceled after `{done}` of `{total}` runs.
+    const CANCELED: Phrase;
+
     fn receive(&mut self, response: Response);
 
     /// The number of finished runs, and of all runs.

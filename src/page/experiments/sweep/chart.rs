@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::page::experiments::form::{count, seconds};
 use crate::page::widgets::{along, focus};
 
-const MAX_BINS: u64 = 25;
+const MAX_BINS: u64 = 30;
 const MAX_TICKS: u64 = 8;
 /// Keeps rare outcomes visible.
 const MIN_BAR_PERCENT: u64 = 7;

@@ -45,6 +45,8 @@ impl SweepResults {
 }
 
 impl Results for SweepResults {
+    const CANCELED: Phrase = Phrase::SweepCanceled;
+
     fn receive(&mut self, response: Response) {
         if let Response::Swept(added) = response {
             self.tallies.iter_mut().zip(&added).for_each(|(tally, added)| tally.merge(added));
@@ -86,8 +88,12 @@ fn titled_run(job: &StartedJob<SweepResults>, variant: usize, run: u32, lang: La
     scenario
 }
 
-fn label(variant: &Variant, lang: Lang) -> String {
-    if variant.values.is_empty() { lang.owned(Phrase::SweepOnlyVariant) } else { variant.label() }
+fn label(variant: &Variant, separator: &str, lang: Lang) -> String {
+    if variant.values.is_empty() {
+        lang.owned(Phrase::SweepOnlyVariant)
+    } else {
+        variant.label().replace(' ', separator)
+    }
 }
 
 pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
@@ -95,7 +101,8 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
     if results.progress().0 == 0 {
         return None;
     }
-    let series: Vec<(String, &Tally)> = results.rows().map(|(variant, tally)| (label(variant, lang), tally)).collect();
+    let series: Vec<(String, &Tally)> =
+        results.rows().map(|(variant, tally)| (label(variant, " ", lang), tally)).collect();
     let open = handle.on(open_run);
     let blocked_columns =
         [Phrase::SweepColumnMin, Phrase::SweepColumnMedian, Phrase::SweepColumnP95, Phrase::SweepColumnMax];
@@ -143,7 +150,7 @@ fn table(results: &SweepResults, caption: Phrase, columns: &[Phrase], cells: Cel
     let row = |(variant, tally): (&Variant, &Tally)| {
         Some(html! {
             <tr>
-                <th scope="row">{ label(variant, lang) }</th>
+                <th scope="row">{ label(variant, "\n", lang) }</th>
                 { for cells(variant, tally, lang)?.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
             </tr>
         })
