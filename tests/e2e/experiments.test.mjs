@@ -266,7 +266,7 @@ test("only one sheet is open, and the tools fit their row in both languages", ()
   withPage({}, async (page) => {
     await page.open(SANDBOX);
     const sheet = await openExperiment(page, "Sweep");
-    await page.region.getByRole("button", { name: /5 monitors/ }).click();
+    await page.region.getByRole("button", { name: /^Settings of this run: / }).click();
     await sheet.waitFor({ state: "detached" });
     await openExperiment(page, "Find");
     assert.equal(await page.region.getByRole("region", { name: "Settings of this run" }).count(), 0);
