@@ -66,7 +66,8 @@ test("one clock drives both runs, whichever timeline moves it", () =>
     await page.button("Play").click();
     await expectRow(page, "mon_lease 5s", "mon.b", "1");
     await expectRow(page, "mon_lease 2s", "mon.b", "1");
-    await page.button("Pause").last().click();
+    await timeline(page, "mon_lease 2s").press("Space");
+    await page.button("Play").waitFor();
     await expectAligned();
     page.assertNoComplaints();
   }));

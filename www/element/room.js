@@ -38,12 +38,18 @@ const ROOM = `
   /* Two compared runs need more height. The page sets this attribute. */
   :host([data-compares])::before { min-height: var(--monscope-height, 720px); }
   :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
-    min-height: var(--monscope-height, 600px);
+    min-height: var(--monscope-height, 520px);
+  }
+  :host([data-compares][notes=wait][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+    min-height: var(--monscope-height, 680px);
   }
   @container (max-width: 559px) {
     :host([data-compares])::before { min-height: var(--monscope-height, 1080px); }
     :host([data-compares][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
-      min-height: var(--monscope-height, 820px);
+      min-height: var(--monscope-height, 760px);
+    }
+    :host([data-compares][notes=wait][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
+      min-height: var(--monscope-height, 860px);
     }
   }
 `;
