@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use std::{iter, process, thread};
 
 use rayon::{ThreadPool, ThreadPoolBuilder};
@@ -63,6 +63,7 @@ impl Workers {
 
     /// Passes consecutive ranges of `0..runs` to `work` and yields its results, until Ctrl-C is pressed. The size of
     /// the ranges depends on the machine's speed, so the combined result must not depend on it.
+    #[expect(clippy::disallowed_types, reason = "real time only sets the size of batches")]
     pub fn batches<T: Send + 'static>(
         &self,
         runs: u32,
@@ -72,7 +73,7 @@ impl Workers {
         iter::from_fn(move || {
             let batch = Some(next..runs.min(next + size)).filter(|batch| !batch.is_empty())?;
             next = batch.end;
-            let (work, started) = (work.clone(), Instant::now());
+            let (work, started) = (work.clone(), std::time::Instant::now());
             let result = self.run(move || work(batch))?;
             if started.elapsed() < MIN_BATCH_DURATION {
                 size = runs.min(size * 2);
