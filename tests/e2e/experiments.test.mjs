@@ -176,8 +176,8 @@ for (const thread of ["a worker", "the main thread"]) {
       await openExperiment(page, "Find");
       await sheet.getByRole("radio", { name: "Another condition" }).check();
       await sheet.getByText("Faults and limits").click();
-      await fill(sheet, { Condition: "unwritable > 600s", Runs: "5000000" });
-      await button(sheet, "Search").click();
+      await fill(sheet, { Condition: "unwritable <= 600s", Runs: "5000000" });
+      await search(sheet, "must be violated");
       await sheet.getByRole("progressbar", { name: /of 5,000,000$/ }).waitFor();
       await button(sheet, "Cancel").press("Enter");
       await summary(sheet, /^Canceled after [\d,]+ of 5,000,000 runs/);
