@@ -72,7 +72,7 @@ test("arrow keys go round the ring, the tools and the panels", () =>
     assert.match(await press("ArrowLeft", "ArrowLeft", "ArrowLeft"), /^mon\.e, /);
     await (await page.tool("Select")).focus();
     assert.match(await press("ArrowRight"), /^Kill/);
-    assert.match(await press("End"), /^Heal all/, "there is nothing to undo");
+    assert.match(await press("End"), /^Find/, "there is nothing to undo");
     assert.match(await press("ArrowRight"), /^Select/);
     await page.region.getByRole("tab", { name: "Why" }).focus();
     assert.equal(await press("ArrowLeft"), "What if");
