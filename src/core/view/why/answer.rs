@@ -149,8 +149,11 @@ impl Look<'_> {
         long.map(|(phrase, event, span)| {
             let span = self.names.lang.span_whole(*span);
             let mon = event.mon.map(|mon| self.names.mon(mon));
-            let silent = match won.mon.map(|mon| self.world.monitor(mon)) {
-                Some(m) => self.ranked(m, without(RankSet::below(m.monmap.len()), won.quorum)),
+            // In an election storm, the wait for votes can belong to an earlier victory.
+            let ended_wait = |mark: &&Event| mark.kind == EventKind::Victory && mark.cause == Some(event.id);
+            let victory = player.known_marks().iter().rev().find(ended_wait).unwrap_or(won);
+            let silent = match victory.mon.map(|mon| self.world.monitor(mon)) {
+                Some(m) => self.ranked(m, without(RankSet::below(m.monmap.len()), victory.quorum)),
                 None => Vec::new(),
             };
             phrase
