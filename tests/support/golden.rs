@@ -64,7 +64,7 @@ pub fn run_modern() -> Player {
 }
 
 /// What [`experiments`] returns, natively and in wasm.
-pub const EXPERIMENTS: &str = "";
+pub const EXPERIMENTS: &str = "16177 23151 37527 38456; 7305 9034 10117 10168; run 59, 1 faults, at 27.400";
 
 /// The results of a small sweep and a search.
 pub fn experiments() -> String {

@@ -18,11 +18,11 @@ pub struct Outcome {
 
 impl Outcome {
     pub fn of(world: &World) -> Self {
-        let startup = Span(world.first_quorum_at().unwrap_or_default().0);
+        let startup = world.startup();
         Self {
             leader: world.serving(),
-            elections: world.victories_after_startup(),
-            blocked: world.unwritable() - startup,
+            elections: startup.map_or(0, |startup| world.victories() - startup.victories),
+            blocked: world.unwritable() - startup.unwrap_or_default().unwritable,
             longest_blocked: world.longest_unwritable_after_startup(),
         }
     }

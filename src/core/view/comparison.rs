@@ -86,7 +86,7 @@ fn row(player: &Player, label: String, lang: Lang) -> Row {
         None => lang.owned(Phrase::CompareNoLeader),
     };
     // Until the first quorum forms, the time blocked is that of the initial election.
-    let is_starting = player.world().first_quorum_at().is_none() && blocked < Span::from_secs(1);
+    let is_starting = player.world().startup().is_none() && blocked < Span::from_secs(1);
     Row { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked } }
 }
 

@@ -190,9 +190,11 @@ fn first_full_quorum(scenario: &Scenario, until: Time) -> Option<Time> {
     let mut run = Simulation::of(scenario);
     while run.step_by(until) {
         let world = &run.world;
-        if world.serving().is_some() && !holds(&Condition::LeftOut, run.now(), world, &Trace::off()) {
+        if world.startup().and(world.serving()).is_some()
+            && !holds(&Condition::LeftOut, run.now(), world, &Trace::off())
+        {
             return Some(run.now());
         }
     }
-    run.world.first_quorum_at()
+    run.world.startup().map(|startup| startup.end)
 }

@@ -7,14 +7,20 @@ use super::start::FSID;
 use crate::mon::{Kind, MonId, Monitor, Span, State, Time};
 use crate::sim::World;
 
+/// What it took to form the first quorum with a committed monmap.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Startup {
+    pub end: Time,
+    pub victories: u32,
+    pub unwritable: Span,
+}
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Outages {
     pub(super) since: Option<Time>,
     longest: Span,
-    /// When the one that began at 0 s ended.
-    pub(super) first_end: Option<Time>,
-    /// The longest of the later ones, the running one left out.
-    longest_later: Span,
+    /// The longest since the last [`Self::restart_count`], the running one left out.
+    longest_recent: Span,
     /// All of them together, the running one left out.
     before: Span,
 }
@@ -22,13 +28,7 @@ pub(crate) struct Outages {
 /// One begins at 0 s.
 impl Default for Outages {
     fn default() -> Self {
-        Self {
-            since: Some(Time::ZERO),
-            longest: Span::ZERO,
-            first_end: None,
-            longest_later: Span::ZERO,
-            before: Span::ZERO,
-        }
+        Self { since: Some(Time::ZERO), longest: Span::ZERO, longest_recent: Span::ZERO, before: Span::ZERO }
     }
 }
 
@@ -36,8 +36,7 @@ impl Outages {
     fn note(&mut self, missing: bool, now: Time) {
         if !missing {
             (self.longest, self.before) = (self.longest(now), self.all(now));
-            self.longest_later = self.first_end.map_or(Span::ZERO, |_| self.longest_after_first(now));
-            self.first_end.get_or_insert(now);
+            self.longest_recent = self.longest_recent(now);
             self.since = None;
         } else if self.since.is_none() {
             self.since = Some(now);
@@ -52,9 +51,12 @@ impl Outages {
         self.longest.max(self.running(at))
     }
 
-    /// Leaves out the one that began at 0 s, unless it has not ended.
-    pub(super) fn longest_after_first(&self, at: Time) -> Span {
-        self.longest_later.max(self.running(at))
+    pub(super) fn longest_recent(&self, at: Time) -> Span {
+        self.longest_recent.max(self.running(at))
+    }
+
+    const fn restart_count(&mut self) {
+        self.longest_recent = Span::ZERO;
     }
 
     pub(crate) fn all(&self, at: Time) -> Span {
@@ -73,10 +75,12 @@ impl World {
     pub(in crate::sim) fn find_serving(&mut self) {
         let serves = |m: &&Monitor| self.leads(m) && self.has_quorum_in_reach(m);
         self.serving = self.monitors.iter().find(serves).map(|m| m.id);
-        if self.unwritable.first_end.is_none() {
-            self.startup_victories = self.victories;
-        }
         self.unwritable.note(self.serving.is_none(), self.now);
+        // A new cluster commits its first monmap, and then holds another election.
+        if self.startup.is_none() && self.serving.is_some_and(|leader| self.monitor(leader).monmap.epoch > 0) {
+            self.startup = Some(Startup { end: self.now, victories: self.victories, unwritable: self.unwritable() });
+            self.unwritable.restart_count();
+        }
     }
 
     fn followers<'a>(&'a self, leader: &'a Monitor) -> impl Iterator<Item = Option<&'a Monitor>> {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::start::FSID;
-use super::{Arming, Process, Watched};
+use super::{Arming, Process, Startup, Watched};
 use crate::mon::{Addr, Branch, MonId, MonMap, Monitor, Rank, Span, Time, Timer};
 use crate::sim::network::{Flight, Wire};
 use crate::sim::{EventId, Property, World};
@@ -111,18 +111,14 @@ impl World {
         self.unwritable.all(self.now)
     }
 
-    /// When maps could first be updated.
-    pub(crate) const fn first_quorum_at(&self) -> Option<Time> {
-        self.unwritable.first_end
+    /// `None` until the first quorum has formed.
+    pub(crate) const fn startup(&self) -> Option<Startup> {
+        self.startup
     }
 
-    /// The longest time with map updates blocked after the first quorum. Until there is one, it is the whole run.
+    /// The longest time with map updates blocked after the startup or, until that is over, during it.
     pub(crate) fn longest_unwritable_after_startup(&self) -> Span {
-        self.unwritable.longest_after_first(self.now)
-    }
-
-    pub(crate) fn victories_after_startup(&self) -> u32 {
-        self.first_quorum_at().map_or(0, |_| self.victories - self.startup_victories)
+        self.unwritable.longest_recent(self.now)
     }
 
     /// Whether the monitor's daemon is up and not paused.

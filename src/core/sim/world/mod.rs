@@ -23,7 +23,7 @@ use crate::mon::monmap::Site;
 use crate::mon::{Branch, Input, Kind, MonId, Monitor, Rank, Span, State, Time, Timer};
 use crate::sim::{Due, Event, EventId, EventKind, Property, Queue, Starts, Trace};
 use clocks::Timecheck;
-use lead::Outages;
+use lead::{Outages, Startup};
 use record::short_path;
 
 #[derive(Clone, Debug, Default)]
@@ -93,8 +93,7 @@ pub struct World {
     pub(super) next_value: u32,
     hash: u64,
     victories: u32,
-    /// The victories that it took to form the first quorum.
-    startup_victories: u32,
+    startup: Option<Startup>,
     violations: Vec<(EventId, Property)>,
     /// Room for what the checker finds, reused.
     broken: Vec<Broken>,
