@@ -1,6 +1,6 @@
 //! `expect` lines apply to the first run of a comparison. These tests check what the notes say about the second run.
 
-use monscope_core::experiment::{Outcome, first_difference, second_run};
+use monscope_core::experiment::{Outcome, first_difference};
 use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{GALLERY, find};
@@ -17,7 +17,7 @@ fn with_each_seed(lesson: &str) -> impl Iterator<Item = Scenario> + use<> {
 }
 
 fn second(first: &Scenario) -> Scenario {
-    second_run(first).expect("a valid comparison")
+    first.second_run().expect("a valid comparison")
 }
 
 fn seconds(seconds: u64) -> Time {

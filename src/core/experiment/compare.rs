@@ -2,7 +2,7 @@
 
 use super::Outcome;
 use super::simulation::Simulation;
-use crate::mon::{Span, Time};
+use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::scenario::{Action, By, Scenario, Scripted};
 use crate::text::{Phrase, Said};
@@ -11,7 +11,7 @@ use crate::text::{Phrase, Said};
 const MIN_DIFFERENCE: Span = Span::from_secs(1);
 
 /// The page looks for the first difference on its own thread, so the work is bounded.
-const MAX_EVENTS: u32 = 500_000;
+const MAX_EVENTS: u32 = 300_000;
 
 /// The second run of a player's comparison, and what is known about the pair.
 #[derive(Clone, Debug)]
@@ -30,14 +30,14 @@ impl Comparison {
             return None;
         }
         let first = Some(player.document()).filter(|first| !first.compare.is_empty())?;
-        let second = second_run(&first).ok()?;
+        let second = first.second_run().ok()?;
         let end = first.compare_until().unwrap_or_else(|| first.default_end());
         Some(Self { first_difference: first_difference(&first, &second, end), first, second, end })
     }
 
-    /// Whether the player still has the script and overlays that this comparison was made from.
+    /// Whether the player still has the script that this comparison was made from.
     pub fn is_current(&self, player: &Player) -> bool {
-        self.first.script == player.script() && self.first.overlays == player.scenario().overlays
+        self.first.script == player.script()
     }
 
     pub const fn second(&self) -> &Scenario {
@@ -73,32 +73,33 @@ impl Comparison {
     ///
     /// # Errors
     /// Fails if only one of the runs can perform the action.
-    pub fn for_both(&self, at: Time, mut action: Action, of_second: bool) -> Result<Action, Said> {
+    pub fn for_both(&self, at: Time, action: Action, of_second: bool) -> Result<Action, Said> {
         let named = if of_second { &self.second } else { &self.first };
-        let mut missing = None;
-        action.each_mon(&mut |mon| {
-            let Some(name) = named.monitors.get(mon.index()).map(|spec| &spec.name) else { return };
-            let find = |run: &Scenario| run.monitors.iter().position(|spec| spec.name == *name);
-            match (find(&self.first), find(&self.second)) {
-                (Some(index), Some(_)) => mon.0 = index as u8,
-                _ => missing = Some(name),
-            }
-        });
-        if let Some(name) = missing {
-            return Err(Phrase::CompareOnlyInOne.with("mon", name));
-        }
-        let mut first = self.first.clone();
-        first.script.push(Scripted { at, action: action.clone(), by: By::User });
-        second_run(&first).map(|_| action).map_err(|_| Phrase::CompareNotInSecond.into())
-    }
-}
+        let name = |mon: MonId| named.monitors.get(mon.index()).map_or("", |spec| spec.name.as_str());
+        let find = |run: &Scenario, mon: MonId| run.monitors.iter().position(|spec| spec.name == name(mon));
+        let only_in_one = action.monitors().find(|mon| find(&self.first, *mon).and(find(&self.second, *mon)).is_none());
+        let refusal = || match only_in_one {
+            Some(mon) => Phrase::CompareOnlyInOne.with("mon", name(mon)),
+            None => Phrase::CompareNotInSecond.into(),
+        };
 
-/// The scenario of the second run. It has all actions of the first, including those that the user applied.
-///
-/// # Errors
-/// Fails if one of these actions cannot be performed in the second run.
-pub fn second_run(first: &Scenario) -> Result<Scenario, Said> {
-    first.variant(&first.compare)
+        let mut for_first = action.clone();
+        match &mut for_first {
+            // The second run adapts a partition to its own monitors.
+            Action::Partition { groups, .. } => {
+                groups.iter_mut().for_each(|group| group.retain(|mon| find(&self.first, *mon).is_some()));
+            }
+            _ if only_in_one.is_some() => return Err(refusal()),
+            _ => {}
+        }
+        for_first.each_mon(&mut |mon| mon.0 = find(&self.first, *mon).map_or(mon.0, |index| index as u8));
+
+        let mut first = self.first.clone();
+        first.script.push(Scripted { at, action: for_first.clone(), by: By::User });
+        let second = first.second_run().map_err(|_| refusal())?;
+        let is_as_asked = !of_second || second.script.iter().any(|it| it.at == at && it.action == action);
+        if is_as_asked { Ok(for_first) } else { Err(refusal()) }
+    }
 }
 
 /// The first time, up to `until`, from which the runs differ for a second: one is blocked and the other is not, or both

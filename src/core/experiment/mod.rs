@@ -20,7 +20,7 @@ mod sweep;
 mod what_if;
 
 pub use baseline::{Baseline, NO_LEADER_AT, Recovery, as_printed};
-pub use compare::{Comparison, first_difference, second_run};
+pub use compare::{Comparison, first_difference};
 pub use limits::{MAX_FAULTS, MAX_RUNS, MAX_UNTIL, MAX_VARIANTS};
 pub use outcome::Outcome;
 pub use presets::{GoalPreset, shorter_lease};

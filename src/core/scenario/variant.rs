@@ -3,7 +3,7 @@
 use super::settings::{Setting, Settings};
 use super::{Action, By, Edition, Scenario, Scripted, Session, Share, Strategy};
 use crate::mon::release::options::OPTIONS;
-use crate::mon::{Span, Time};
+use crate::mon::{MonId, Span, Time};
 use crate::text::{Phrase, Said};
 
 /// One difference between a scenario and its variant.
@@ -81,17 +81,66 @@ impl Scenario {
         Ok(prepared)
     }
 
-    /// The [`plain`](Self::plain) scenario with these changes.
+    /// The [`plain`](Self::plain) scenario with these changes, applied in order.
     ///
     /// # Errors
     /// Fails if the script cannot be played with the changes, for example because it names a removed monitor.
     pub fn variant(&self, changes: &[Change]) -> Result<Self, Said> {
         let mut variant = self.plain();
-        // The script names the original monitors, so it is changed before they are.
-        let (script, settings): (Vec<&Change>, Vec<&Change>) =
-            changes.iter().partition(|change| change.counterpart(self).is_none());
-        script.into_iter().chain(settings).try_for_each(|change| variant.apply(change))?;
+        changes.iter().try_for_each(|change| variant.apply(change))?;
         Ok(variant)
+    }
+
+    /// The second run of a comparison. It has all actions of this scenario, including those that the user applied.
+    ///
+    /// # Errors
+    /// Fails if one of these actions cannot be performed in the second run.
+    pub fn second_run(&self) -> Result<Self, Said> {
+        // The script names the original monitors, so it is changed before they are.
+        let (script, settings): (Vec<Change>, Vec<Change>) =
+            self.compare.iter().cloned().partition(|change| change.counterpart(self).is_none());
+        let mut second = self.variant(&script)?;
+        for change in &settings {
+            if let Change::Monitors(count) = change {
+                second.narrow_partitions(*count);
+            }
+            second.apply(change)?;
+        }
+        Ok(second)
+    }
+
+    fn partitions_mut(&mut self) -> impl Iterator<Item = &mut Vec<Vec<MonId>>> {
+        let repeated = self.every.iter_mut().flat_map(|every| {
+            std::iter::once(&mut every.action).chain(every.then.iter_mut().map(|then| &mut then.action))
+        });
+        let actions = self.script.iter_mut().map(|scripted| &mut scripted.action).chain(repeated);
+        actions.filter_map(|action| if let Action::Partition { groups, .. } = action { Some(groups) } else { None })
+    }
+
+    /// Restricts partitions to the first `count` monitors, if they still divide those.
+    fn narrow_partitions(&mut self, count: usize) {
+        let removed = count..self.seats();
+        for groups in self.partitions_mut() {
+            let remaining =
+                |group: &Vec<MonId>| group.iter().copied().filter(|it| !removed.contains(&it.index())).collect();
+            let narrowed: Vec<Vec<MonId>> =
+                groups.iter().map(remaining).filter(|it: &Vec<MonId>| !it.is_empty()).collect();
+            if narrowed.len() > 1 {
+                *groups = narrowed;
+            }
+        }
+    }
+
+    /// Puts the monitors from index `before` on into the largest group of each partition that has all the earlier ones.
+    /// In no group, they would connect the sides.
+    fn widen_partitions(&mut self, before: usize) {
+        let added = before..self.seats();
+        for groups in self.partitions_mut() {
+            let is_complete = groups.iter().flatten().filter(|mon| mon.index() < before).count() == before;
+            if let Some(largest) = groups.iter_mut().max_by_key(|group| group.len()).filter(|_| is_complete) {
+                largest.extend(added.clone().map(|index| MonId(index as u8)));
+            }
+        }
     }
 
     /// Removes the changes that no longer apply to the script. If the second run cannot play it, the comparison ends.
@@ -104,7 +153,7 @@ impl Scenario {
             Change::Without(at, action) => script.iter().any(|it| it.at == *at && it.action == *action),
             _ => true,
         });
-        if self.variant(&self.compare).is_err() {
+        if self.second_run().is_err() {
             self.compare.clear();
         }
     }
@@ -117,8 +166,10 @@ impl Scenario {
             Change::Edition(edition) => self.apply_setting(Setting::Edition, edition.name())?,
             Change::Strategy(strategy) => self.apply_setting(Setting::Strategy, strategy.name())?,
             Change::Monitors(count) => {
+                let before = self.seats();
                 self.require_monitors(*count)?;
                 self.apply_setting(Setting::Monitors, &count.to_string())?;
+                self.widen_partitions(before);
             }
             Change::Option(index, value) => OPTIONS[*index].set(&mut self.options, *value),
             Change::Latency(shortest, longest) => self.network.latency = (*shortest, *longest),

@@ -2,7 +2,7 @@ use monscope_core::experiment::{Comparison, Outcome};
 use monscope_core::player::Clock;
 use monscope_core::text::Lang;
 use monscope_core::view::comparison::{Difference, labels};
-use monscope_core::{Action, MonId, Player, Span, Time, parse_scenario};
+use monscope_core::{Action, How, MonId, Player, Span, Time, parse_scenario};
 
 use super::{replay, scenario, seconds};
 
@@ -86,6 +86,24 @@ fn a_fault_on_a_monitor_of_only_one_run_is_refused() {
     player.apply(kill_e()).expect("a valid action");
     assert!(Comparison::of(&player).is_none());
     assert!(scenario(&player.document().to_text()).compare.is_empty());
+}
+
+#[test]
+fn a_partition_divides_the_monitors_of_both_runs() {
+    let partition = |groups: [&[u8]; 2]| Action::Partition {
+        groups: groups.map(|group| group.iter().copied().map(MonId).collect()).to_vec(),
+        how: How::Drop,
+    };
+    let second = |text: &str| scenario(text).second_run().expect("a comparison").to_text();
+    assert!(second("monitors 3\nat 9s partition 0 | 1 2\ncompare monitors 5").contains("partition 0 | 1 2 3 4"));
+    assert!(second("monitors 5\nat 9s partition 0 1 | 2 3 4\ncompare monitors 3").contains("partition 0 1 | 2\n"));
+    assert!(second("monitors 3\nat 9s partition 0 | 1\ncompare monitors 4").contains("partition 0 | 1\n"));
+
+    let found = comparison(&Player::new(scenario("monitors 3\ncompare monitors 4")));
+    let from_second = |groups| found.for_both(seconds(9), partition(groups), true).ok();
+    assert_eq!(from_second([&[0], &[1, 2, 3]]), Some(partition([&[0], &[1, 2]])));
+    assert_eq!(from_second([&[3], &[0, 1, 2]]), None);
+    assert_eq!(from_second([&[0, 3], &[1, 2]]), None, "mon.d would end up on the other side");
 }
 
 #[test]

@@ -101,6 +101,13 @@ fn two_settings_are_combined_on_a_common_base() {
 }
 
 #[test]
+fn added_monitors_do_not_bridge_a_partition() {
+    let sweep = plan(&scenario("monitors 3\nat 12s partition 0 | 1 2"), &spec(&["monitors=4"], 5));
+    assert!(sweep.scenario(0, 0).to_text().contains("partition 0 | 1 2 3"));
+    assert_eq!(tallies(&sweep)[0].unrecovered(), 0);
+}
+
+#[test]
 fn a_shorter_lease_fails_over_sooner_and_elects_more_often() {
     let (scenario, preset) = shorter_lease(Lang::En);
     let tallies = tallies(&plan(&scenario, &SweepSpec { runs: 100, ..preset }));

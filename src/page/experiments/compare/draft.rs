@@ -96,12 +96,13 @@ impl Draft {
     /// Turns a [`Scenario::plain`] scenario into the comparison.
     pub fn comparison(&self, scenario: &Scenario) -> Result<Scenario, Said> {
         let compare = self.changes(scenario)?;
-        let first = scenario.prepared_for(&compare)?;
-        let second = first.variant(&compare)?;
-        if second.timeline() == first.timeline() && compare.iter().all(|change| is_unchanged(change, &first)) {
+        let prepared = scenario.prepared_for(&compare)?;
+        let first = Scenario { compare, ..prepared };
+        let has_same_script = first.second_run()?.timeline() == first.timeline();
+        if has_same_script && first.compare.iter().all(|change| is_unchanged(change, &first)) {
             return Err(Phrase::CompareNoDifference.into());
         }
-        Ok(Scenario { compare, ..first })
+        Ok(first)
     }
 
     fn changes(&self, scenario: &Scenario) -> Result<Vec<Change>, Said> {

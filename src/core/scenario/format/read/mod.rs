@@ -133,7 +133,7 @@ fn comparison(list: &Node<'_>, scenario: &mut Scenario) -> Result<(), DocError> 
         changes::check(&node, &change, scenario)?;
         scenario.compare.push(change);
     }
-    scenario.variant(&scenario.compare).map(drop).map_err(|reason| list.error(reason))
+    scenario.second_run().map(drop).map_err(|reason| list.error(reason))
 }
 
 /// Reads the change in the `compare` line of a parsed text, without checking that it suits `scenario`.
