@@ -9,6 +9,7 @@ import { parseArgs } from "node:util";
 import { FULL_BROWSER, launch } from "../tests/e2e/browser.mjs";
 import { serve } from "../tests/e2e/server.mjs";
 import { measureChapter } from "./chapter.mjs";
+import { measureExperiments } from "./experiments.mjs";
 import { measureLongLogs } from "./long-logs.mjs";
 import { measureSize } from "./size.mjs";
 import { measureStartup } from "./startup.mjs";
@@ -24,13 +25,14 @@ const { values: asked } = parseArgs({
 });
 
 const settings = asked.smoke
-  ? { runs: 1, seconds: 0.2, warmUpMs: 0, scrollMs: 300, logMegabytes: [1], timeoutMs: 120_000 }
+  ? { runs: 1, seconds: 0.2, warmUpMs: 0, scrollMs: 300, logMegabytes: [1], sweepRuns: 2, timeoutMs: 120_000 }
   : {
       runs: Number(asked.runs),
       seconds: Number(asked.seconds),
       warmUpMs: 5_000,
       scrollMs: 20_000,
       logMegabytes: [100, 1_000],
+      sweepRuns: 1_000,
       timeoutMs: 1_800_000,
     };
 assert.ok(Number.isInteger(settings.runs) && settings.runs > 0, "--runs needs a positive whole number");
@@ -111,6 +113,7 @@ const measurements = {
   "slow line": (name) => measureStartup(browser, name, { runs, slowLine: true, peer: asked.peer }),
   chapter: () => measureChapter(browser, settings.scrollMs),
   "long logs": () => measureLongLogs(browser, settings.logMegabytes),
+  experiments: () => measureExperiments(browser, server.origin, settings),
   "first visit": (name) => measureStartup(browser, name, { runs }),
   "first visit, processor / 4": (name) => measureStartup(browser, name, { runs, cpuSlowdown: 4 }),
 };

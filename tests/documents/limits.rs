@@ -34,6 +34,7 @@ fn table() -> Vec<(&'static str, String)> {
         ("note, question or answer", characters(NOTE_MAX)),
         ("notes, expectations, questions and loops", format!("{} of each", most(LINES_MAX))),
         ("actions, after expanding `every`", most(SCRIPT_MAX)),
+        ("`compare` lines", most(CHANGES_MAX)),
         ("commits in one action", grouped(COMMITS_MAX)),
         ("scenario size", format!("{} MB", DOCUMENT_MAX >> 20)),
         ("size of a file of Ceph output", format!("{} MB", FILE_MAX >> 20)),

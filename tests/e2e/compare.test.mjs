@@ -54,7 +54,9 @@ test("one clock drives both runs, whichever timeline moves it", () =>
     const position = (run) => timeline(page, run).getAttribute("aria-valuenow");
     const expectAligned = async () => {
       const now = String(Math.floor(await page.now()));
-      await page.until(async () => (await position("mon_lease 5s")) === now && (await position("mon_lease 2s")) === now, now);
+      for (const run of ["mon_lease 5s", "mon_lease 2s"]) {
+        await page.until(async () => (await position(run)) === now, `${run} is at ${now}`);
+      }
     };
     // Only the second run has an election this early.
     await timeline(page, "mon_lease 2s").press("PageUp");
@@ -94,6 +96,36 @@ test("a fault in either run goes to both, and so does its undo", () =>
 
     await page.region.getByRole("button", { name: /^Undo/ }).click();
     for (const run of ["3 monitors", "5 monitors"]) await monitor(page, run, "b, .*peon").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("a monitor that only the second run has can be selected and partitioned", () =>
+  withPage({}, async (page) => {
+    await page.open(at(10_000, "monitors 3\ncompare monitors 4"));
+    await (await page.tool("Cut link")).click();
+    await monitor(page, "4 monitors", "d").click();
+    await monitor(page, "3 monitors", "a").click();
+    await monitor(page, "4 monitors", "d").focus();
+    await page.share("Link");
+    await page.region.getByRole("textbox", { name: "Link to this moment" }).press("Escape");
+
+    await (await page.tool("Partition")).click();
+    await monitor(page, "4 monitors", "a").click();
+    await page.button("Cut off").click();
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.runUntil(50_000));
+    for (const run of ["3 monitors", "4 monitors"]) await expectRow(page, run, "mon.b");
+    page.assertNoComplaints();
+  }));
+
+test("the second run catches up after a fault late in a long run", () =>
+  withPage({}, async (page) => {
+    await page.open(at(3_600_000, "monitors 5\ncompare edition modern"));
+    const position = () => timeline(page, "modern").getAttribute("aria-valuenow");
+    await page.until(async () => (await position()) === "3600000", "the second run is at 1 hour");
+    await monitor(page, "luminous", "a").press("Enter");
+    await page.region.getByRole("menuitem", { name: "Kill", exact: true }).press("Enter");
+    await monitor(page, "modern", "a, .*down").waitFor();
+    assert.equal(await page.now(), 3_600_000);
     page.assertNoComplaints();
   }));
 

@@ -249,7 +249,9 @@ describe("embeds", () => {
   test("the Sphinx directive shows a comparison", () =>
     withPage({}, async (page) => {
       await page.page.goto(`${page.origin}/embed/sphinx/compare.html`);
-      for (const run of ["5s", "2s"]) await page.region.getByRole("row", { name: `mon_lease ${run} mon.b 1` }).waitFor();
+      for (const lease of ["5s", "2s"]) {
+        await page.region.getByRole("row", { name: `mon_lease ${lease} mon.b 1` }).waitFor();
+      }
     }));
 
   test("a Sphinx page asks for a web server only when it is opened from disk", () =>

@@ -22,7 +22,7 @@ mod story;
 #[allow(deprecated, reason = "released paths")]
 pub use crate::compat::{tour, trial, what_if};
 use crate::mon::{MonId, Rank, Time};
-use crate::scenario::{Action, BadAction, By, ENGINE, Note, Overlay, Scenario, Scripted};
+use crate::scenario::{Action, BadAction, By, ENGINE, Note, Overlay, Overlays, Scenario, Scripted};
 use crate::sim::world::Watched;
 use crate::sim::{Event, EventId, EventKind, Trace, World};
 
@@ -145,6 +145,10 @@ impl Player {
     /// Turns an overlay on or off. It becomes part of the scenario, so links and exports keep it.
     pub fn toggle_overlay(&mut self, overlay: Overlay) {
         self.scenario.overlays = self.scenario.overlays.toggled(overlay);
+    }
+
+    pub const fn set_overlays(&mut self, overlays: Overlays) {
+        self.scenario.overlays = overlays;
     }
 
     pub fn note(&self) -> Option<&Note> {

@@ -15,7 +15,7 @@ phrases! {
     CompareBlockedTime = "Updates blocked",
     CompareNoLeader = "none",
     CompareUnchanged = "unchanged",
-    CompareNoAction = "no action at {at}",
+    CompareNoAction = "no action",
     CompareNumbered = "{label} (run {n})",
     CompareCliRow = "{run}: leader {leader}; since the first quorum, elections: {n}, map updates blocked: {span}",
     CompareMarker = "First difference: {at}",

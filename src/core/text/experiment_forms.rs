@@ -26,7 +26,7 @@ phrases! {
     SweepVary = "Setting to vary",
     SweepValues = "Values",
     SweepVarySecond = "Second setting",
-    SweepValuesSecond = "Second values",
+    SweepValuesSecond = "Values of the second setting",
     SweepNothing = "None",
     SweepRuns = "Runs per variant",
     SweepEndDefault = "automatic",

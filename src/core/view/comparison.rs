@@ -29,10 +29,10 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
             }
         }
     }
-    let at = scenario.compare.iter().find_map(Change::action).map(|(at, _)| lang.span_fine(Span(at.0)));
-    let nothing = at.map_or_else(|| Phrase::CompareUnchanged.into(), |at| Phrase::CompareNoAction.with("at", at));
+    let has_actions = scenario.compare.iter().any(|change| change.action().is_some());
+    let nothing = if has_actions { Phrase::CompareNoAction } else { Phrase::CompareUnchanged };
     let [first, second] =
-        [first, second].map(|parts| if parts.is_empty() { nothing.text(lang) } else { parts.join(" + ") });
+        [first, second].map(|parts| if parts.is_empty() { lang.owned(nothing) } else { parts.join(" + ") });
     if first != second {
         return [first, second];
     }

@@ -58,7 +58,7 @@ pub fn in_words(run: &RunHandle, lang: Lang, line: &str) -> String {
 
 /// The lines that have a button.
 fn offered(page: &PageHandle) -> Vec<String> {
-    let selected = page.selected.unwrap_or_default();
+    let selected = page.selected_monitor().unwrap_or_default();
     let rank = page.run.look(|player| player.starting_rank(selected));
     let lines = CHOICES.iter().map(|(_, line)| (*line).to_owned());
     lines.chain([format!("{DECIDES}{rank}")]).collect()

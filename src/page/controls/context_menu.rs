@@ -1,6 +1,7 @@
 //! What can be done with a monitor, a link, a message or several monitors, on a card beside it; and the list of the
 //! messages on their way. Time stands still while it is open: a message would fly away under it.
 
+use monscope_core::mon::MonId;
 use monscope_core::view::Rect;
 use monscope_core::view::inspect::flight;
 use monscope_core::view::inspect::flight::Coming;
@@ -39,7 +40,12 @@ pub fn view(page: &PageHandle, ring: &Ring) -> Html {
 /// What can be done there; `None`: what it was about is gone.
 fn content(page: &PageHandle, open: Menu) -> Option<menu::Menu> {
     let lang = page.lang;
+    let monitors = page.run.scene().monitors.len();
+    let is_gone = |mons: &[MonId]| mons.iter().any(|mon| mon.index() >= monitors);
     page.run.look(|player| match open {
+        // A comparison can end while a menu of its second run is open.
+        Menu::Link(a, b, _) if is_gone(&[a, b]) => None,
+        Menu::Several(..) if is_gone(&page.picked) => None,
         Menu::Monitor(id) => menu::monitor(player, id, lang),
         Menu::Link(a, b, _) => Some(menu::link(player, a, b, lang)),
         Menu::Message(id) => menu::message(player, id, lang),

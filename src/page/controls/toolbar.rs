@@ -138,7 +138,7 @@ fn undoable(page: &PageHandle) -> Option<String> {
 /// What the tool in hand waits for.
 fn hint(page: &PageHandle) -> Html {
     let (lang, tool) = (page.lang, page.tool);
-    let names: Vec<String> = page.picked.iter().map(|id| page.full_name(*id)).collect();
+    let names: Vec<String> = page.picked.iter().map(|id| page.inspected().full_name(*id)).collect();
     let picked = |phrase: Phrase| phrase.with("mons", lang.list(&names)).line(lang);
     let words = match tool {
         Tool::Cut if !names.is_empty() => picked(Phrase::HintCutSecond),
@@ -151,7 +151,7 @@ fn hint(page: &PageHandle) -> Html {
         <div class="hint">
             <span role="status">{ svg::line(&words) }</span>
             if parts {
-                <button type="button" class="solid" onclick={page.on(|page, _| page.cut_off(&page.picked))}>
+                <button type="button" class="solid" onclick={page.on(|page, _| page.inspected().cut_off(&page.picked))}>
                     { lang.say(Phrase::HintPartitionDo) }</button>
             }
             if tool != Tool::Select {

@@ -47,8 +47,7 @@ fn InspectView(_props: &InspectProps) -> Html {
     let copied = use_state(|| false);
     let event = asked(page);
     let mon = page.run.look(|player| {
-        let known = player.world().monitors().len();
-        let selected = page.selected.filter(|mon| mon.index() < known);
+        let selected = page.selected_monitor();
         let told = event.and_then(|event| player.known_event(event)?.mon);
         let told = told.filter(|mon| player.world().process(*mon).up);
         selected.or(told).unwrap_or_else(|| first(player))

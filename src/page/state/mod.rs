@@ -54,6 +54,11 @@ impl PageHandle {
         self.second().filter(|_| self.inspects_second).unwrap_or_else(|| Self::new(&self.run.first(), &self.ui))
     }
 
+    /// The selected monitor, if this run has it. It may have been selected in the other run of a comparison.
+    pub fn selected_monitor(&self) -> Option<MonId> {
+        self.selected.filter(|mon| mon.index() < self.run.look(|player| player.world().monitors().len()))
+    }
+
     /// The name of this run, while two runs are shown side by side.
     pub fn run_label(&self) -> Option<String> {
         self.second()?;

@@ -223,8 +223,10 @@ impl Reducible for Ui {
             Change::Select(mon) => ui.selected = mon,
             Change::SelectEvent(event) => ui.event = event,
             Change::InspectSecond(second) if second == ui.inspects_second => {}
-            // Each run numbers its own events and messages.
-            Change::InspectSecond(second) => (ui.inspects_second, ui.event, ui.menu) = (second, None, None),
+            // Each run has its own events, messages and monitors.
+            Change::InspectSecond(second) => {
+                (ui.inspects_second, ui.event, ui.menu, ui.picked) = (second, None, None, Vec::new());
+            }
             Change::RealTime(real_time) => ui.real_time = real_time,
             Change::Stops(stops) => ui.stops = stops,
             Change::Settings(settings) => (ui.settings, ui.experiment, ui.menu) = (settings, None, None),

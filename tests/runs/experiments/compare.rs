@@ -21,7 +21,7 @@ fn each_change_is_read_printed_and_applied() {
         ("compare option mon_lease 2s", "option mon_lease 2s", ["mon_lease 5s", "mon_lease 2s"]),
         ("compare latency 10ms..20ms", "latency 10ms..20ms", ["latency 1ms..5ms", "latency 10ms..20ms"]),
         ("compare loss 0.1", "loss 0.1", ["loss 0", "loss 0.1"]),
-        ("compare at 20s restart 0", "at 12s kill 0\nat 20s restart 0", ["no action at 20 s", "restart mon.a"]),
+        ("compare at 20s restart 0", "at 12s kill 0\nat 20s restart 0", ["no action", "restart mon.a"]),
         ("compare without 12s kill 0\ncompare at 12s pause 0", "boot\nat 12s pause 0", ["kill mon.a", "pause mon.a"]),
         (
             "compare without 12s kill 0\ncompare at 13s kill 0",

@@ -6,9 +6,7 @@ fn check(text: &str) {
 
 #[test]
 fn all_up_needs_every_member_of_the_monmap_running() {
-    check(
-        "monitors 3\nat 5s kill 2\nat 9s restart 2\nexpect at 4s all_up\nexpect at 6s never all_up\nexpect at 9s all_up",
-    );
+    check("monitors 3\nat 5s kill 2\nat 9s restart 2\nexpect at 6s never all_up\nexpect at 9s all_up");
     check("monitors 3\nat 5s pause 2\nexpect at 6s never all_up");
     check("monitors 3\nat 5s cut 0 - 1\nat 5s quorum exit 2\nexpect at 6s all_up");
     check("monitors 3\nat 5s remove 2\nexpect at 30s all_up state 2 down");

@@ -122,8 +122,9 @@ fn wishes(page: &PageHandle) -> PageOptions {
             show: page.parts.named.clone(),
             // The first one opens by itself.
             panel: panels::in_address(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
-            mon: page.selected.filter(|_| page.view == View::Run).map(mon),
-            event: page.event.map(EventId::get),
+            mon: page.selected_monitor().filter(|_| page.view == View::Run).map(mon),
+            // A link selects events of the first run only.
+            event: page.event.filter(|_| !page.inspected().run.is_second()).map(EventId::get),
             theme: page.theme,
             ..PageOptions::default()
         }

@@ -10,9 +10,9 @@ use monscope_core::player::Player;
 use monscope_core::scenario::{Edition, Scenario, Scripted};
 use monscope_core::text::{Phrase, Said};
 use monscope_core::view::verdict::{Telling, action};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::form::text_field;
 use crate::page::state::{PageHandle, use_page};
 use crate::page::widgets::{select, with_code};
 use draft::{Draft, Kind, replaceable};
@@ -104,14 +104,9 @@ impl Form<'_> {
         html! { <label class="field"><span>{ label }</span>{ select("", label, items, chosen, choose) }</label> }
     }
 
-    fn text(&self, label: Phrase, value: &str, change: Callback<String>) -> Html {
-        let oninput = change.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
-        html! {
-            <label class="field">
-                <span>{ self.page.lang.say(label) }</span>
-                <input type="text" value={value.to_owned()} spellcheck="false" autocapitalize="off" {oninput} />
-            </label>
-        }
+    fn value_field(&self, label: Phrase) -> Html {
+        let set = self.on(|draft, _, value| Draft { value, ..draft.clone() });
+        text_field(self.page.lang.say(label), &self.draft.value, None, set)
     }
 
     fn kind(&self) -> Html {
@@ -124,7 +119,7 @@ impl Form<'_> {
         let (lang, draft, choices) = (self.page.lang, self.draft, self.draft.kind.choices());
         let first = draft.first_value(self.scenario).unwrap_or_default();
         let second = if choices.is_empty() {
-            self.text(Phrase::CompareSecondValue, &draft.value, self.on(|it, _, value| Draft { value, ..it.clone() }))
+            self.value_field(Phrase::CompareSecondValue)
         } else {
             let chosen = choices.iter().position(|choice| *choice == draft.value).unwrap_or_default();
             let choose = self.on(|it, _, index: usize| Draft { value: choices[index].to_owned(), ..it.clone() });
@@ -159,17 +154,14 @@ impl Form<'_> {
         let items = actions.iter().map(describe).chain([lang.owned(Phrase::CompareAddAction)]).collect();
         let chosen = actions.iter().position(|it| Some(it) == draft.replaced.as_ref()).unwrap_or(actions.len());
         let choose = self.on(move |it, scenario, index: usize| it.replacing(actions.get(index).cloned(), scenario));
+        let set_time = self.on(|it, _, time| Draft { time, ..it.clone() });
         html! {
             <>
                 { self.list(Phrase::CompareFirstAction, items, chosen, choose) }
                 <div class="fields">
-                    { self.text(
-                        Phrase::CompareSecondAction, &draft.value, self.on(|it, _, value| Draft { value, ..it.clone() }),
-                    ) }
+                    { self.value_field(Phrase::CompareSecondAction) }
                     if draft.replaced.is_none() {
-                        { self.text(
-                            Phrase::CompareActionTime, &draft.time, self.on(|it, _, time| Draft { time, ..it.clone() }),
-                        ) }
+                        { text_field(lang.say(Phrase::CompareActionTime), &draft.time, None, set_time) }
                     }
                 </div>
                 <p>{ with_code(lang.say(Phrase::CompareActionHint)) }</p>

@@ -13,11 +13,12 @@ use monscope_core::player::Player;
 use monscope_core::scenario::Action;
 use monscope_core::text::Said;
 
+use super::journey::seek_at_once;
 use super::{Inner, RunHandle};
 
 pub(super) enum Role {
     /// The run that the page has loaded, and the run that it is compared with.
-    First(RefCell<Option<Second>>),
+    First(Box<RefCell<Option<Second>>>),
     Second(Weak<Inner>),
 }
 
@@ -87,8 +88,8 @@ impl Inner {
         let Role::First(second) = &self.role else { return };
         let (player, loads) = (self.player.borrow(), self.revision.get().loads);
         let mut second = second.borrow_mut();
-        if second.as_ref().is_some_and(|second| second.loads == loads && second.comparison.is_current(&player)) {
-            return;
+        if let Some(second) = second.as_ref().filter(|it| it.loads == loads && it.comparison.is_current(&player)) {
+            return second.run.0.player.borrow_mut().set_overlays(player.scenario().overlays);
         }
         let previous = second.take().map(|second| second.run);
         *second = Comparison::of(&player).map(|comparison| {
@@ -107,30 +108,38 @@ impl Inner {
         });
     }
 
-    /// Moves the second run to the first run's time.
+    /// Moves the second run to the first run's time. If that takes long, it continues over the next frames.
     pub(super) fn align_second(&self) {
-        let Role::First(second) = &self.role else { return };
+        if !self.is_seeking()
+            && !self.try_align_second()
+            && let Some(this) = self.this.upgrade()
+        {
+            let (now, events) = self.player.borrow().moment();
+            Self::start_journey(&this, now, events);
+        }
+    }
+
+    /// Returns `false` if the time ran out.
+    fn try_align_second(&self) -> bool {
+        let Role::First(second) = &self.role else { return true };
         let (first, mut second) = (self.player.borrow(), second.borrow_mut());
         let now = first.now();
-        // A long seek advances both runs itself.
-        let Some(second) = second.as_mut().filter(|it| it.comparison.includes(now) && !self.is_seeking()) else {
-            return;
-        };
+        let Some(second) = second.as_mut().filter(|it| it.comparison.includes(now)) else { return true };
         if second.followed.replace((first.version(), now)) == Some((first.version(), now)) {
-            return;
+            return true;
         }
         second.comparison.extend_to(first.known_until());
         let mut player = second.run.0.player.borrow_mut();
-        // Both timelines show what is known of the future.
+        // Both timelines show what is known of the future, if it can be simulated at once.
         let known = first.known_until().min(second.comparison.end());
-        if player.known_until() < known {
-            player.seek(known);
+        if player.known_until().max(now) < known {
+            seek_at_once(&mut player, known);
         }
         if first.world().last_event() == 0 && now == Time::ZERO {
             player.restart();
-        } else if player.now() != now || player.next_at().is_some_and(|next| next <= now) {
-            player.seek(now);
         }
+        let is_behind = first.world().last_event() > 0 && player.next_at().is_some_and(|next| next <= now);
+        player.now() == now && !is_behind || seek_at_once(&mut player, now)
     }
 
     /// The user has stepped through the events of the second run, so the first one follows.

@@ -46,10 +46,7 @@ impl RunHandle {
         if self.0.goes(to, AT_ONCE_MS) {
             self.0.player.borrow_mut().go_to_moment(to, events);
         } else {
-            *self.0.journey.borrow_mut() = Some(Journey { to, events, shown_ms: now_ms(), frame: None });
-            // Time doesn't pass on the way.
-            reschedule(&self.0);
-            Inner::travel(&self.0);
+            Inner::start_journey(&self.0, to, events);
         }
         self.0.past_changed();
     }
@@ -94,22 +91,41 @@ impl RunHandle {
     }
 }
 
+/// Seeks for as long as the page may block. Returns whether the player has arrived.
+pub(super) fn seek_at_once(player: &mut Player, to: Time) -> bool {
+    repeat_for(AT_ONCE_MS, || player.seek_on(to, STEPS))
+}
+
+/// Calls `step` until it returns `true` or the time is up.
+fn repeat_for(ms: f64, mut step: impl FnMut() -> bool) -> bool {
+    let end = now_ms() + ms;
+    loop {
+        if step() {
+            return true;
+        }
+        if now_ms() >= end {
+            return false;
+        }
+    }
+}
+
 impl Inner {
+    pub(super) fn start_journey(this: &Rc<Self>, to: Time, events: Option<u32>) {
+        *this.journey.borrow_mut() = Some(Journey { to, events, shown_ms: now_ms(), frame: None });
+        // Time doesn't pass on the way.
+        reschedule(this);
+        Self::travel(this);
+    }
+
     /// Goes on for so long. True: it is there.
     fn goes(&self, to: Time, for_ms: f64) -> bool {
-        let end = now_ms() + for_ms;
         let second = self.second();
         let mut player = self.player.borrow_mut();
-        loop {
+        repeat_for(for_ms, || {
             // The second run catches up first, because it can need many more steps for the same time.
             let catch_up = |second: &RunHandle| second.0.player.borrow_mut().seek_on(player.now().min(to), STEPS);
-            if second.as_ref().is_none_or(catch_up) && player.seek_on(to, STEPS) {
-                return true;
-            }
-            if now_ms() >= end {
-                return false;
-            }
-        }
+            second.as_ref().is_none_or(catch_up) && player.seek_on(to, STEPS)
+        })
     }
 
     pub(super) fn is_seeking(&self) -> bool {

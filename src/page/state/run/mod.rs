@@ -112,7 +112,7 @@ impl Drop for Held {
 impl RunHandle {
     /// A run at the beginning of a scenario, paused.
     pub fn new(scenario: Scenario) -> Self {
-        let run = Self::with_role(asking(scenario), Rc::default(), Role::First(RefCell::default()));
+        let run = Self::with_role(asking(scenario), Rc::default(), Role::First(Box::default()));
         run.0.update_comparison();
         run
     }
