@@ -152,7 +152,8 @@ impl Serialize for Number {
             let whole = self.whole as i64;
             return serializer.serialize_i64(if self.negative { -whole } else { whole });
         }
-        let size = self.whole as f64 + f64::from(self.millionths) / f64::from(MILLION);
+        // One division rounds once. Adding the fraction would round twice, and turn 1.128 into 1.1280000000000001.
+        let size = (self.whole as f64 * f64::from(MILLION) + f64::from(self.millionths)) / f64::from(MILLION);
         serializer.serialize_f64(if self.negative { -size } else { size })
     }
 }
@@ -163,6 +164,14 @@ mod tests {
 
     fn read(text: &str) -> String {
         Number::parse(text).map_or_else(|| "-".to_owned(), |n| n.to_string())
+    }
+
+    #[test]
+    fn serialized_times_have_their_own_digits() {
+        for micros in (0..20_000).chain((0..1_000).map(|n| 86_400_000_000 + n)) {
+            let number = Number::thousandths(micros);
+            assert_eq!(serde_json::to_string(&number).expect("a number"), number.to_string());
+        }
     }
 
     #[test]
