@@ -89,7 +89,9 @@ fn faults_start_after_the_first_full_quorum_and_replace_the_later_script() {
     assert!(found.faults.len() == 1 && found.faults[0].at > seconds(2));
     assert_eq!((found.scenario.script.len(), found.scenario.notes.len()), (3, 0));
     assert!(find("monitors 3", &SearchSpec::new("leader 0")).faults.is_empty());
-    assert_eq!(find("monitors 3\ncluster new", &spec).faults.len(), 1);
+    for seed in 0..20 {
+        assert_eq!(find(&format!("monitors 5\ncluster new\nseed {seed}"), &spec).faults.len(), 1);
+    }
 }
 
 #[test]

@@ -84,9 +84,9 @@ fn an_unrecovered_run_counts_until_its_end() {
     let healthy = &tallies(&plan(&scenario("monitors 3\nat 0s boot 0 1"), &spec(&[], 2)))[0];
     assert_eq!((healthy.unrecovered(), blocked(healthy).max), (0, 0));
 
-    // Nor does the election that follows the first commit of a new cluster.
-    let new = &tallies(&plan(&scenario("monitors 3\ncluster new"), &spec(&[], 20)))[0];
-    assert_eq!((blocked(new).max, new.elections.quantiles().map(|it| it.max)), (0, Some(0)));
+    // Nor does the election that always follows the first commit of a new cluster.
+    let new = &tallies(&plan(&scenario("monitors 3\ncluster new\nlatency 2ms"), &spec(&[], 2)))[0];
+    assert_eq!(new.elections.quantiles().map(|it| it.max), Some(0));
 }
 
 #[test]

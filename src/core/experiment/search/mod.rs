@@ -12,7 +12,7 @@ pub use faults::FaultKind;
 
 use super::limits::{self, MAX_FAULTS};
 use super::simulation::Simulation;
-use crate::mon::Time;
+use crate::mon::{Span, Time};
 use crate::player::expectations::holds;
 use crate::scenario::syntax::error::shorten;
 use crate::scenario::{Condition, Scenario, Scripted};
@@ -187,14 +187,18 @@ impl Search {
 
 /// When a quorum first includes all running monitors or, if that never happens, when the first quorum forms.
 fn first_full_quorum(scenario: &Scenario, until: Time) -> Option<Time> {
-    let mut run = Simulation::of(scenario);
-    while run.step_by(until) {
-        let world = &run.world;
-        if world.startup().and(world.serving()).is_some()
-            && !holds(&Condition::LeftOut, run.now(), world, &Trace::off())
-        {
-            return Some(run.now());
+    /// A late message from the initial election can undo a quorum within this time.
+    const RACE: Span = Span::from_secs(1);
+    let (script, mut run) = (scenario.timeline(), Simulation::of(scenario));
+    let (mut formed, mut deadline) = (None, until);
+    while run.step_by(deadline) {
+        let (now, world) = (run.now(), &run.world);
+        if world.startup().and(world.serving()).is_none() {
+            (formed, deadline) = (None, until);
+        } else if formed.is_none() && !holds(&Condition::LeftOut, now, world, &Trace::off()) {
+            let next_action = script.iter().find(|scripted| scripted.at > now).map_or(until, |it| Time(it.at.0 - 1));
+            (formed, deadline) = (Some(now), (now + RACE).min(next_action).min(until));
         }
     }
-    run.world.startup().map(|startup| startup.end)
+    formed.or_else(|| run.world.startup().map(|startup| startup.end))
 }
