@@ -34,7 +34,7 @@ test("a sweep includes faults injected by hand, and a bar opens a run that can b
 
     await bars(sheet, /^mon_lease=2s, blocked for .* of 40 runs/).first().click();
     const opened = await scenarioOf(page);
-    assert.match(opened.title, /^Test cluster \(mon_lease=2s, run \d+\)$/);
+    assert.match(opened.title, /^mon_lease=2s, run \d+: Test cluster$/);
     await page.expectMonitor("a", "down");
     assert.deepEqual(await rowsOf(sheet, BLOCKED), blocked, "the sheet stays open");
     await page.share("Link");

@@ -69,6 +69,9 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     let workers = Workers::start(&args.jobs)?;
     note_implied_settings(&scenario, &sweep, lang);
+    if sweep.ends_early() {
+        output::note(lang.say(Phrase::CliSweepEndsEarly));
+    }
 
     let tallies = measure(&sweep, &workers).map_err(fail)?;
     let title = if scenario.title.is_empty() { &input::label(&args.input) } else { lang.told(&scenario.title) };

@@ -20,6 +20,7 @@ phrases! {
     CliEnd = "At {at} s: {state}",
     CliTotals = "Elections won: {n}. Map updates were blocked for {span} in total, including startup.",
     CliExpectations = "Expectations: {met} met, {failed} failed, {skipped} skipped.",
+    CliSweepEndsEarly = "the runs end before the scenario's last action",
     CliSweepModern = "all variants use `edition modern`, because the luminous edition has only the classic strategy",
     CliSweepMessenger = "all variants use `session messenger`, because the scenario's sessions cannot lose packets",
     CliSweepInterrupted = "interrupted after {done} of {runs} runs per variant; the results are partial",

@@ -19,6 +19,8 @@ phrases! {
     SweepSetting = "a setting to vary",
     SweepVaryForm = "expected a setting and its values, such as `mon_lease=2s,5s`, found `{text}`",
     SweepBadValue = "invalid value `{value}` for `{name}`: {reason}",
+    SweepNoValues = "list at least one value for `{name}`",
+    SweepEndsEarly = "The runs end before the scenario's last action.",
     SweepValueForm = "separate the values with single commas",
     SweepValueTwice = "it is listed twice",
     SweepSettingTwice = "`{name}` is varied twice; list all its values together",

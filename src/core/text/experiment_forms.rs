@@ -43,14 +43,16 @@ phrases! {
     SweepChartElections = "Elections after the first quorum",
     SweepChartHint = "Select a bar to open one of its runs.",
     SweepChartName = "{variant}: {measure}",
-    SweepChartScale = "Runs in the tallest bar: {runs}",
+    SweepChartRow = "{variant}: median {median}",
+    SweepUnfinished = "Some runs end with map updates blocked, and that outage counts only until the end of the run. \
+        To see whether they recover, use a later end time.",
     SweepBarBlocked = "blocked for {range} s",
     SweepBarElections = "elections: {range}",
     SweepBarRange = "{from} to {to}",
     SweepBar = "{variant}, {value}, in {count} of {runs} runs. Open a run.",
     SweepOnlyVariant = "All runs",
     SweepRunTitle = "{title} (run {run})",
-    SweepVariantRunTitle = "{title} ({variant}, run {run})",
+    SweepVariantRunTitle = "{variant}, run {run}: {title}",
     SweepTableOutcomes = "Elections and final state",
     SweepColumnVariant = "Variant",
     SweepColumnMin = "Min",
@@ -83,6 +85,8 @@ phrases! {
     FindHolds = "`{condition}` holds",
     FindNothing = "The search ended without a match. Runs searched: {runs}.",
     FindCanceled = "Canceled after {done} of {total} runs. None of them reached the goal.",
+    FindNoSplitBrain = "Two leaders are not a split brain. Their quorums share a monitor, so at most one of them can \
+        complete Paxos recovery and commit updates.",
     FindOpen = "Open this run",
     FindIgnored = "The search starts at the first full quorum, so it ignored the scenario's later actions ({count}).",
 }

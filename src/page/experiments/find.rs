@@ -78,6 +78,7 @@ impl FindForm {
 
 pub struct FindResults {
     goal: Said,
+    preset: Option<GoalPreset>,
     runs: u32,
     max_runs: u32,
     report: Option<SearchReport>,
@@ -109,8 +110,9 @@ impl Results for FindResults {
 
 fn start(handle: &Handle) -> Result<(), Said> {
     let (spec, goal) = (handle.state().form.spec()?, handle.state().form.goal());
+    let preset = handle.state().form.preset;
     let scenario = handle.page.run.look(Player::as_made);
-    let results = FindResults { goal, runs: 0, max_runs: spec.runs, report: None };
+    let results = FindResults { goal, preset, runs: 0, max_runs: spec.runs, report: None };
     // The worker validates the rest, which keeps the search out of the page's download.
     handle.start(&scenario, Job::Find { scenario: scenario.to_text(), spec }, results);
     Ok(())
@@ -201,6 +203,9 @@ fn results(handle: &Handle, results: &FindResults) -> Option<Html> {
     Some(html! {
         <>
             { outcome }
+            if report.found.is_ok() && results.preset == Some(GoalPreset::TwoLeaders) {
+                <p>{ lang.say(Phrase::FindNoSplitBrain) }</p>
+            }
             if report.ignored_actions > 0 {
                 <p class="aside">{ Phrase::FindIgnored.with("count", report.ignored_actions as u64).text(lang) }</p>
             }

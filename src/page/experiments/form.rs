@@ -78,6 +78,8 @@ impl<F: 'static, R: Results> Frame<F, R> {
                 handle.update(|state| state.error = Some(error.text(lang)));
             }
         });
+        // Beside an error, the previous job's summary would seem to contradict it.
+        let last_job = state.job.as_ref().filter(|_| state.error.is_none());
         let running = state.job.as_ref().filter(|job| job.status == Status::Running);
         html! {
             <>
@@ -99,7 +101,7 @@ impl<F: 'static, R: Results> Frame<F, R> {
                             { lang.say(Phrase::ExperimentCancel) }
                         </button>
                     }
-                    <p role="status">{ for state.job.iter().map(|job| with_code(&summary(job, lang))) }</p>
+                    <p role="status">{ for last_job.map(|job| with_code(&summary(job, lang))) }</p>
                 </div>
                 if let Some((job, results)) = state.job.as_ref().zip(self.results) {
                     <ResultsView title={heading(job, lang)}>

@@ -90,6 +90,12 @@ fn an_unrecovered_run_counts_until_its_end() {
 }
 
 #[test]
+fn an_end_before_the_last_action_is_noticed() {
+    let ends_early = |until| plan(&gallery::first(), &SweepSpec { until, ..spec(&[], 1) }).ends_early();
+    assert!(ends_early(Some(seconds(30))) && !ends_early(None));
+}
+
+#[test]
 fn two_settings_are_combined_on_a_common_base() {
     let sweep = plan(&gallery::first(), &spec(&["strategy=classic,connectivity", "loss=0,1%"], 1));
     let labels: Vec<String> = sweep.variants().iter().map(|variant| variant.label()).collect();
@@ -136,7 +142,8 @@ fn invalid_and_oversized_sweeps_are_refused_before_they_run() {
         (spec(&["mon_leas=2s"], 1), "did you mean `mon_lease`?"),
         (spec(&["mon_lease"], 1), "such as `mon_lease=2s,5s`"),
         (spec(&["mon_lease=2s,,5s"], 1), "single commas"),
-        (spec(&["mon_lease=soon"], 1), "invalid value `soon` for `mon_lease`"),
+        (spec(&["mon_lease= "], 1), "at least one value"),
+        (spec(&["mon_lease=2s，soon"], 1), "invalid value `soon` for `mon_lease`"),
         (spec(&["mon_lease=2s,2000ms"], 1), "listed twice"),
         (spec(&["loss=101%"], 1), "invalid value `101%`"),
         (spec(&["monitors=3,5"], 1), "`at 12s kill 4` names mon.e, which does not exist with `monitors 3`"),

@@ -10,6 +10,9 @@ use crate::text::{Phrase, Said};
 /// The settings that are not Ceph options.
 const SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
 
+/// A Chinese keyboard types the last two.
+const SEPARATORS: [char; 3] = [',', '，', '、'];
+
 pub(super) struct Axis {
     name: String,
     /// Each value as it was written, and its meaning.
@@ -24,12 +27,15 @@ impl Axis {
         if !known.contains(&name) {
             return Err(DocError::unknown(Place::NOWHERE, Phrase::SweepSetting, name, &known).said.clone());
         }
-        let count = values.split(',').count();
+        if values.trim().is_empty() {
+            return Err(Phrase::SweepNoValues.with("name", name));
+        }
+        let count = values.split(SEPARATORS).count();
         if count > MAX_VARIANTS {
             return Err(Phrase::SweepTooManyVariants.with("count", count as u64).with("most", MAX_VARIANTS as u64));
         }
         let mut axis = Self { name: name.to_owned(), values: Vec::new() };
-        for value in values.split(',').map(str::trim) {
+        for value in values.split(SEPARATORS).map(str::trim) {
             let invalid = |reason: Said| {
                 Phrase::SweepBadValue.with("name", name).with("value", shorten(value)).with("reason", reason)
             };

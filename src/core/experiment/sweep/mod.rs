@@ -117,6 +117,11 @@ impl Sweep {
         self.until
     }
 
+    /// Whether the runs end before the scenario's last action.
+    pub fn ends_early(&self) -> bool {
+        self.variants.iter().filter_map(|variant| variant.scenario.script.last()).any(|last| last.at > self.until)
+    }
+
     /// Simulates some runs of a variant.
     ///
     /// # Errors

@@ -1,7 +1,7 @@
-//! One histogram for each variant, on shared axes. Each bar is a button.
+//! One histogram for each variant, on a shared axis. Each bar is a button.
 
 use monscope_core::experiment::{Bin, Distribution, Tally};
-use monscope_core::mon::Time;
+use monscope_core::mon::{Span, Time};
 use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::histogram::HistogramAxis;
 use yew::prelude::*;
@@ -42,6 +42,13 @@ impl Measure {
         }
     }
 
+    fn describe_median(self, value: u64, lang: Lang) -> String {
+        match self {
+            Self::Blocked => lang.span_left(Span::from_ms(value)),
+            Self::Elections => value.to_string(),
+        }
+    }
+
     fn describe_bin(self, from: u64, width: u64) -> Said {
         let range = |to| Phrase::SweepBarRange.with("from", self.format(from)).with("to", self.format(to));
         match self {
@@ -57,12 +64,15 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
     let distributions = || series.iter().map(|(_, tally)| measure.of(tally));
     let axis = HistogramAxis::fitting(distributions(), MAX_BINS);
     let histograms: Vec<Vec<Bin>> = distributions().map(|it| it.histogram(axis.bin_width)).collect();
-    let tallest = histograms.iter().flatten().map(|bin| bin.count).max().unwrap_or(1);
     let starts = || (0..axis.bins).map(|index| index * axis.bin_width);
     let title = lang.say(measure.title());
 
     let histogram = |(variant, bins): (usize, &Vec<Bin>)| {
         let (label, tally) = &series[variant];
+        // Each row has its own height, because one narrow distribution would flatten all others.
+        let tallest = bins.iter().map(|bin| bin.count).max().unwrap_or(1);
+        let median = measure.of(tally).quantiles().map(|it| measure.describe_median(it.median, lang));
+        let caption = median.map(|median| Phrase::SweepChartRow.with("variant", label).with("median", median));
         let bar = |from: u64| {
             let Some(&Bin { count: runs, run, .. }) = bins.iter().find(|bin| bin.from == from) else {
                 return html! { <span key={from} /> };
@@ -83,7 +93,7 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
         };
         html! {
             <>
-                <p aria-hidden="true">{ label }</p>
+                <p aria-hidden="true">{ caption.map_or_else(|| label.clone(), |caption| caption.text(lang)) }</p>
                 <div class="row" role="toolbar" onkeydown={Callback::from(|event| focus(along(&event)))}
                     aria-label={Phrase::SweepChartName.with("variant", label).with("measure", title).text(lang)}>
                     { for starts().map(bar) }
@@ -98,7 +108,6 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
     html! {
         <div class="histograms">
             <h3>{ title }</h3>
-            <small>{ Phrase::SweepChartScale.with("runs", count(tallest)).text(lang) }</small>
             <>{ for histograms.iter().enumerate().map(histogram) }</>
             <div class={classes!("bin-labels", is_discrete.then_some("discrete"))} aria-hidden="true">
                 { for starts().map(tick) }

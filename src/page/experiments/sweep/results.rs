@@ -2,7 +2,7 @@
 
 use monscope_core::experiment::{Sweep, Tally, Variant};
 use monscope_core::mon::{MonId, Time};
-use monscope_core::scenario::Scenario;
+use monscope_core::scenario::{Edition, Scenario};
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::job::Response;
 use monscope_core::view::wording::tenths;
@@ -29,11 +29,13 @@ pub struct SweepResults {
 impl SweepResults {
     pub fn new(sweep: Sweep, original: &Scenario, is_preset: bool) -> Self {
         let any = |test: &dyn Fn(&Scenario) -> bool| sweep.variants().iter().any(|variant| test(&variant.scenario));
+        let varies_strategy = sweep.variants().iter().flat_map(|it| &it.values).any(|(name, _)| name == "strategy");
         let notes = [
             (is_preset, Phrase::SweepPresetHint),
-            (any(&|it| it.edition != original.edition), Phrase::SweepUsesModern),
+            (varies_strategy && original.edition != Edition::Modern, Phrase::SweepUsesModern),
             (any(&|it| it.network.session != original.network.session), Phrase::SweepUsesMessenger),
             (!any(&|it| first_fault(it).is_some()), Phrase::SweepNoFaults),
+            (sweep.ends_early(), Phrase::SweepEndsEarly),
         ];
         let notes = notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect();
         Self { tallies: vec![Tally::default(); sweep.variants().len()], sweep, notes }
@@ -110,6 +112,9 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
     Some(html! {
         <>
             { for results.notes.iter().map(|note| html! { <p>{ with_code(lang.say(*note)) }</p> }) }
+            if results.tallies.iter().any(|tally| tally.unrecovered() > 0) {
+                <p>{ lang.say(Phrase::SweepUnfinished) }</p>
+            }
             <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
             <div class="pair">
                 { for [Measure::Blocked, Measure::Elections].map(|measure| chart::view(measure, &series, &open, lang)) }

@@ -7,13 +7,14 @@ use monscope_core::scenario::{Change, Scenario};
 pub fn names() -> impl Iterator<Item = &'static str> {
     let is_numeric = |unit| matches!(unit, Unit::Seconds | Unit::Factor | Unit::Count | Unit::Margin);
     let options = OPTIONS.iter().filter(move |option| !option.idle && is_numeric(option.unit));
-    ["monitors", "strategy", "latency", "loss"].into_iter().chain(options.map(|option| option.name))
+    ["monitors", "strategy", "edition", "latency", "loss"].into_iter().chain(options.map(|option| option.name))
 }
 
 pub fn example_values(name: &str, scenario: &Scenario) -> String {
     match name {
         "monitors" => monitor_counts(scenario).join(","),
         "strategy" => "classic,connectivity".to_owned(),
+        "edition" => "luminous,modern".to_owned(),
         "latency" => "1ms,100ms,1s".to_owned(),
         "loss" => "0%,1%,10%".to_owned(),
         _ => OPTIONS.iter().find(|it| it.name == name).map(|it| option_values(it, scenario)).unwrap_or_default(),
