@@ -3,6 +3,8 @@ import { readFile } from "node:fs/promises";
 import { MonscopePage } from "../tests/e2e/monscope-page.mjs";
 import { fill, openExperiment, urlOf } from "../tests/e2e/states/experiments.mjs";
 
+/** @typedef {Awaited<ReturnType<typeof openExperiment>>} Sheet */
+
 const GOALS = ["Two leaders", "Elections that keep repeating", "A quorum that leaves out"];
 
 /**
@@ -22,7 +24,7 @@ function timeJob(button) {
 
 /**
  * Each measurement has a new page, so it includes starting the worker.
- * @param {import("playwright-core").Browser} browser
+ * @param {Parameters<typeof MonscopePage.create>[0]} browser
  * @param {string} origin
  * @param {{ runs: number, sweepRuns: number }} settings
  */
@@ -31,7 +33,7 @@ export async function measureExperiments(browser, origin, { runs, sweepRuns }) {
    * @param {string} name
    * @param {string} scenario
    * @param {"Sweep" | "Find"} tab
-   * @param {(sheet: import("playwright-core").Locator) => Promise<void>} prepare
+   * @param {(sheet: Sheet) => Promise<void>} prepare
    */
   async function measure(name, scenario, tab, prepare) {
     const times = [];
@@ -56,8 +58,7 @@ export async function measureExperiments(browser, origin, { runs, sweepRuns }) {
   }
   for (const monitors of [3, 5]) {
     for (const goal of GOALS) {
-      const choose = (/** @type {import("playwright-core").Locator} */ sheet) =>
-        sheet.getByRole("radio", { name: goal }).check();
+      const choose = (/** @type {Sheet} */ sheet) => sheet.getByRole("radio", { name: goal }).check();
       await measure(`${goal}, ${monitors} monitors`, `monitors ${monitors}`, "Find", choose);
     }
   }
