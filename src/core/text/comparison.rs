@@ -17,7 +17,8 @@ phrases! {
     CompareUnchanged = "unchanged",
     CompareNoAction = "no action",
     CompareNumbered = "{label} (run {n})",
-    CompareCliRow = "{run}: active leader: {leader}; since the first quorum, elections: {n}, map updates blocked: {span}",
+    CompareCliRow = "{run}: active leader: {leader}; since the first quorum, elections: {n}, \
+        map updates blocked: {span}",
     CompareMarker = "First difference: {at}",
     CompareTimeline = "{timeline}: {run}",
     CompareInspected = "Run shown in this panel",
