@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 .PHONY: help run serve test setup build dist release try examples fmt lint doc test-core test-long test-wasm \
-	test-sphinx test-released test-page test-page-long test-browsers test-ceph examples-all branches bench \
+	test-api test-sphinx test-released test-page test-page-long test-browsers test-ceph examples-all branches bench \
 	bench-page bench-smoke shots book figures links clean
 
 # Every recipe that needs tools starts with this: one place says which they are.
@@ -33,7 +33,8 @@ serve: ## install missing tools, then serve the page with live reload at http://
 	@echo 'The page will be at http://127.0.0.1:8080/ once it is built; Ctrl-C ends it.'
 	@$(env) trunk serve
 
-test: setup lint links doc test-core test-wasm build test-page ## install missing tools, run linters and fast tests
+test: setup lint links doc test-api test-core test-wasm build test-page
+test: ## install missing tools, run linters and fast tests
 	@echo 'All tests passed.'
 
 test-long: setup examples book release try test-sphinx test-released test-page-long test-browsers bench-smoke
@@ -92,6 +93,9 @@ lint: tests/e2e/node_modules/.complete ## check formatting, lints and types in R
 
 doc: ## build the Rust API documentation; warnings are errors
 	$(env) RUSTDOCFLAGS='-D warnings' cargo doc --locked --package monscope-core --no-deps --lib $(wasm)
+
+test-api: ## check that no released Rust path is gone, and that new ones are documented or internal
+	$(env) node --test --test-reporter=spec tests/released/rust/paths.test.mjs
 
 test-core: ## run the native tests: core, conformance and repository checks
 	$(env) cargo test --locked

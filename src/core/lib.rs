@@ -5,7 +5,7 @@
 //! always gives the same run.
 //!
 //! The items documented here are the recommended API. Other public items are hidden: they exist for monscope's page
-//! and CLI, and for code written against earlier releases.
+//! and CLI, and for code written against earlier releases. The hidden module `internal` can change in any release.
 //!
 //! # Parse a scenario
 //!
@@ -67,6 +67,8 @@ pub mod diagnosis;
 pub mod experiment;
 #[doc(hidden)]
 pub mod input;
+#[doc(hidden)]
+pub mod internal;
 #[doc(hidden)]
 pub mod lesson;
 #[doc(hidden)]

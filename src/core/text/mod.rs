@@ -11,18 +11,24 @@
 //! assert_eq!(message.text(Lang::Zh), "3 行");
 //! ```
 
+/// Defines a table of phrases. Those before `@internal` are released as constants of [`Phrase`]. New phrases follow
+/// `@internal` and become constants of [`Strings`], so that they can be renamed or removed later.
 macro_rules! phrases {
-    ($($name:ident = $text:literal,)*) => {
+    ($($name:ident = $text:literal,)* $(@internal $($new:ident = $new_text:literal,)*)?) => {
+        phrases!(@define Phrase: $($name = $text,)*);
+        phrases!(@define $crate::text::Strings: $($($new = $new_text,)*)?);
+
+        pub(crate) const ALL: &[Phrase] = &[$(Phrase::$name,)* $($($crate::text::Strings::$new,)*)?];
+    };
+    (@define $owner:ty: $($name:ident = $text:literal,)*) => {
         #[allow(
             missing_docs,
             non_upper_case_globals,
             reason = "a phrase is its own name, and is used like the variant of an enum"
         )]
-        impl Phrase {
-            $(pub const $name: Self = Self { id: stringify!($name), english: $text };)*
+        impl $owner {
+            $(pub const $name: Phrase = Phrase { id: stringify!($name), english: $text };)*
         }
-
-        pub(crate) const ALL: &[Phrase] = &[$(Phrase::$name,)*];
     };
 }
 
@@ -48,12 +54,14 @@ mod recorded;
 mod run;
 mod settings;
 mod steps;
+pub(crate) mod strings;
 mod template;
 mod troubleshoot;
 
 #[doc(hidden)]
 pub use catalog::parse_catalog;
 pub use lang::Lang;
+pub(crate) use strings::Strings;
 pub use template::{Arg, Said, decimal, push_decimal};
 pub(crate) use template::{Piece, pieces};
 

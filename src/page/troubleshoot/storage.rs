@@ -17,6 +17,9 @@ use crate::page::state::{Change, PageHandle};
 
 const EVIDENCE_KEY: &str = "monscope-case";
 const OPTIONS_KEY: &str = "monscope-case-options";
+/// The format version, which precedes each value. Release `9464ffa1` wrote the same layout without it; those values
+/// begin with a small count or tag, never with `v`.
+const VERSION_PREFIX: &str = "v1:";
 /// Browsers allow about 5 MB, and may use two bytes for each character.
 const MAX_SAVED_BYTES: f64 = 2e6;
 
@@ -89,12 +92,15 @@ pub(super) fn clear() {
 
 /// Storage holds only text, so each byte becomes one character.
 fn write(key: &str, value: &impl Serialize) -> bool {
-    let text = postcard::to_allocvec(value).map(|bytes| bytes.into_iter().map(char::from).collect::<String>());
+    let encode = |bytes: Vec<u8>| VERSION_PREFIX.chars().chain(bytes.into_iter().map(char::from)).collect::<String>();
+    let text = postcard::to_allocvec(value).map(encode);
     text.ok().zip(storage()).is_some_and(|(text, storage)| storage.set_item(key, &text).is_ok())
 }
 
 fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
-    let bytes: Vec<u8> = storage()?.get_item(key).ok()??.chars().map(|c| c as u8).collect();
+    let text = storage()?.get_item(key).ok()??;
+    let payload = if text.starts_with('v') { text.strip_prefix(VERSION_PREFIX)? } else { &text };
+    let bytes: Vec<u8> = payload.chars().map(|c| c as u8).collect();
     postcard::from_bytes(&bytes).ok()
 }
 

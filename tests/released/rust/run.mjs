@@ -14,7 +14,7 @@ const WORK = path.join(ROOT, "target/released-rust");
 const REPOSITORY = path.join(WORK, "monscope.git");
 const GIT_URL = pathToFileURL(REPOSITORY).href;
 const FIX = /rustup target add wasm32-unknown-unknown/;
-const PROGRAMS = ["432a30c/headless", "432a30c/memory", "432a30c/adapters", "f725a9c/library", "paths"];
+const PROGRAMS = ["432a30c/headless", "432a30c/memory", "432a30c/adapters", "f725a9c/library", "9464ffa1/library"];
 
 /** @type {NodeJS.ProcessEnv} */
 const env = { ...process.env, RUSTC: path.join(WORK, "rustc"), RUSTFLAGS: "", CARGO_TERM_COLOR: "never" };
@@ -73,9 +73,14 @@ function hideWasmTarget() {
   fs.writeFileSync(path.join(WORK, "rustc"), wrapper, { mode: 0o755 });
 }
 
+/** @param {string} program */
+function binary(program) {
+  return program.replace("/", "-");
+}
+
 function writePackage() {
   const bins = PROGRAMS.map(
-    (name) => `[[bin]]\nname = "${path.basename(name)}"\npath = ${JSON.stringify(path.join(HERE, `${name}.rs`))}\n`,
+    (name) => `[[bin]]\nname = "${binary(name)}"\npath = ${JSON.stringify(path.join(HERE, `${name}.rs`))}\n`,
   );
   const manifest = `[workspace]
 [package]
@@ -122,11 +127,11 @@ test("the build warns about old paths and the missing wasm target", () => {
   assert.match(messages, new RegExp(`warning: monscope@.*${FIX.source}`));
 });
 
-test("432a30c/headless runs", () => checkHeadless("build/debug/headless"));
+test("432a30c/headless runs", () => checkHeadless("build/debug/432a30c-headless"));
 
 test("432a30c/memory measures its first cluster", async (context) => {
   // All 15 clusters take minutes even when optimized, and use the same calls.
-  const child = spawn("build/debug/memory", { cwd: WORK, stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn("build/debug/432a30c-memory", { cwd: WORK, stdio: ["ignore", "pipe", "inherit"] });
   context.after(() => child.kill());
   const lines = [];
   for await (const line of createInterface(child.stdout)) {
@@ -135,9 +140,9 @@ test("432a30c/memory measures its first cluster", async (context) => {
   assert.match(lines[1], /^ *\d+\.\d +\d+\.\d +0\.02 {2}5 monitors at rest$/);
 });
 
-for (const program of ["432a30c/adapters", "f725a9c/library"]) {
+for (const program of ["432a30c/adapters", "f725a9c/library", "9464ffa1/library"]) {
   test(`${program} prints what it did with its release`, () => {
-    assert.equal(run(`build/debug/${path.basename(program)}`).stdout, expected(program));
+    assert.equal(run(`build/debug/${binary(program)}`).stdout, expected(program));
   });
 }
 

@@ -1,0 +1,3 @@
+//! Exports for monscope's own page and CLI. They are outside the compatibility promise, and can change in any release.
+
+pub use crate::text::strings::Strings;
