@@ -4,6 +4,7 @@ use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use monscope_core::input::{Assumed, Input, Instant, Reader, Window};
+use monscope_core::internal::is_file_refused;
 
 use crate::error::Error;
 use crate::input;
@@ -21,10 +22,7 @@ pub(crate) struct Loaded {
 pub(crate) fn load(inputs: &[PathBuf], zone: i64, window: Window) -> Loaded {
     let (mut paths, mut errors) = (Vec::new(), Vec::new());
     for path in inputs {
-        match input::expand_folder(path) {
-            Ok(files) => paths.extend(files),
-            Err(error) => errors.push(error),
-        }
+        paths.extend(input::expand_folder(path, &mut errors));
     }
     let progress = if paths.iter().any(|path| input::prompt(path, "status output or a monitor log")) {
         Progress::hidden()
@@ -47,15 +45,16 @@ fn feed(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io
     let mut file = input::open(path)?;
     let mut chunk = vec![0; CHUNK_BYTES];
     reader.begin(name);
-    loop {
+    while !is_file_refused(reader) {
         match file.read(&mut chunk) {
-            Ok(0) => return Ok(()),
+            Ok(0) => break,
             Ok(length) => reader.feed(&chunk[..length]),
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
             Err(error) => return Err(error),
         }
         progress.set(reader.progress().bytes);
     }
+    Ok(())
 }
 
 /// Files are named relative to this folder, which keeps the lines of evidence short.

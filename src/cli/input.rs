@@ -111,37 +111,44 @@ pub(crate) fn is_log(path: &Path) -> Result<bool> {
     read_prefix(path, SNIFF_BYTES).map(|bytes| !bytes.is_empty() && logs::is_log(&bytes))
 }
 
-/// The files in a folder and its subfolders, sorted by path. Any other path expands to itself.
-pub(crate) fn expand_folder(path: &Path) -> Result<Vec<PathBuf>> {
+/// The files in a folder and its subfolders, sorted by path. Any other path expands to itself. A subfolder that cannot
+/// be read adds an error, and the others are still read.
+pub(crate) fn expand_folder(path: &Path, errors: &mut Vec<Error>) -> Vec<PathBuf> {
     if is_stdin(path) || !path.is_dir() {
-        return Ok(vec![path.to_owned()]);
+        return vec![path.to_owned()];
     }
-    let mut files = Vec::new();
-    collect_files(path, &mut files)?;
-    if files.is_empty() {
-        return Err(Error::new(format!("the folder `{}` contains no files", path.display())));
+    let (mut files, known_errors) = (Vec::new(), errors.len());
+    collect_files(path, &mut files, errors);
+    if files.is_empty() && errors.len() == known_errors {
+        errors.push(Error::new(format!("the folder `{}` contains no files", path.display())));
     }
-    Ok(files)
+    files
 }
 
-fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
+fn collect_files(folder: &Path, files: &mut Vec<PathBuf>, errors: &mut Vec<Error>) {
     let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let mut entries: Vec<PathBuf> = entries.map_err(|error| Error::read(folder, error))?;
+    let mut entries: Vec<PathBuf> = match entries {
+        Ok(entries) => entries,
+        Err(error) => return errors.push(Error::read(folder, error)),
+    };
     entries.sort();
     // cephadm keeps each cluster's logs in /var/log/ceph/FSID.
-    let has_several_clusters = entries.iter().filter(|entry| is_cluster_folder(entry)).count() > 1;
+    let clusters: Vec<PathBuf> = entries.iter().filter(|entry| is_cluster_folder(entry)).cloned().collect();
+    if clusters.len() > 1 {
+        let names: Vec<String> = clusters.iter().map(|cluster| format!("`{}`", cluster.display())).collect();
+        let error = Error::new(format!("skipping the folders of several clusters: {}", names.join(", ")));
+        errors.push(error.help("specify the folder of a single cluster"));
+        entries.retain(|entry| !clusters.contains(entry));
+    }
     for entry in entries {
         if entry.is_file() {
             files.push(entry);
-        } else if has_several_clusters && is_cluster_folder(&entry) {
-            output::warn(format!("skipping `{}`: specify the folder of a single cluster", entry.display()));
         } else if entry.is_dir() && !entry.is_symlink() {
-            collect_files(&entry, files)?;
+            collect_files(&entry, files, errors);
         } else {
             output::warn(format!("skipping `{}`: not a regular file", entry.display()));
         }
     }
-    Ok(())
 }
 
 fn is_cluster_folder(path: &Path) -> bool {

@@ -1,6 +1,7 @@
 //! Streams files of any size through the core's reader.
 
 use js_sys::{Date, Promise, Uint8Array};
+use monscope_core::internal::is_file_refused;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::case::{Outcome, Session, Symptom};
 use monscope_core::view::job::{Progress, Response};
@@ -56,17 +57,21 @@ async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host)
     let mut chunk = JsFuture::from(fetch(file, 0)?).await?;
     let reader = session.reader();
     reader.begin(&file.name());
+    // Returns whether the rest of the file is needed.
     let mut feed = |chunk: &JsValue| {
         reader.feed(&Uint8Array::new(chunk).to_vec());
         if bytes_total > MIN_PROGRESS_BYTES {
             let progress = Progress { file: file.name(), bytes_read: reader.progress().bytes, bytes_total };
             host.report(&Response::Progress(progress));
         }
+        !is_file_refused(reader)
     };
     for offset in (CHUNK_BYTES..size(file)).step_by(CHUNK_BYTES as usize) {
         // The browser reads the next chunk while this one is parsed.
         let next = fetch(file, offset)?;
-        feed(&chunk);
+        if !feed(&chunk) {
+            return Ok(true);
+        }
         chunk = JsFuture::from(next).await?;
         if host.is_cancelled() {
             return Ok(false);

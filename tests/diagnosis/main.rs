@@ -5,9 +5,12 @@
 mod cases;
 mod causes;
 mod faults;
+mod mixed;
 mod oracle;
 mod page;
 mod safety;
+mod secrets;
+mod tolerance;
 
 use std::fs;
 use std::path::{Path, PathBuf};

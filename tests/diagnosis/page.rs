@@ -7,7 +7,7 @@ use monscope_core::view::case::{Case, Outcome, Session, cluster_key};
 
 use super::{File, load, pasted};
 
-fn outcome(known: &[File], new: &[File]) -> Outcome {
+pub fn outcome(known: &[File], new: &[File]) -> Outcome {
     let mut session = Session::new(2026, Lang::En);
     for (index, (name, bytes)) in known.iter().chain(new).enumerate() {
         if index == known.len() {
@@ -19,7 +19,7 @@ fn outcome(known: &[File], new: &[File]) -> Outcome {
     session.finish(|_| Vec::new())
 }
 
-fn case(files: &[File]) -> Case {
+pub fn case(files: &[File]) -> Case {
     match outcome(&[], files) {
         Outcome::Case(case) => *case,
         other => panic!("{other:?}"),

@@ -1,6 +1,7 @@
 //! Damaged or crafted input neither panics nor reaches a command, and anonymized reports identify nothing.
 
 use monscope_core::diagnosis::{Method, Options, diagnose};
+use monscope_core::internal::real_names;
 use monscope_core::text::Lang;
 use monscope_test_support::dice::Dice;
 
@@ -97,4 +98,29 @@ fn monitors_of_an_unrelated_cluster_are_left_out_rather_than_recreated() {
     let mixed = report(&files.map(|name| load(&format!("../pasted/around/{name}.txt"))).concat());
     assert_eq!((faults_in(&mixed), mixed.monitors.len()), (Vec::new(), 3));
     assert!(mixed.notes.iter().any(|note| note.starts_with("The output from mon.h and mon.k was ignored")));
+}
+
+#[test]
+fn no_command_of_an_anonymized_report_fits_a_real_monitor() {
+    let status = "mon: 3 daemons, quorum MON_2,MON_3 (age 5m), out of quorum: MON_1";
+    for files in [load("inputs/rook"), pasted(status)] {
+        let mut evidence = read(&files).evidence;
+        let real = evidence.anonymize();
+        let report = diagnose(&evidence, &Options::new(&evidence, Lang::En));
+        assert!(report.monitors.len() == 3 && report.monitors.iter().all(|it| !real.contains(&it.name)), "{report:#?}");
+        assert!(report.notes[0].contains("anonymized"));
+
+        let case = super::page::case(&files);
+        let shown = case.anonymous.report(case.method);
+        let mapping = format!("{} = {}", report.monitors[0].name, real[0]);
+        assert_eq!(shown.monitors, report.monitors);
+        assert!(real_names(&case).starts_with(&mapping) && !format!("{:?}", case.anonymous).contains(&mapping));
+    }
+}
+
+#[test]
+fn a_link_without_names_opens_an_anonymized_report() {
+    let scenario = read(&load("inputs/rook")).cluster.expect("a cluster").scenario.without_names();
+    let report = report(&pasted(&scenario.to_text()));
+    assert!(report.monitors.iter().all(|it| it.name.starts_with("MON_")) && report.notes[0].contains("anonymized"));
 }

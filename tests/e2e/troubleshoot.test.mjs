@@ -140,19 +140,38 @@ test("Anonymise applies to the screen, the copy and the print", () =>
     };
     assert.match(await copy(), /^\*\*Quorum: 3 of 5 \(mon\.acme-a/);
     await page.button("Anonymize").click();
-    await report.getByRole("heading", { name: /^Quorum: 3 of 5 \(mon\.a\b/ }).waitFor();
-    await page.monitor("e").waitFor();
+    await report.getByRole("heading", { name: /^Quorum: 3 of 5 \(mon\.MON_1\b/ }).waitFor();
+    await report.getByText("This report is anonymized.").waitFor();
+    await page.monitor("MON_5").waitFor();
     const secret = /acme|172\.30\.9\./;
     assert.doesNotMatch(await copy(), secret);
     assert.doesNotMatch(await page.region.innerHTML(), secret);
+    await page.button("Show real names").click();
+    await page.region.getByText(/MON_1 = acme-a, MON_2 = acme-b/).first().waitFor();
+    assert.doesNotMatch(await report.innerHTML(), secret);
 
     await page.page.emulateMedia({ media: "print" });
     await page.page.evaluate(() => dispatchEvent(new Event("beforeprint")));
     await report.getByRole("heading", { level: 2 }).waitFor();
     await report.getByText("file1:1").first().waitFor();
-    await report.getByText("systemctl status ceph-mon@d").waitFor();
+    await report.getByText("systemctl status ceph-mon@MON_4").waitFor();
     assert.equal(await page.region.getByRole("button").count(), 0);
     assert.doesNotMatch(await page.region.innerText(), secret);
+    page.assertNoComplaints();
+  }));
+
+test("a key is neither shown nor stored, and the case survives a reload", () =>
+  withPage({}, async (page) => {
+    const secret = "9VHgwCg3rWn8fMaX8KL01A";
+    const line = `mon.b@1(probing) e3 auth: failed to decode key 'AQBvaBFZAAAAABAA${secret}=='`;
+    const report = await diagnose(page, `2026-03-01T10:00:00.000+0000 7f1c2a7fc640 -1 ${line}`);
+    const quote = report.getByText("failed to decode key 'KEY_REDACTED'").first();
+    await quote.waitFor({ state: "attached" });
+    const stored = await page.page.evaluate(() => ({ ...localStorage, ...sessionStorage }));
+    assert.match(stored["monscope-case"], /^v1:[^]*KEY_REDACTED/);
+    assert.ok(!(JSON.stringify(stored) + (await page.region.innerHTML())).includes(secret));
+    await page.page.reload();
+    await quote.waitFor({ state: "attached" });
     page.assertNoComplaints();
   }));
 

@@ -5,6 +5,7 @@ use std::process::ExitCode;
 
 use monscope_core::diagnosis::{self, Options};
 use monscope_core::input::{Input, Window};
+use monscope_core::internal::log_warnings;
 use monscope_core::logs::json_lines;
 use monscope_core::text::Lang;
 
@@ -20,9 +21,7 @@ pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if files_read == 0 {
         return Ok(status);
     }
-    for remark in &input.run.remarks {
-        output::warn(remark.text(lang));
-    }
+    log_warnings(&input, lang).iter().for_each(output::warn);
     if input.run.is_empty() && !input.evidence.has_log_messages() {
         return Err(Error::new("the input contains no monitor log messages"));
     }

@@ -69,7 +69,12 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
 fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     let mut files = Vec::new();
     let mut has_logs = false;
-    for path in inputs.iter().map(|path| input::expand_folder(path)).collect::<Result<Vec<_>>>()?.concat() {
+    let mut errors = Vec::new();
+    let paths: Vec<PathBuf> = inputs.iter().flat_map(|path| input::expand_folder(path, &mut errors)).collect();
+    let fatal = if paths.is_empty() { errors.pop() } else { None };
+    errors.iter().for_each(|error| _ = error.report());
+    fatal.map_or(Ok(()), Err)?;
+    for path in paths {
         let buffered = buffer_pipe(&path, lang)?;
         has_logs |= match &buffered {
             Some(bytes) => logs::is_log(bytes),

@@ -8,6 +8,7 @@ use std::process::ExitCode;
 
 use monscope_core::diagnosis::{self, Method, Options, QuorumState};
 use monscope_core::input::{Input, Instant, Window};
+use monscope_core::internal::{Strings, file_warnings, name_mapping};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
@@ -91,15 +92,10 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if input.evidence.is_empty() {
         return if files_read == 0 { Ok(ExitCode::from(Error::STATUS)) } else { Err(unusable(&input, window, lang)) };
     }
-    if args.anonymize {
-        input.evidence.anonymize();
-    }
+    let real_names = if args.anonymize { input.evidence.anonymize() } else { Vec::new() };
     let options = options(args, Options::new(&input.evidence, lang), lang)?;
     let mut report = diagnosis::diagnose(&input.evidence, &options);
-    // The scenario and the remarks have the real names.
-    if !args.anonymize {
-        report.complete(&input, lang);
-    }
+    report.complete(&input, lang);
     match args.format {
         Format::Text => text::render(&report, lang).print()?,
         Format::Markdown => output::print_raw(report.to_markdown(lang).as_bytes())?,
@@ -109,8 +105,10 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
         }
     }
     // After the report, so that the verdict is the first line in a terminal.
-    for (file, problem) in &input.problems {
-        output::warn(format!("{file}: {}", problem.text(lang)));
+    file_warnings(&input.problems, lang).iter().for_each(output::warn);
+    // Redirected output may be published with the report.
+    if !real_names.is_empty() && io::stderr().is_terminal() {
+        output::note(Strings::RealNames.with("names", name_mapping(&real_names)).text(lang));
     }
     let has_quorum = report.quorum.state == QuorumState::Shown;
     Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::STATUS }))
@@ -158,7 +156,7 @@ fn window(args: &Args, zone: i64) -> Result<Window> {
 }
 
 fn unusable(input: &Input, window: Window, lang: Lang) -> Error {
-    let mut problems = input.problems.iter().map(|(file, problem)| format!("{file}: {}", problem.text(lang)));
+    let mut problems = file_warnings(&input.problems, lang).into_iter();
     let Some(last) = problems.next_back() else {
         let scope = if window == Window::default() { "" } else { " between `--since` and `--until`" };
         return Error::new(format!("the input says nothing about Ceph monitors{scope}"))

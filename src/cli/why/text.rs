@@ -2,6 +2,7 @@
 
 use clap::builder::styling::Style;
 use monscope_core::diagnosis::{self, Finding, NextStep, Quote, Severity};
+use monscope_core::internal::checks_made;
 use monscope_core::text::{Lang, Phrase};
 
 use crate::output::{BAD, BOLD, LITERAL, PLAIN, Report, WARNING, pad, width};
@@ -12,8 +13,8 @@ const MARGIN: usize = 12;
 pub(super) fn render(report: &diagnosis::Report, lang: Lang) -> Report {
     let mut out = Report::default();
     out.line(BOLD, &report.quorum.text);
-    if report.has_no_fault() {
-        out.line(PLAIN, lang.say(Phrase::ReportNoFault));
+    if let Some(checks) = checks_made(report) {
+        out.line(PLAIN, checks);
     }
     for finding in &report.findings {
         write_finding(out.newline(), finding, lang);

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_cleared, latest};
 use super::quorum::{self, Claim, Inputs, QuorumState, Verdict};
 use crate::input::logs::Instant;
@@ -36,10 +37,14 @@ impl<'a> Cluster<'a> {
             }
         }
         let mut monitors: Vec<Monitor<'a>> = names.into_iter().map(|name| Monitor::new(name, all)).collect();
+        let of_monitors = monitors.iter().filter_map(conflict::of_monitor);
+        let conflicts: Vec<Conflict<'a>> = other_cluster(all, monmap).into_iter().chain(of_monitors).collect();
+        conflict::set_aside(&conflicts, &mut monitors);
         let logs_end = all.iter().filter(|it| !it.is(Message::ClientTimeout)).filter_map(Observation::at).max();
         let names = monitors.iter().map(|monitor| monitor.name);
         let strays = names.filter(|name| !quorum::own_cluster_evidence(name, all).is_empty()).collect();
-        let verdict = quorum::decide(&Inputs { all, monitors: &monitors, monmap, logs_end, strays });
+        let verdict = quorum::decide(&Inputs { all, monitors: &monitors, monmap, logs_end, strays }, conflicts);
+        conflict::set_aside(&verdict.conflicts, &mut monitors);
         let claim = verdict.last.as_ref().filter(|claim| verdict.is_current && !claim.members.is_empty());
         for monitor in &mut monitors {
             monitor.in_quorum = match claim {
@@ -75,6 +80,24 @@ impl<'a> Cluster<'a> {
         monmaps.find_map(|monmap| monmap.member(name)?.address.as_deref())
     }
 
+    /// Who must not lead, and the output that says so. Only an output with the current monmap counts.
+    pub fn barred_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
+        let ours = self.monmap?;
+        let barred = |observation: &'a Observation| {
+            let monmap = observation.monmap()?;
+            let is_current = (ours.epoch.is_none() || monmap.epoch == ours.epoch)
+                && monmap.members.iter().all(|member| ours.member(&member.name).is_some());
+            Some((monmap.epoch, (observation, monmap.barred_leaders.as_deref().filter(|_| is_current)?)))
+        };
+        self.all.iter().filter_map(barred).max_by_key(|(epoch, _)| *epoch).map(|(_, barred)| barred)
+    }
+
+    /// The members of a quorum that are not known to be barred from leading, by rank.
+    pub fn eligible_leaders(&self, quorum: &Claim<'a>) -> Vec<&'a str> {
+        let barred = self.barred_leaders().map_or(&[][..], |(_, barred)| barred);
+        quorum.members.iter().filter(|member| !barred.contains(member)).map(String::as_str).collect()
+    }
+
     pub fn fsid(&self) -> Option<&'a str> {
         let logged = || latest(self.all.iter().filter(|it| it.is(Message::Fsid)))?.value();
         self.monmap.and_then(|monmap| monmap.fsid.as_deref()).or_else(logged)
@@ -102,6 +125,17 @@ fn is_unrelated(observation: &Observation, ours: Option<&Monmap>) -> bool {
     theirs.fsid.as_ref().zip(ours.fsid.as_ref()).is_some_and(|(theirs, ours)| theirs != ours)
         && theirs.members.len() > 1
         && !theirs.members.iter().any(|member| is_shared(member) || member.name.starts_with("noname-"))
+}
+
+/// The input does not say which of two clusters its owner is asking about.
+fn other_cluster<'a>(all: &'a [Observation], ours: Option<&'a Monmap>) -> Option<Conflict<'a>> {
+    let own = all.iter().find(|it| it.monmap().zip(ours).is_some_and(|(its, ours)| std::ptr::eq(its, ours)))?;
+    let is_other_quorum = |it: &Observation| {
+        let fsids = it.monmap().and_then(|monmap| monmap.fsid.as_ref()).zip(ours.and_then(|it| it.fsid.as_ref()));
+        matches!(it.fact, Fact::Quorum(_)) && it.monitors.len() > 1 && fsids.is_some_and(|(its, ours)| its != ours)
+    };
+    let mut others = all.iter().filter(|it| is_unrelated(it, ours) || is_other_quorum(it));
+    others.find_map(|other| Conflict::of_clusters(own, other))
 }
 
 /// What a monitor's own evidence says, when no quorum lists its members.

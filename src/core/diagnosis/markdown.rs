@@ -17,7 +17,7 @@ pub(crate) fn section(title: &str, items: impl Iterator<Item = String>) -> Strin
 fn render(report: &Report, lang: Lang) -> String {
     let heading = |phrase| format!("### {}", lang.say(phrase));
     let mut blocks = vec![format!("**{}**", prose(&report.quorum.text))];
-    blocks.extend(report.has_no_fault().then(|| lang.say(Phrase::ReportNoFault).to_owned()));
+    blocks.extend(report.checks.as_deref().map(prose));
     blocks.extend(report.findings.iter().flat_map(|finding| finding_blocks(finding, lang)));
     blocks.extend(step_blocks(&report.next));
     if !report.monitors.is_empty() {

@@ -4,15 +4,17 @@
 //! simulator is used only in `prediction`, and nothing else depends on what it says.
 
 mod cluster;
+mod conflict;
 mod finding;
 pub(crate) mod markdown;
 mod monitor;
 pub(crate) mod observed;
 pub(crate) mod prediction;
 mod quorum;
-mod report;
+pub(crate) mod report;
 mod rules;
 mod timeline;
+pub(crate) mod tolerance;
 mod verdict;
 pub(crate) mod wording;
 

@@ -62,6 +62,12 @@ impl<'a> Monitor<'a> {
         }
     }
 
+    /// The monitor as the logs alone show it.
+    pub fn as_logged(&self) -> Self {
+        let observations = self.observations.iter().copied().filter(|it| it.period.is_some()).collect();
+        Self { observations, in_quorum: None, ..*self }
+    }
+
     pub fn find(&self, is_wanted: impl Fn(&Fact) -> bool) -> Option<&'a Observation> {
         latest(self.observations.iter().copied().filter(|it| is_wanted(&it.fact)))
     }

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_cleared, latest};
 use crate::input::logs::Instant;
 use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Quorum};
@@ -43,7 +44,7 @@ pub(super) struct Claim<'a> {
 }
 
 impl<'a> Claim<'a> {
-    fn of(observation: &'a Observation) -> Option<Self> {
+    pub fn of(observation: &'a Observation) -> Option<Self> {
         let (leader, size, epoch, age_secs) = match &observation.fact {
             Fact::Quorum(quorum) => (&quorum.leader, quorum.size, quorum.epoch, quorum.age_secs),
             Fact::Election(Election { leader: leader @ Some(_), epoch, .. }) => (leader, None, *epoch, None),
@@ -56,7 +57,7 @@ impl<'a> Claim<'a> {
         self.members.iter().any(|member| member == name)
     }
 
-    fn has_same_members(&self, other: &Self) -> bool {
+    pub fn has_same_members(&self, other: &Self) -> bool {
         self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
     }
 
@@ -79,6 +80,8 @@ pub(super) struct Verdict<'a> {
     pub storm: Vec<&'a Observation>,
     /// The monitors that are known to be stopped or out of quorum.
     pub lost: Vec<&'a str>,
+    /// If there is any, the state is unknown.
+    pub conflicts: Vec<Conflict<'a>>,
 }
 
 pub(super) struct Inputs<'a, 'b> {
@@ -90,7 +93,8 @@ pub(super) struct Inputs<'a, 'b> {
     pub strays: Vec<&'a str>,
 }
 
-pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>) -> Verdict<'a> {
+/// `conflicts` are those that are already known.
+pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a>>) -> Verdict<'a> {
     let logged = inputs.logged_claim();
     let is_outdated = |status: &Claim<'_>| {
         logged.as_ref().is_some_and(|logged| logged.epoch.zip(status.epoch).is_some_and(|(log, status)| log > status))
@@ -100,12 +104,17 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>) -> Verdict<'a> {
     if status.as_ref().is_some_and(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
         storm.clear();
     }
+    // Outputs differ during a storm because the quorum keeps changing.
+    if let Some(status) = status.as_ref().filter(|_| storm.is_empty()) {
+        let claims: Vec<Claim<'a>> = inputs.status_claims().collect();
+        conflicts.extend(conflict::of_quorum(status, &claims, inputs.monitors, inputs.all));
+    }
     let mut last = status.filter(|status| !status.members.is_empty() || logged.is_none() || !storm.is_empty());
     let has_status = inputs.status_claim().is_some_and(|status| inputs.holds(&status));
     last = last.or(logged).map(|claim| inputs.complete(claim));
     let size = last.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
 
-    let is_current = last.as_ref().is_some_and(|claim| inputs.holds(claim));
+    let is_current = conflicts.is_empty() && last.as_ref().is_some_and(|claim| inputs.holds(claim));
     let is_member = |monitor: &&Monitor<'_>| inputs.monmap.is_none_or(|monmap| monmap.member(monitor.name).is_some());
     let is_out = |monitor: &&Monitor<'_>| monitor.is_stopped() || monitor.outside_state().is_some();
     let lost: Vec<&str> = inputs
@@ -120,6 +129,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>) -> Verdict<'a> {
         |claim: &Claim<'_>| !claim.members.is_empty() && size.is_some_and(|size| claim.members.len() <= size / 2);
 
     let state = match &last {
+        _ if !conflicts.is_empty() => QuorumState::Unknown,
         _ if !storm.is_empty() => QuorumState::Unstable,
         Some(claim) if lacks_majority(claim) => QuorumState::Lost,
         Some(claim) if is_current && (!claim.is_logged() || has_status || inputs.has_own_log(claim)) => {
@@ -134,7 +144,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>) -> Verdict<'a> {
         QuorumState::Lost => last.as_ref().is_some_and(lacks_majority),
         _ => is_current,
     };
-    Verdict { state, last: last.map(|claim| Claim { size, ..claim }), is_current, storm, lost }
+    Verdict { state, last: last.map(|claim| Claim { size, ..claim }), is_current, storm, lost, conflicts }
 }
 
 /// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.

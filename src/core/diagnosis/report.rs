@@ -8,13 +8,14 @@ use super::monitor::Monitor;
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
 use super::rules::{self, COLLECT, RESTART_PLAN, Severity};
+use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
 use crate::input::observation::{Fact, Observation};
 use crate::input::{Evidence, Input};
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, is_placeholder_name};
 use crate::shell::{Install, Method};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, Phrase, Said, Strings};
 
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -48,6 +49,9 @@ pub struct Report {
     pub predictions: Vec<Prediction>,
     /// What was assumed.
     pub notes: Vec<String>,
+    /// What was and was not checked, if no fault was found.
+    #[serde(skip)]
+    pub(crate) checks: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,31 +79,57 @@ pub struct RestartPlan {
 pub fn diagnose(evidence: &Evidence, options: &Options) -> Report {
     let cluster = Cluster::new(&evidence.observations);
     let writer = Writer { cluster: &cluster, files: &evidence.files, options };
-    let findings: Vec<Finding> = rules::apply(&cluster).iter().map(|found| writer.finding(found)).collect();
+    let found = rules::apply(&cluster);
+    let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
+    let tolerance = quorum.and_then(|quorum| Tolerance::of(&cluster, quorum, &found));
+    let can_restart = tolerance.as_ref().is_some_and(Tolerance::allows_restart);
+    let findings: Vec<Finding> = found.iter().map(|found| writer.finding(found)).collect();
     let named = || cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
     let unasked: Vec<&str> = named().filter(|it| it.answer().is_none()).map(|it| it.name).collect();
     let has_faults = findings.iter().any(|finding| finding.severity < Severity::Note);
-    let is_inconclusive = cluster.quorum().is_none_or(|_| !cluster.has_quorum()) && !has_faults;
+    let is_inconclusive = quorum.is_none() && (!has_faults || !cluster.verdict.conflicts.is_empty());
     Report {
-        quorum: verdict::summarize(&cluster, options),
+        quorum: verdict::summarize(&writer, tolerance),
         install: options.install.method,
         monitors: named().map(|monitor| status(monitor, &writer)).collect(),
         next: if is_inconclusive { writer.steps(&COLLECT[..1], &unasked, &[]) } else { Vec::new() },
-        restart_plan: restart_plan(&writer).filter(|_| !has_faults),
+        restart_plan: restart_plan(&writer).filter(|_| can_restart && !has_faults),
         predictions: Vec::new(),
-        notes: notes(&cluster, is_inconclusive && evidence.has_journal, options)
-            .iter()
-            .map(|note| note.text(options.lang))
-            .collect(),
+        notes: notes(&cluster, evidence, is_inconclusive, options).iter().map(|note| note.text(options.lang)).collect(),
+        checks: (quorum.is_some() && !has_faults).then(|| checks(&cluster, options.lang)),
         findings,
     }
 }
 
+/// What a report without faults has checked, and what it has not.
+pub fn checks_made(report: &Report) -> Option<&str> {
+    report.checks.as_deref()
+}
+
+fn checks(cluster: &Cluster<'_>, lang: Lang) -> String {
+    let has_health = cluster.all.iter().any(Observation::is_health_output);
+    let topics = [
+        (Strings::CheckedQuorum, true),
+        (Strings::CheckedHealth, has_health),
+        (Strings::CheckedLogs, cluster.logs_end.is_some()),
+        (Strings::CheckedPast, false),
+        (Strings::CheckedStores, false),
+    ];
+    let list = |is_checked: bool| {
+        let texts: Vec<&str> = topics.iter().filter(|it| it.1 == is_checked).map(|it| lang.say(it.0)).collect();
+        texts.join(lang.say(Phrase::ListComma))
+    };
+    Strings::ReportChecked.with("checked", list(true)).with("unchecked", list(false)).text(lang)
+}
+
 impl Report {
-    /// Adds the predictions and the assumptions about the logs. Both use the cluster's real names.
+    /// Adds the predictions and the assumptions about the logs. If the evidence is anonymized, it adds only the
+    /// assumptions that name no monitor.
     pub fn complete(&mut self, input: &Input, lang: Lang) {
-        input.cluster.iter().for_each(|cluster| self.predict(&cluster.scenario, lang));
-        self.notes.extend(input.assumptions().map(|note| note.text(lang)));
+        let has_names = !input.evidence.is_anonymized;
+        input.cluster.iter().filter(|_| has_names).for_each(|cluster| self.predict(&cluster.scenario, lang));
+        let assumptions = input.assumptions().filter(|note| has_names || note.value("mons").is_none());
+        self.notes.extend(assumptions.map(|note| note.text(lang)));
     }
 
     /// Whether the input shows a quorum, and nothing that is wrong.
@@ -132,11 +162,13 @@ fn status(monitor: &Monitor<'_>, writer: &Writer<'_>) -> MonitorStatus {
     let stop = monitor.stop_evidence().first().copied().filter(|_| monitor.in_quorum != Some(true));
     let silence = monitor.find(|fact| *fact == Fact::NoAnswer);
     let quorum = writer.cluster.quorum();
+    let is_disputed = writer.cluster.verdict.conflicts.iter().any(|it| it.disputed == Some(monitor.name));
     // The last line of a peon's log can be from the election that it then joined.
     let logged = monitor.logged_state().filter(|(seen, state)| {
         state.in_quorum() || monitor.in_quorum != Some(true) && seen.period.is_some() || quorum.is_none()
     });
     let (text, source): (Said, Option<&Observation>) = match (stop, monitor.answer(), silence, logged) {
+        _ if is_disputed => (Strings::StatusConflict.into(), None),
         (Some(stop), ..) => (Phrase::StatusStopped.into(), Some(stop)),
         (_, Some((observation, answer)), ..) => (Phrase::verbatim(answer.state.name()).into(), Some(observation)),
         (_, _, Some(silence), _) => (Phrase::StatusSilent.into(), Some(silence)),
@@ -188,8 +220,19 @@ fn restart_plan(writer: &Writer<'_>) -> Option<RestartPlan> {
     })
 }
 
-fn notes(cluster: &Cluster<'_>, is_quiet_journal: bool, options: &Options) -> Vec<Said> {
+fn notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, options: &Options) -> Vec<Said> {
     let mut notes = Vec::new();
+    // A shared link has the placeholders, but not the flag.
+    if evidence.is_anonymized || cluster.monitors.iter().any(|monitor| is_placeholder_name(monitor.name)) {
+        notes.push(Strings::NoteAnonymized.into());
+    }
+    if let [_, others @ ..] = &cluster.verdict.conflicts[..] {
+        notes.extend(others.iter().map(|conflict| conflict.describe(&evidence.files)));
+        notes.push(Strings::NoteConflict.into());
+    }
+    if evidence.is_outside_window {
+        notes.push(Strings::NoteOutsideWindow.into());
+    }
     if let Some(quorum) = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.leader.is_none()) {
         notes.push(Phrase::NoteLeaderAssumed.with("mon", name(&quorum.members[0])));
     }
@@ -203,12 +246,12 @@ fn notes(cluster: &Cluster<'_>, is_quiet_journal: bool, options: &Options) -> Ve
         notes.push(Phrase::NoteUnrelated.with("mons", names(&cluster.unrelated)));
     }
     let has_status = cluster.all.iter().any(Observation::is_status);
-    if let Some(end) = cluster.logs_end {
+    if let Some(end) = cluster.logs_end.filter(|_| cluster.verdict.conflicts.is_empty()) {
         let phrase = if has_status { Phrase::NoteStatusIsNewer } else { Phrase::NoteLogsEnd };
         notes.push(phrase.with("time", end.in_zone(options.zone)));
     }
     // With packages, monitors send only errors to the journal.
-    if is_quiet_journal && matches!(options.install.method, Method::Packages | Method::Proxmox) {
+    if is_inconclusive && evidence.has_journal && matches!(options.install.method, Method::Packages | Method::Proxmox) {
         notes.push(Phrase::NoteJournal.into());
     }
     notes

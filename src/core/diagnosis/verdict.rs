@@ -3,11 +3,12 @@
 use serde::Serialize;
 
 use super::cluster::Cluster;
+use super::finding::Writer;
 use super::quorum::{Claim, QuorumState};
-use super::report::Options;
+use super::tolerance::Tolerance;
 use super::wording::{duration, join, name, names};
 use crate::input::observation::Observation;
-use crate::text::{Phrase, Said};
+use crate::text::{Phrase, Said, Strings};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
@@ -25,10 +26,19 @@ pub struct QuorumSummary {
     pub(crate) headline: String,
     #[serde(skip)]
     pub(crate) detail: Option<String>,
+    #[serde(skip)]
+    pub(crate) tolerance: Option<Tolerance>,
+    #[serde(skip)]
+    pub(crate) has_conflict: bool,
 }
 
-pub(super) fn summarize(cluster: &Cluster<'_>, options: &Options) -> QuorumSummary {
-    let (headline, detail) = sentences(cluster, options.zone);
+pub(super) fn summarize(writer: &Writer<'_>, tolerance: Option<Tolerance>) -> QuorumSummary {
+    let Writer { cluster, files, options } = *writer;
+    let conflict = cluster.verdict.conflicts.first();
+    let (headline, detail) = match conflict {
+        Some(conflict) => (Strings::SummaryConflict.into(), Some(conflict.describe(files))),
+        None => sentences(cluster, tolerance.as_ref().map(Tolerance::describe), options.zone),
+    };
     let text = match &detail {
         Some(detail) => Phrase::ReportSentences.with("first", headline.clone()).with("second", detail.clone()),
         None => headline.clone(),
@@ -42,10 +52,12 @@ pub(super) fn summarize(cluster: &Cluster<'_>, options: &Options) -> QuorumSumma
         monitors: cluster.size(),
         headline: headline.text(options.lang),
         detail: detail.map(|detail| detail.text(options.lang)),
+        tolerance,
+        has_conflict: conflict.is_some(),
     }
 }
 
-fn sentences(cluster: &Cluster<'_>, zone: i64) -> (Said, Option<Said>) {
+fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said, Option<Said>) {
     let verdict = &cluster.verdict;
     let time = |observation: &Observation| observation.at().map(|at| at.in_zone(zone)).unwrap_or_default();
     let last = verdict.last.as_ref().filter(|claim| !claim.members.is_empty());
@@ -53,10 +65,8 @@ fn sentences(cluster: &Cluster<'_>, zone: i64) -> (Said, Option<Said>) {
         phrase.with("quorum", describe(claim)).with("time", time(claim.observation))
     };
     match (verdict.state, last) {
-        (QuorumState::Shown, Some(claim)) if claim.is_logged() => {
-            (logged(Phrase::SummaryLogged, claim), tolerance(claim))
-        }
-        (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe(claim)), tolerance(claim)),
+        (QuorumState::Shown, Some(claim)) if claim.is_logged() => (logged(Phrase::SummaryLogged, claim), tolerance),
+        (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe(claim)), tolerance),
         (QuorumState::Shown, None) if verdict.last.is_some() => (Phrase::SummaryUnlisted.into(), None),
         (QuorumState::Shown, None) => (Phrase::SummaryLoggedUnlisted.into(), None),
         (QuorumState::Unstable, _) => {
@@ -115,12 +125,4 @@ fn remedy(cluster: &Cluster<'_>, minority: &Claim<'_>) -> Option<Said> {
         1 => Some(Phrase::SummaryStartAny.with("mons", join(&missing, Phrase::ListOr))),
         count => Some(Phrase::SummaryStartSome.with("count", count as u64).with("mons", names(&missing))),
     }
-}
-
-fn tolerance(claim: &Claim<'_>) -> Option<Said> {
-    Some(match claim.members.len().saturating_sub(claim.size? / 2 + 1) {
-        0 => Phrase::DiagnosisNoSpare.into(),
-        1 => Phrase::DiagnosisSpareOne.into(),
-        spare => Phrase::DiagnosisSpare.with("spare", spare as u64),
-    })
 }

@@ -5,7 +5,10 @@
 use std::net::{IpAddr, SocketAddr};
 
 use super::observation::{Evidence, Fact, Message, unnamed_rank};
-use crate::scenario::default_name;
+use crate::scenario::placeholder_name;
+
+/// The networks that RFC 5737 reserves for documentation.
+const EXAMPLE_NETWORKS: [[u8; 3]; 3] = [[192, 0, 2], [198, 51, 100], [203, 0, 113]];
 
 /// Assigns consecutive numbers to distinct values.
 #[derive(Default)]
@@ -24,11 +27,11 @@ impl Numbering {
     }
 
     /// Loopback and unspecified addresses identify nothing, and the diagnosis depends on them.
-    fn address(&mut self, address: &mut String) {
+    fn address(&mut self, address: &mut String, [a, b, c]: [u8; 3]) {
         *address = match address.parse::<SocketAddr>() {
             Ok(socket) if socket.ip().is_loopback() || socket.ip().is_unspecified() => return,
             Ok(socket) => {
-                let host = IpAddr::from([192, 0, 2, (self.of(&socket.ip().to_string()) % 254 + 1) as u8]);
+                let host = IpAddr::from([a, b, c, (self.of(&socket.ip().to_string()) % 254 + 1) as u8]);
                 SocketAddr::new(host, socket.port()).to_string()
             }
             Err(_) => "ADDRESS".to_owned(),
@@ -38,33 +41,58 @@ impl Numbering {
 
 impl Evidence {
     /// Replaces monitor names, addresses, fsids, file names and the namespace, and drops the text of quoted lines.
-    /// Returns the original names: the monitor at index `n` is now called `default_name(n)`.
+    /// Returns the original names, in the order of their placeholders: `MON_1`, `MON_2` and so on.
     pub fn anonymize(&mut self) -> Vec<String> {
         let [mut names, mut hosts, mut fsids] = [(); 3].map(|()| Numbering::default());
         // Name the monitors in order of rank.
         let monmap = self.observations.iter().filter_map(|it| it.monmap()).max_by_key(|monmap| monmap.members.len());
         monmap.into_iter().flat_map(|monmap| &monmap.members).for_each(|member| _ = names.of(&member.name));
+        let is_name = |name: &str| unnamed_rank(name).is_none() && !name.is_empty();
+        for observation in &mut self.observations {
+            observation.rename(&mut |name| _ = is_name(name).then(|| names.of(name)));
+        }
+        let network = self.unused_network();
         for observation in &mut self.observations {
             observation.rename(&mut |name| {
-                if unnamed_rank(name).is_none() && !name.is_empty() {
-                    *name = default_name(names.of(name));
+                if is_name(name) {
+                    *name = placeholder_name(names.of(name), &names.0);
                 }
             });
             observation.source.text = observation.source.summary.trim().to_owned();
             if let Some(monmap) = observation.monmap_mut() {
                 monmap.fsid.iter_mut().for_each(|fsid| fsids.fsid(fsid));
-                monmap.members.iter_mut().flat_map(|member| &mut member.address).for_each(|it| hosts.address(it));
+                monmap
+                    .members
+                    .iter_mut()
+                    .flat_map(|member| &mut member.address)
+                    .for_each(|it| hosts.address(it, network));
             }
             match &mut observation.fact {
                 Fact::Message(Message::Fsid, Some(fsid)) => fsids.fsid(fsid),
                 Fact::Message(Message::AddressMissing | Message::AddressInUse | Message::BindFailed, Some(address)) => {
-                    hosts.address(address);
+                    hosts.address(address, network);
                 }
                 _ => {}
             }
         }
         self.files.iter_mut().enumerate().for_each(|(index, name)| *name = format!("file{}", index + 1));
         self.install.namespace = self.install.namespace.take().map(|_| "NAMESPACE".to_owned());
+        self.is_anonymized = true;
         names.0
     }
+
+    /// A test cluster may be in one of the example networks, where a placeholder could be another monitor's address.
+    fn unused_network(&self) -> [u8; 3] {
+        let members = || self.observations.iter().filter_map(|it| it.monmap()).flat_map(|monmap| &monmap.members);
+        let is_unused = |[a, b, c]: &[u8; 3]| {
+            members().flat_map(|member| &member.address).all(|address| !address.starts_with(&format!("{a}.{b}.{c}.")))
+        };
+        EXAMPLE_NETWORKS.into_iter().find(is_unused).unwrap_or(EXAMPLE_NETWORKS[0])
+    }
+}
+
+/// Says which monitor each placeholder stands for, given the names that [`Evidence::anonymize`] returns.
+pub fn name_mapping(names: &[String]) -> String {
+    let pair = |(index, name)| format!("{} = {name}", placeholder_name(index, names));
+    names.iter().enumerate().map(pair).collect::<Vec<_>>().join(", ")
 }

@@ -9,16 +9,22 @@
 //! [`Reader`] runs all three, and the status output and the timeline also yield observations. A single text that
 //! should become a scenario needs only the status reader: see [`read`].
 
-mod anonymize;
+pub(crate) mod anonymize;
+mod clusters;
 mod decode;
 mod document;
+mod file_names;
 mod install;
 pub(crate) mod logs;
+pub(crate) mod masked_copy;
 mod messages;
 pub(crate) mod observation;
-mod reader;
+mod own_report;
+pub(crate) mod reader;
 pub(crate) mod status;
+mod status_text;
 mod timeline;
+pub(crate) mod warnings;
 
 pub use document::{open, open_text, read, read_value};
 pub use logs::{Assumed, Instant, Window};

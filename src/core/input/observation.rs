@@ -12,6 +12,9 @@ pub struct Evidence {
     pub(crate) files: Vec<String>,
     /// Whether a file is a systemd journal.
     pub(crate) has_journal: bool,
+    /// Whether the logs have entries, but none in the period that was asked for.
+    pub(crate) is_outside_window: bool,
+    pub(crate) is_anonymized: bool,
     /// How Ceph appears to be installed.
     pub install: Install,
 }
@@ -116,6 +119,9 @@ pub(crate) struct Monmap {
     /// Whether the lowest rank of a quorum is known to lead it.
     pub is_classic: bool,
     pub min_release: Option<u8>,
+    /// The disallowed leaders, the tiebreaker, and the monitors that stretch mode has marked down. `None` if the output
+    /// does not show them.
+    pub barred_leaders: Option<Vec<String>>,
 }
 
 impl Monmap {
@@ -244,6 +250,14 @@ impl Observation {
         matches!(self.fact, Fact::Message(kind, _) if kind == message)
     }
 
+    pub const fn is_health_output(&self) -> bool {
+        self.period.is_none() && matches!(self.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
+    }
+
+    pub fn is_netsplit(&self) -> bool {
+        self.is(Message::Netsplit) || self.value() == Some("MON_NETSPLIT")
+    }
+
     pub fn value(&self) -> Option<&str> {
         match &self.fact {
             Fact::Message(_, value) => value.as_deref(),
@@ -269,7 +283,10 @@ impl Observation {
             Fact::Answer(answer) => answer.reached.iter_mut().for_each(&mut *rename),
             _ => {}
         }
-        self.monmap_mut().into_iter().flat_map(|monmap| &mut monmap.members).for_each(|it| rename(&mut it.name));
+        if let Some(Monmap { members, barred_leaders, .. }) = self.monmap_mut() {
+            let barred = barred_leaders.iter_mut().flatten();
+            members.iter_mut().map(|member| &mut member.name).chain(barred).for_each(rename);
+        }
     }
 
     pub fn monmap(&self) -> Option<&Monmap> {

@@ -1,23 +1,23 @@
 //! Passes each line of each file to the readers for logs, messages and status output, and combines their results.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::decode::{Decoder, Problem, Sink, encoding};
+use super::decode::{Decoder, Problem, Sink};
+use super::file_names::{self, KnownNames};
 use super::logs::{Assumed, LogReader, Run, Trouble, Window};
+use super::masked_copy::{Files, MaskedCopy};
 use super::messages::{Scanner, is_other_daemons_log, parse_file_name, restore_at_sign};
 use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
 use super::status::refusal::then_run;
-use super::status::{FILE_MAX, Opened, Outputs, facts};
-use super::{document, install, timeline};
+use super::status::{Opened, Outputs, facts};
+use super::status_text::StatusText;
+use super::{clusters, document, install, own_report, timeline};
 use crate::scenario::{DocError, Place};
 use crate::shell::Method;
-use crate::text::{Arg, Phrase, Said};
+use crate::text::{Arg, Phrase, Said, Strings};
 
 /// The start of a file is enough to tell how Ceph was installed, and holds all of a quoted mail.
 const HEAD_LINES: u64 = 1_000;
-/// Other tools' logs may quote status output. Only so much of their text is searched for it.
-const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
-
 /// Longer lines are compact JSON.
 const MAX_LOG_LINE_BYTES: usize = 8_192;
 
@@ -114,6 +114,22 @@ impl Reader {
         self.end();
         self.collector.finish()
     }
+
+    /// Also keeps the decoded text, for [`Self::take_masked_copy`].
+    pub(crate) fn keep_masked_copy(&mut self) {
+        self.collector.copy = Some(MaskedCopy::default());
+    }
+
+    /// The files with their keys masked, if any had one.
+    pub(crate) fn take_masked_copy(&mut self) -> Option<Files> {
+        self.end();
+        self.collector.copy.take()?.finish()
+    }
+}
+
+/// Whether the current file is not text, so that the rest of it need not be read.
+pub fn is_file_refused(reader: &Reader) -> bool {
+    reader.decoder.as_ref().is_some_and(Decoder::is_refused)
 }
 
 #[derive(Default)]
@@ -130,10 +146,14 @@ struct Collector {
     ranks: BTreeMap<String, u8>,
     /// Observations about the monitor that the name of a file or host may or may not stand for.
     tentative: Vec<Observation>,
+    /// The files whose monitor is known only from their name, in order, each with that name.
+    guesses: Vec<(usize, String)>,
     problems: Vec<(usize, DocError)>,
     /// Why a file is of no use, unless it turns out to have observations.
     unusable: Vec<(usize, DocError)>,
     has_container_log: bool,
+    has_entry_in_window: bool,
+    copy: Option<MaskedCopy>,
     progress: Progress,
 }
 
@@ -148,36 +168,29 @@ struct OpenFile {
     /// The last log entry continues on the following lines.
     is_in_entry: bool,
     /// The lines that are not entries of a Ceph log.
-    status_text: Vec<u8>,
-    status_lines: u64,
-    /// Pairs of a line in `status_text` and the same line in the file, after each gap.
-    line_map: Vec<(u64, u64)>,
-    is_too_long: bool,
+    status: StatusText,
+    is_in_report: bool,
+    /// Where the first report by monscope begins.
+    report_line: Option<u64>,
 }
 
 impl OpenFile {
-    fn keep(&mut self, line: &[u8], limit: usize) {
-        if self.status_text.len() + line.len() > limit {
-            self.is_too_long |= limit == FILE_MAX;
-            return;
+    /// Whether this line belongs to a report by monscope.
+    fn is_in_report(&mut self, line: &[u8]) -> bool {
+        if self.is_in_report {
+            self.is_in_report = !own_report::ends(&String::from_utf8_lossy(line));
+        } else if self.lines <= HEAD_LINES && own_report::begins(&String::from_utf8_lossy(line)) {
+            self.is_in_report = true;
+            self.report_line.get_or_insert(self.lines);
         }
-        self.status_lines += 1;
-        if self.file_line(self.status_lines) != self.lines {
-            self.line_map.push((self.status_lines, self.lines));
-        }
-        self.status_text.extend(line);
-        self.status_text.push(b'\n');
-    }
-
-    fn file_line(&self, status_line: u64) -> u64 {
-        let gaps = self.line_map.partition_point(|(line, _)| *line <= status_line);
-        self.line_map[..gaps].last().map_or(status_line, |(line, in_file)| in_file + (status_line - line))
+        self.is_in_report
     }
 }
 
 impl Sink for Collector {
     fn begin(&mut self, name: &str) {
         self.logs.begin(name);
+        self.copy.iter_mut().for_each(|copy| copy.begin(name));
         self.file = OpenFile {
             scanner: Scanner::new(self.evidence.files.len()),
             is_other_daemons: is_other_daemons_log(name),
@@ -186,11 +199,18 @@ impl Sink for Collector {
         self.evidence.files.push(name.to_owned());
     }
 
+    fn key_masked(&mut self) {
+        self.copy.iter_mut().for_each(MaskedCopy::note_key);
+    }
+
     fn line(&mut self, line: &[u8]) {
+        self.copy.iter_mut().for_each(|copy| copy.line(line));
         let file = &mut self.file;
         self.progress.lines += 1;
         file.lines += 1;
         file.has_text = file.has_text || !line.trim_ascii().is_empty();
+        // An empty line keeps the numbering.
+        let line = if file.is_in_report(line) { &[] } else { line };
         let mut restored = None;
         if file.lines <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
             let text = String::from_utf8_lossy(line);
@@ -204,7 +224,12 @@ impl Sink for Collector {
         if file.is_other_daemons {
             return;
         }
-        if entry.is_none_or(|entry| self.window.contains(entry.at)) {
+        let is_in_window = entry.map(|entry| self.window.contains(entry.at));
+        if entry.is_some_and(|entry| entry.is_ceph) {
+            self.has_entry_in_window |= is_in_window == Some(true);
+            self.evidence.is_outside_window = !self.has_entry_in_window;
+        }
+        if is_in_window != Some(false) {
             file.scanner.line(file.lines, line, entry.as_ref());
         }
         match entry {
@@ -215,31 +240,37 @@ impl Sink for Collector {
             _ => {
                 file.timed_lines += u64::from(entry.is_some() && line.len() < MAX_LOG_LINE_BYTES);
                 let is_log = file.has_ceph_log || 2 * file.timed_lines > file.lines;
-                file.keep(line, if is_log { MAX_FOREIGN_LOG_BYTES } else { FILE_MAX });
+                file.status.push(line, file.lines, is_log);
             }
         }
     }
 
     fn end(&mut self, problem: Option<Problem>) {
         self.logs.end(problem.as_ref());
+        if matches!(problem, Some(Problem::Unsupported(_))) {
+            self.copy.iter_mut().for_each(MaskedCopy::discard_file);
+        }
         let mut file = std::mem::take(&mut self.file);
         let index = self.evidence.files.len().saturating_sub(1);
         let name = self.evidence.files.last().cloned().unwrap_or_default();
         let file_name = parse_file_name(&name);
         let certain = file_name.as_ref().filter(|it| it.is_certain).map(|it| it.monitor);
         let scanned = std::mem::take(&mut file.scanner).finish(certain);
+        self.guesses.extend(certain.filter(|_| !scanned.has_named_writer).map(|name| (index, name.to_owned())));
         self.ranks.extend(scanned.ranks);
         let mut found = scanned.observations;
 
         let mut error = None;
-        if file.is_too_long {
+        if file.status.is_too_long {
             error = Some(refusal(Phrase::GivenLong));
         } else if file.has_text && !file.is_other_daemons {
-            let text = encoding::to_utf8(&std::mem::take(&mut file.status_text));
+            let text = file.status.take();
             install::detect(&text, &mut self.evidence.install);
             let (opened, outputs) = document::find(&text);
             let mut observations = outputs.observations(index);
             match opened {
+                // What is left of the file is not the document that it was.
+                _ if file.status.is_thinned && outputs.is_empty() => error = Some(refusal(Strings::InputLongText)),
                 Ok(opened) if opened.found.is_empty() => {
                     observations = facts::of_scenario(&opened.scenario);
                     observations.iter_mut().for_each(|observation| observation.source.file = index);
@@ -254,14 +285,14 @@ impl Sink for Collector {
                     error = Some(refusal);
                 }
             }
-            let skipped = outputs.damage().map(|damage| file.file_line(damage.line.into()));
+            let skipped = outputs.damage().map(|damage| file.status.file_line(damage.line.into()));
             let skipped = skipped.filter(|_| !found.is_empty() || !observations.is_empty());
             self.problems.extend(
                 skipped.map(|line| (index, DocError::new(Place::NOWHERE, Phrase::GivenLeftOut.with("line", line)))),
             );
             self.outputs.append(outputs);
             found.extend(observations.into_iter().map(|mut observation| {
-                observation.source.line = file.file_line(observation.source.line);
+                observation.source.line = file.status.file_line(observation.source.line);
                 observation
             }));
         }
@@ -287,7 +318,7 @@ impl Sink for Collector {
         });
         // Log rotation leaves empty logs.
         let error = if file.has_text || is_log { error } else { Some(refusal(Phrase::GivenEmpty)) };
-        match problem {
+        match problem.or(file.report_line.map(|line| Strings::InputOwnReport.with("line", line))) {
             Some(message) => self.problems.push((index, DocError::new(Place::NOWHERE, message))),
             None => self.unusable.extend(error.filter(|_| !file.has_ceph_log).map(|error| (index, error))),
         }
@@ -311,6 +342,7 @@ impl Collector {
             mut evidence,
             mut ranks,
             tentative,
+            guesses,
             mut problems,
             unusable,
             ..
@@ -324,13 +356,27 @@ impl Collector {
                 Period { first: period.first.plus(shift), last: period.last.plus(shift) }
             });
         }
+        let known = KnownNames::new(observations, &guesses);
         observations.extend(timeline::observe(&run));
-        for observation in tentative {
-            let name = &observation.monitors[0];
-            if observations
-                .iter()
-                .any(|it| it.is_about(name) || it.monmap().is_some_and(|map| map.member(name).is_some()))
-            {
+        for (file, guess) in &guesses {
+            let name = known.resolve(guess);
+            if name == Some(guess) {
+                continue;
+            }
+            if name.is_none() && observations.iter().any(|it| it.source.file == *file && it.is_about(guess)) {
+                problems.push((*file, DocError::new(Place::NOWHERE, Strings::InputUnknownName)));
+            }
+            file_names::rename(observations, *file, guess, name);
+            for monitor in run.monitors.iter_mut().filter(|monitor| monitor.name == *guess) {
+                name.unwrap_or("?").clone_into(&mut monitor.name);
+            }
+        }
+        for mut observation in tentative {
+            let name = known.resolve(&observation.monitors[0]).unwrap_or(&observation.monitors[0]).to_owned();
+            let is_known =
+                |it: &Observation| it.is_about(&name) || it.monmap().is_some_and(|it| it.member(&name).is_some());
+            if observations.iter().any(is_known) {
+                observation.monitors[0] = name;
                 observations.retain(|it| it.source != observation.source);
                 observations.push(observation);
             }
@@ -340,7 +386,9 @@ impl Collector {
         ranks.extend(logged.filter(|(name, _)| unnamed_rank(name).is_none()));
         resolve_ranks(observations, &ranks);
 
-        problems.extend(unusable.into_iter().filter(|(file, _)| observations.iter().all(|it| it.source.file != *file)));
+        let mut explained: BTreeSet<usize> = observations.iter().map(|it| it.source.file).collect();
+        explained.extend(problems.iter().map(|(file, _)| *file));
+        problems.extend(unusable.into_iter().filter(|(file, _)| !explained.contains(file)));
         problems.sort_by_key(|(file, _)| *file);
         // Status output is not a log, and need not be.
         let is_used = |file: &usize| {
@@ -356,7 +404,23 @@ impl Collector {
             first_refusal.or_else(|| Some(problems.first()?.1.clone())).unwrap_or_else(|| refusal(Phrase::GivenNothing))
         });
         let cluster = cluster.map(|opened| Opened { installed: evidence.install.method.into(), ..opened });
-        Input { evidence, run, cluster, problems }
+        match clusters::find_mixed(&evidence) {
+            Some(files) => refuse_mixed(evidence.files, files),
+            None => Input { evidence, run, cluster, problems },
+        }
+    }
+}
+
+/// The logs of two clusters have already been merged, so nothing that was read can be used.
+fn refuse_mixed(files: Vec<String>, [first, second]: [usize; 2]) -> Input {
+    let error = DocError::new(Place::NOWHERE, Strings::InputTwoClusters.with("other", &files[first]));
+    let mut run = LogReader::default().finish();
+    run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second]).with("why", error.said.clone()));
+    Input {
+        problems: vec![(files[second].clone(), error.clone())],
+        cluster: Err(error),
+        run,
+        evidence: Evidence { files, ..Evidence::default() },
     }
 }
 

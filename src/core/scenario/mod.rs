@@ -26,6 +26,7 @@ mod variant;
 pub use crate::compat::scenario::*;
 pub use format::read::read_action;
 pub use model::*;
+pub(crate) use neutral::{is_placeholder_name, placeholder_name};
 pub use overlays::{Overlay, Overlays};
 pub use rank_order::*;
 pub use syntax::error::{DocError, Mistake, Place};

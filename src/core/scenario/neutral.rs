@@ -1,7 +1,20 @@
 //! The same cluster under other names, for tickets and mailing lists that anybody can read.
 
-use super::{Change, MonSpec, Scenario, addr_key};
+use super::{Change, MonSpec, Origin, Scenario, addr_key};
 use crate::sim::Action;
+
+const PLACEHOLDER_PREFIX: &str = "MON_";
+
+/// The name of a monitor in an anonymized report. It is none of the `real` names, so that a command that is copied from
+/// the report cannot act on another monitor.
+pub(crate) fn placeholder_name(index: usize, real: &[String]) -> String {
+    let candidates = (1..).map(|number| format!("{PLACEHOLDER_PREFIX}{number}"));
+    candidates.filter(|it| real.iter().all(|name| !name.eq_ignore_ascii_case(it))).nth(index).unwrap_or_default()
+}
+
+pub(crate) fn is_placeholder_name(name: &str) -> bool {
+    name.strip_prefix(PLACEHOLDER_PREFIX).is_some_and(|number| number.parse::<u16>().is_ok())
+}
 
 #[doc(hidden)]
 impl Scenario {
@@ -25,9 +38,14 @@ impl Scenario {
             let port = addr.rsplit_once(':').map_or("6789", |(_, port)| port);
             [host(&MonSpec::nth(at).addr), ":", port].concat()
         };
+        // A real cluster's link opens a report with commands. Placeholders stay as they are when it is shared again.
+        let real = self.monitors.iter().map(|mon| mon.name.clone());
+        let real: Vec<String> =
+            real.filter(|_| !self.monitors.iter().all(|mon| is_placeholder_name(&mon.name))).collect();
         for (place, rank) in self.by_rank().into_iter().enumerate() {
             let mon = &mut neutral.monitors[rank.index()];
-            let name = MonSpec::nth(place).name;
+            let is_real = self.origin != Origin::Written;
+            let name = if is_real { placeholder_name(place, &real) } else { MonSpec::nth(place).name };
             words.push((mon.name.clone(), name.clone()));
             mon.name = name;
             mon.addr = moved(&mon.addr);

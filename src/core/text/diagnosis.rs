@@ -40,7 +40,7 @@ phrases! {
     ReportObserved = "observed",
     ReportInferred = "inferred",
     ReportPossible = "possible: the evidence also fits other causes",
-    ReportNoFault = "No faults were found in the input.",
+    ReportNoFault = "No fault that monscope recognizes is current in the input.",
     ReportMonitors = "Monitors",
     ReportRestartPlan = "Restart plan",
     ReportPredictions = "Predictions",
@@ -124,4 +124,54 @@ phrases! {
     DiagnosisPackages = "packages",
     DiagnosisAtNight = "Troubleshooting",
     CheckTitle = "How to verify",
+
+    @internal
+    SummaryConflict = "The quorum is unknown, because the files conflict.",
+    ConflictFailed = "{mon} responds in {first}, but not in {second}.",
+    ConflictMemberFailed = "{first} shows a quorum, but in {second}, {mon} does not respond.",
+    ConflictLeft = "{mon} is in quorum in {first}, but out of quorum in {second}.",
+    ConflictQuorums = "{first} and {second} show different quorums.",
+    ConflictTimeout = "{first} shows a quorum, but in {second}, a client gets no response.",
+    ConflictLog = "{mon} is in quorum in {first}, but stopped or out of quorum at the end of {second}.",
+    ConflictClusters = "{first} and {second} are from different clusters.",
+    NoteConflict = "Status output has no timestamp, so any of these files may be out of date. Remove the files that \
+        are older or from another cluster, or collect all the output again, and repeat the diagnosis.",
+    StatusConflict = "unknown (the files conflict)",
+    ToleranceCounted = "The cluster can tolerate the loss of {spare} monitors if one of the others is allowed to lead; \
+        check with `ceph mon dump`.",
+    ToleranceOneLeader = "The cluster cannot tolerate the loss of {mon}: no other monitor in the quorum is allowed to \
+        lead.",
+    ToleranceLink = "The cluster cannot tolerate the loss of {mons}: {ends} cannot reach each other.",
+    ReportChecked = "Checked, with no current fault recognized: {checked}. Not checked: {unchecked}.",
+    CheckedQuorum = "quorum membership",
+    CheckedHealth = "monitor health checks",
+    CheckedLogs = "log messages",
+    CheckedPast = "earlier outages",
+    CheckedStores = "the contents of the monitors' stores",
+    NoteAnonymized = "This report is anonymized. Monitor names such as MON_1, addresses, fsids and file names are \
+        placeholders. Replace them with the real values before you run a command.",
+    RealNames = "The real names, which are not part of the report: {names}",
+    NoteOutsideWindow = "No log line is within the period of `--since` and `--until`, so the logs were not used.",
+    InputOwnReport = "skipped the monscope report that begins at line {line}, because the evidence that it quotes may \
+        be out of date",
+    InputUnknownName = "the monitor in the file name is not in the monmap, so the file is not attributed to a monitor; \
+        rename the file, as in `mon_status.NAME.txt`",
+    InputTwoClusters = "this file and {other} are from different clusters, because their fsids differ; diagnose one \
+        cluster at a time",
+    InputLongText = "this text has no status output about monitors, and is too long to be a scenario",
+    InputMoreFiles = "{files} and {count} more files",
+    InputOtherProblems = "skipped or only partly read, for other reasons",
+    InputMoreSkipped = "More files that were skipped or only partly read: {count}.",
+    DecodeZeros = "this file is not text: it begins with a long run of zero bytes",
+    OneLeader = "only {mons} is allowed to lead",
+    OneLeaderLikely = "The other monitors in the quorum are disallowed leaders, the tiebreaker, or marked down by \
+        stretch mode. If this monitor stops, there is no quorum, even if `ok-to-stop` approves.",
+    StepOneLeader = "Do not stop {mon} until another monitor is allowed to lead. `ceph mon rm disallowed_leader NAME` \
+        allows one. List the disallowed leaders:",
+    ToleranceDoubtful = "Some monitors cannot reach each other, so the cluster may not tolerate the loss of a \
+        monitor.",
+    ToleranceCountedOne = "The cluster can tolerate the loss of one monitor if another is allowed to lead; check with \
+        `ceph mon dump`.",
+    ToleranceUnknownRules = "The leader does not have the lowest rank, so the other monitors may not be allowed to \
+        lead. Before you stop a monitor, add the output of `ceph mon dump`.",
 }

@@ -20,8 +20,8 @@ phrases! {
     LogsNoOutage = "The logs show no outage.",
     LogsOutageUnknown = "The logs do not show how long map updates were blocked.",
     LogsNoQuorumSince = "According to these logs, there has been no quorum since {at}.",
-    LogsNormal = "This is normal: an election is held whenever a monitor starts or stops, and whenever the monmap \
-        changes.",
+    LogsNormal = "Each election followed a monitor's start or stop, or a command. Not checked: why a monitor \
+        restarted, and whether there was a quorum while it was down.",
     LogsNotNormal = "This is not normal: a healthy cluster holds an election only when an operator starts or stops a \
         monitor, or changes the monmap.",
     LogsMaybeNormal = "The logs do not show the cause. An election is expected if an operator started or stopped a \

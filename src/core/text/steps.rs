@@ -50,8 +50,9 @@ phrases! {
     StepNotParticipating = "On {host}, look for `not participating` in the log, which confirms that the monitor \
         received `quorum exit`:",
     StepWait = "Wait a while. Then, on {host}, check that the monitor's state has changed:",
-    StepOkToStop = "Do not stop any monitor if the following command reports that doing so is unsafe. Without a \
-        quorum, the command times out. Check that it is safe to stop the monitor:",
+    StepOkToStop = "Do not stop the monitor if the following command reports that doing so is unsafe. Its approval is \
+        not enough, because it only counts monitors: the others must also reach each other, and one of them must be \
+        allowed to lead. Without a quorum, the command times out:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
     StepKeepStore = "Do not delete anything unless the other monitors have a quorum. If they have a quorum, add the \
         output of the following command to the input and rerun the diagnosis. The report will then explain how to \
@@ -83,8 +84,9 @@ phrases! {
         documentation.",
 
     // The restart plan.
-    StepPlanCheck = "Before each restart, check that there are no monitor warnings and that it is safe to stop the \
-        monitor:",
+    StepPlanCheck = "Before each restart, check that there are no monitor warnings, that the other monitors can reach \
+        each other, and that one of them is neither a disallowed leader nor the tiebreaker. `ok-to-stop` only counts \
+        monitors, so its approval is not enough:",
     StepPlanRestart = "Restart the monitor on {host}, and wait for it to rejoin the quorum:",
 
     // Collecting input.

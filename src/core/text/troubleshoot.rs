@@ -65,7 +65,7 @@ phrases! {
     CaseLogTab = "Event log",
     CaseFindings = "Findings",
     CaseNextSteps = "Next steps",
-    CaseNothingToDo = "Based on this input, no action is needed.",
+    CaseNothingToDo = "The checks above lead to no next step.",
     CaseLikely = "Likely explanation: {likely}",
     CaseQuotes = "Evidence ({count})",
     CaseEvents = "Events in the logs",
@@ -100,4 +100,7 @@ phrases! {
     CaseSimulationNote = "This simulation is partly based on assumptions and may not reproduce the reported fault.",
     CaseObserved = "Observed:",
     CaseBack = "Back to the report",
+
+    @internal
+    CaseShowNames = "Show real names",
 }

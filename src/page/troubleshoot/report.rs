@@ -2,6 +2,7 @@
 
 use gloo_events::EventListener;
 use monscope_core::diagnosis::MonitorStatus;
+use monscope_core::internal::{Strings, real_names};
 use monscope_core::view::case::{CaseReport, Guide, Simulation, SimulationKind, Variant};
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
@@ -91,17 +92,13 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
         Some(_) => Phrase::ReportRestartPlan,
         None => Phrase::CaseNextSteps,
     };
-    let details = [
-        report.headline.is_some().then_some(report.verdict.as_str()),
-        report.detail.as_deref(),
-        report.has_no_fault.then(|| lang.say(Phrase::ReportNoFault)),
-    ];
+    let details = [report.headline.is_some().then_some(report.verdict.as_str()), report.detail.as_deref()];
     html! {
         <>
             <h2 tabindex="-1" class={report.headline.is_some().then_some("long")}>
                 { report.headline.as_ref().unwrap_or(&report.verdict) }
             </h2>
-            <p class="case-detail">{ details.into_iter().flatten().collect::<Vec<_>>().join(" ") }</p>
+            <p class="case-detail">{ with_code(&details.into_iter().flatten().collect::<Vec<_>>().join(" ")) }</p>
             { paragraphs(&variant.warnings, "case-warning") }
             <div class="case-row case-section">
                 { heading(first_heading) }
@@ -194,6 +191,12 @@ fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
     let is_anonymous = page.case.is_anonymous;
     let field = root.clone();
     let add = move |_| focus(field.cast::<Element>().and_then(|root| root.query_selector("textarea").ok()?));
+    // A notice is neither copied nor printed with the report.
+    let show_names = page.on(|page, _: MouseEvent| {
+        let names = page.case.open.as_ref().map_or("", |open| real_names(&open.case));
+        page.notify(false, Strings::RealNames.with("names", names).line(page.lang));
+    });
+    let has_names = page.case.open.as_ref().is_some_and(|open| !real_names(&open.case).is_empty());
     let print = |_| window().iter().for_each(|window| _ = window.print());
     html! {
         <div class="case-actions">
@@ -206,6 +209,9 @@ fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
                 onclick={page.press(Change::Case(CaseChange::Anonymize(!is_anonymous)))}>
                 { lang.say(Phrase::CaseAnonymize) }
             </button>
+            if is_anonymous && has_names {
+                <button type="button" class="line" onclick={show_names}>{ lang.say(Strings::CaseShowNames) }</button>
+            }
             <button type="button" class="line" onclick={print}>{ lang.say(Phrase::CasePrint) }</button>
             <button type="button" class="line" onclick={page.press(Change::Case(CaseChange::Close))}>
                 { lang.say(Phrase::CaseNew) }

@@ -4,6 +4,7 @@ use std::cell::Cell;
 
 use js_sys::{Array, Uint8Array};
 use monscope_core::diagnosis::Method;
+use monscope_core::internal::{MAX_SAVED_BYTES, masked_files};
 use monscope_core::view::case::{Case, Symptom};
 use monscope_core::view::wording::Phrase;
 use serde::de::DeserializeOwned;
@@ -20,8 +21,6 @@ const OPTIONS_KEY: &str = "monscope-case-options";
 /// The format version, which precedes each value. Release `9464ffa1` wrote the same layout without it; those values
 /// begin with a small count or tag, never with `v`.
 const VERSION_PREFIX: &str = "v1:";
-/// Browsers allow about 5 MB, and may use two bytes for each character.
-const MAX_SAVED_BYTES: f64 = 2e6;
 
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Saved {
@@ -67,7 +66,14 @@ pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<b
     let mut saved = Saved { keys, example, is_document: evidence.cause == Cause::Document, files: Vec::new() };
     // This replaces the previous case even if the files do not fit.
     write(EVIDENCE_KEY, &saved);
-    if evidence.files.iter().map(|file| file.size()).sum::<f64>() > MAX_SAVED_BYTES {
+    if let Some(masked) = masked_files(case) {
+        let modified = |name: &str| evidence.files.iter().find(|file| file.name() == name).map(File::last_modified);
+        saved
+            .files
+            .extend(masked.iter().map(|(name, text)| (name.clone(), modified(name).unwrap_or(0.0), text.clone())));
+        return !masked.is_empty() && write(EVIDENCE_KEY, &saved);
+    }
+    if evidence.files.iter().map(|file| file.size()).sum::<f64>() > MAX_SAVED_BYTES as f64 {
         return false;
     }
     for file in &evidence.files {

@@ -3,6 +3,7 @@
 mod commands;
 mod election;
 mod embed;
+mod evidence;
 mod experiments;
 mod experiments_manual;
 mod page;

@@ -7,6 +7,7 @@ mod clocks;
 mod health;
 mod history;
 mod identity;
+mod leaders;
 mod network;
 mod process;
 mod startup;
@@ -30,6 +31,7 @@ const TABLES: &[&[Rule]] = &[
     identity::RULES,
     network::RULES,
     process::UNEXPLAINED,
+    leaders::RULES,
     history::RULES,
 ];
 

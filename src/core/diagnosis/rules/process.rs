@@ -261,6 +261,10 @@ fn client_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
 /// The quorum notices a dead member only after ten seconds.
 fn disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|it| it.is_member_failure());
+    if let Some(conflict) = conflicts.find(|it| it.disputed == Some(monitor.name)) {
+        return Detection::of(monitor, Possible, conflict.sides.into_iter().rev().collect());
+    }
     let quorum = context.cluster.quorum().filter(|quorum| quorum.contains(monitor.name))?;
     let mut evidence = monitor.stop_evidence();
     evidence.retain(|stop| stop.period.is_none() && !quorum.observation.is_after(stop));

@@ -64,7 +64,7 @@ pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]
 
 /// For a healthy cluster.
 pub(in crate::diagnosis) const RESTART_PLAN: &[Step] = &[
-    step(Phrase::StepPlanCheck, &[HealthDetail, OkToStop]).on(Scope::Last),
+    step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).on(Scope::Last),
     step(Phrase::StepPlanRestart, &[Stop, Start]).on(Scope::Last),
 ];
 

@@ -27,7 +27,12 @@ pub(super) fn convert(line: &[u8], sink: &mut impl Sink) -> bool {
         [b'[', b'{', ..] => cluster_records(line),
         _ => None,
     };
-    text.inspect(|text| text.lines().for_each(|line| sink.line(line.as_bytes()))).is_some()
+    // A record can spell a key as escapes or as a list of bytes.
+    for line in text.iter().flat_map(|text| text.lines()) {
+        let line = super::lines::mask(line.as_bytes(), sink);
+        sink.line(&line);
+    }
+    text.is_some()
 }
 
 /// From `journalctl -o json` to `journalctl -o short-iso-precise --utc`.

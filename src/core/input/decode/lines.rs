@@ -7,7 +7,7 @@ use memchr::{memchr, memchr3};
 
 use super::colours::{self, ESCAPE};
 use super::encoding::FILE_MAX;
-use super::{Sink, json_records};
+use super::{Sink, json_records, keys};
 
 pub(super) struct Lines {
     utf16: Option<encoding_rs::Decoder>,
@@ -15,16 +15,25 @@ pub(super) struct Lines {
     partial: Vec<u8>,
     /// Carriage returns since the last line ended. Before a line feed, any number of them is one line break.
     returns: usize,
+    /// The length of the text so far, as long as all its bytes are zero.
+    leading_zeros: Option<usize>,
 }
 
 impl Lines {
     pub(super) fn new(utf16: Option<&'static Encoding>) -> Self {
-        Self { utf16: utf16.map(Encoding::new_decoder), partial: Vec::new(), returns: 0 }
+        Self { utf16: utf16.map(Encoding::new_decoder), partial: Vec::new(), returns: 0, leading_zeros: Some(0) }
+    }
+
+    pub(super) const fn leading_zeros(&self) -> Option<usize> {
+        self.leading_zeros
     }
 
     pub(super) fn feed(&mut self, chunk: &[u8], sink: &mut impl Sink) {
         // Small pieces stay in the processor's cache for the several passes over them.
         for piece in chunk.chunks(32 << 10) {
+            if let Some(zeros) = self.leading_zeros {
+                self.leading_zeros = piece.iter().all(|byte| *byte == 0).then(|| zeros.saturating_add(piece.len()));
+            }
             let text = self.transcode(piece, false);
             self.split(&text, sink);
         }
@@ -34,6 +43,7 @@ impl Lines {
         let text = self.transcode(&[], true);
         self.split(&text, sink);
         let line = clean(&self.partial);
+        let line = mask(&line, sink);
         if !line.is_empty() && !json_records::convert(&line, sink) {
             sink.unterminated_line(&line);
         }
@@ -73,7 +83,7 @@ impl Lines {
                 emit(line, sink);
             } else {
                 self.append(line);
-                emit(&clean(&self.partial), sink);
+                emit(&mask(&clean(&self.partial), sink), sink);
                 self.partial.clear();
             }
             self.returns = usize::from(rest[0] == b'\r');
@@ -94,7 +104,15 @@ fn emit(line: &[u8], sink: &mut impl Sink) {
 }
 
 fn is_plain(text: &[u8]) -> bool {
-    text.is_ascii() && memchr(ESCAPE, text).is_none()
+    text.is_ascii() && memchr(ESCAPE, text).is_none() && !keys::contains_key(text)
+}
+
+pub(super) fn mask<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8]> {
+    let masked = keys::mask(line);
+    if matches!(masked, Cow::Owned(_)) {
+        sink.key_masked();
+    }
+    masked
 }
 
 /// Removes colours and a byte order mark, and replaces non-breaking spaces.

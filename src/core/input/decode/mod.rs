@@ -1,4 +1,5 @@
-//! Turns the bytes of a file into lines of text: decompression, archives, encodings and terminal colours.
+//! Turns the bytes of a file into lines of text: decompression, archives, encodings and terminal colours. Secret
+//! keys are masked here, before any reader sees them.
 //!
 //! Input is pushed in chunks and nothing here does I/O, so the same code runs in the CLI and in a browser's worker.
 
@@ -8,6 +9,7 @@ pub(super) mod encoding;
 mod format;
 mod gzip;
 mod json_records;
+pub(super) mod keys;
 mod lines;
 pub(super) mod signs;
 
@@ -17,7 +19,7 @@ use format::Format;
 use gzip::Gzip;
 use lines::Lines;
 
-use crate::text::{Phrase, Said};
+use crate::text::{Phrase, Said, Strings};
 
 /// Enough for a `.gz` in a `.tar.gz` in a `.tar.gz`. It also stops an archive that contains itself.
 const MAX_NESTING: u8 = 6;
@@ -31,6 +33,8 @@ pub(super) trait Sink {
     fn unterminated_line(&mut self, line: &[u8]) {
         self.line(line);
     }
+    /// The next line had a key, which is masked.
+    fn key_masked(&mut self) {}
     fn end(&mut self, problem: Option<Problem>);
 }
 
@@ -72,6 +76,9 @@ impl Decoder {
     }
 
     pub(super) fn feed(&mut self, chunk: &[u8], sink: &mut impl Sink) {
+        if self.is_refused() {
+            return;
+        }
         match &mut self.stage {
             Stage::Detecting(head) => {
                 let (start, rest) = chunk.split_at(chunk.len().min(format::HEAD_BYTES - head.len()));
@@ -85,6 +92,16 @@ impl Decoder {
             Stage::Gzip(gzip, inner) => gzip.feed(chunk, &mut |data| inner.feed(data, sink)),
             Stage::Archive(archive) => archive.feed(chunk, sink),
             Stage::Unsupported(_) => {}
+        }
+    }
+
+    /// Whether the rest of the input would be ignored.
+    pub(super) fn is_refused(&self) -> bool {
+        match &self.stage {
+            Stage::Text(lines) => lines.leading_zeros() > Some(encoding::FILE_MAX),
+            Stage::Gzip(_, inner) => inner.is_refused(),
+            Stage::Unsupported(_) => true,
+            Stage::Detecting(_) | Stage::Archive(_) => false,
         }
     }
 
@@ -115,12 +132,17 @@ impl Decoder {
         self.detect(true, sink);
         let problem = match self.stage {
             Stage::Detecting(_) => None,
+            Stage::Text(lines) if lines.leading_zeros() > Some(0) => {
+                return sink.end(outer.or(Some(Problem::Unsupported(format::refusal(Strings::DecodeZeros)))));
+            }
             Stage::Text(lines) => {
                 lines.finish(sink);
                 return sink.end(outer);
             }
             Stage::Gzip(gzip, mut inner) => {
                 let problem = gzip.finish(&mut |data| inner.feed(data, sink));
+                // The rest of a refused file was not read.
+                let problem = problem.filter(|problem| *problem != Problem::Truncated || !inner.is_refused());
                 return inner.close(outer.or(problem), sink);
             }
             Stage::Archive(archive) => archive.finish(outer, sink),

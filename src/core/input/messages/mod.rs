@@ -83,6 +83,8 @@ pub(super) struct Scanned {
     pub ranks: BTreeMap<String, u8>,
     /// The only host in a journal. Its monitor is often named after it.
     pub host: Option<String>,
+    /// Whether a line names the monitor that wrote it, so that the file's name was not needed.
+    pub has_named_writer: bool,
 }
 
 impl Scanner {
@@ -348,6 +350,7 @@ impl Scanner {
         self.release();
         self.release_debug_line();
         self.states.finish(&mut self.found);
+        let has_named_writer = self.writers.has_any();
         let owner = self.writers.finish(named_by_file, &mut self.found);
         let mut observations: Vec<Observation> = self.found.drain().collect();
         self.prefixed_lines.extend(owner.zip(self.own_lines));
@@ -355,7 +358,12 @@ impl Scanner {
             let log = Observation::new(Fact::Log, vec![name], Source { file: self.file, ..Source::default() });
             observations.push(Observation { period: Some(period), ..log });
         }
-        Scanned { observations, ranks: self.ranks, host: self.hosts.pop().filter(|_| self.hosts.is_empty()) }
+        Scanned {
+            observations,
+            ranks: self.ranks,
+            host: self.hosts.pop().filter(|_| self.hosts.is_empty()),
+            has_named_writer,
+        }
     }
 }
 

@@ -286,6 +286,11 @@ pub(super) fn check(_: &Hit<'_>, code: &str) -> Option<Parsed> {
     Some(valued(Message::OtherCheck, code, About::Monitors(Vec::new())))
 }
 
+/// `1 network partition detected`, which is all that `ceph status` prints of the check.
+pub(super) fn netsplit_summary(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    check(hit, "MON_NETSPLIT").filter(|_| hit.after.trim_start_matches('s').starts_with(" detected"))
+}
+
 /// The code of a health check that has no row of its own.
 pub(super) fn check_code(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
     const KNOWN: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];

@@ -116,6 +116,7 @@ pub(super) const ROWS: &[(&str, Message, Subject)] = &[
     (" is down (out of quorum)", OutOfQuorum, By(parse::named_before)),
     ("MON_", OtherCheck, By(parse::check_code)),
     ("have not enabled msgr2", OtherCheck, By(|hit, _| parse::check(hit, "MON_MSGR2_NOT_ENABLED"))),
+    (" network partition", OtherCheck, By(parse::netsplit_summary)),
     ("Health check cleared: ", Cleared, By(parse::cleared)),
     ("Cluster is now healthy", Cleared, By(parse::cluster)),
     ("HEALTH_", Cleared, By(parse::health_status)),

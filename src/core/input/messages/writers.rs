@@ -35,6 +35,10 @@ impl Writers {
         self.current.as_deref().filter(|_| !self.is_interleaved)
     }
 
+    pub const fn has_any(&self) -> bool {
+        !self.seen.is_empty()
+    }
+
     pub fn defer(&mut self, observation: Observation) {
         self.pending.add(observation);
     }

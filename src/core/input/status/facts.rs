@@ -19,13 +19,19 @@ pub(super) fn member(name: &str, address: &str) -> Member {
 
 impl ClusterState {
     pub(super) fn monmap(&self) -> Monmap {
+        // Releases whose `ceph status` prints the monmap have no other strategy.
+        let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;
+        let barred = [&self.disallowed, &self.tiebreaker, &self.marked_down];
+        let barred = barred.into_iter().flat_map(|names| names.split([',', ' '])).filter(|name| !name.is_empty());
+        // `ceph mon stat` lists the disallowed leaders, but not the strategy.
+        let has_rules = is_classic || !self.is_summary || !self.disallowed.is_empty();
         Monmap {
             epoch: self.monmap_epoch,
             fsid: self.fsid.clone(),
             members: self.mons.iter().map(|mon| member(&mon.name, &mon.addr)).collect(),
             is_ranked: !self.is_summary,
-            // Releases whose `ceph status` prints the monmap have no other strategy.
-            is_classic: (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic,
+            is_classic,
+            barred_leaders: has_rules.then(|| barred.filter(|_| !is_classic).map(str::to_owned).collect()),
             min_release: u8::try_from(self.min_release).ok().filter(|release| *release > 0),
         }
     }
@@ -70,6 +76,7 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
         is_ranked: true,
         is_classic: scenario.strategy == Strategy::Classic && !["ceph status", "Ceph's tools"].contains(command),
         min_release: scenario.min_release.map(|release| release.0),
+        barred_leaders: barred_leaders(scenario, command),
     };
     let heard: Vec<MonId> = ranked.iter().copied().filter(|id| !down.contains(id)).collect();
     let mut found = vec![observed(Fact::Monmap(monmap.clone()), Vec::new())];
@@ -107,4 +114,13 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
     }
     let source = Source { text: (*command).to_owned(), summary: command, ..Source::default() };
     found.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
+}
+
+/// An import of a summary assumes the `classic` strategy, which is then no evidence.
+fn barred_leaders(scenario: &Scenario, command: &str) -> Option<Vec<String>> {
+    let barred = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
+    let barred = barred.filter(|_| scenario.strategy != Strategy::Classic);
+    let has_monmap = ["ceph mon dump", "ceph quorum_status", "ceph tell mon.X mon_status"].contains(&command);
+    (has_monmap || scenario.strategy != Strategy::Classic)
+        .then(|| barred.map(|id| scenario.monitors[id.index()].name.clone()).collect())
 }

@@ -65,6 +65,11 @@ impl Outputs {
         merged.finish(self.damage.clone())
     }
 
+    /// Whether no output was found, not even a damaged one.
+    pub const fn is_empty(&self) -> bool {
+        self.list.is_empty() && self.damage.is_none()
+    }
+
     pub fn damage(&self) -> Option<&DocError> {
         self.damage.as_ref()
     }

@@ -1,14 +1,17 @@
 //! Turns files into a case, a scenario or a refusal.
 
+use super::private::Private;
 use super::report::{CaseReport, Context};
 use super::simulations::{self, Simulation, cluster_key};
 use super::{Block, Case, Guide, Outcome, Variant};
 use crate::diagnosis::{self, Method, Options, Report};
 use crate::experiment::as_printed;
+use crate::input::anonymize::name_mapping;
 use crate::input::logs::{Run, like_this};
+use crate::input::warnings::file_warnings;
 use crate::input::{Assumed, Evidence, Input, Reader, Window};
 use crate::mon::rank::MONITORS_MAX;
-use crate::scenario::{Led, Origin, Scenario, default_name};
+use crate::scenario::{Led, Origin, Scenario, placeholder_name};
 use crate::text::{Lang, Phrase, Said};
 use crate::view::Recording;
 use crate::view::diagnosis::guides;
@@ -29,7 +32,8 @@ pub struct Session {
 impl Session {
     /// `year` is assumed for timestamps that have none.
     pub fn new(year: i64, lang: Lang) -> Self {
-        let reader = Reader::new(Assumed { year, zone: 0 }, Window::default());
+        let mut reader = Reader::new(Assumed { year, zone: 0 }, Window::default());
+        reader.keep_masked_copy();
         Self { reader, lang, first_new_file: 0, warnings: Vec::new() }
     }
 
@@ -50,7 +54,8 @@ impl Session {
 
     /// `guide` returns the text of the troubleshooting guide with a title.
     pub fn finish(self, guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
-        let Self { reader, lang, first_new_file, mut warnings } = self;
+        let Self { mut reader, lang, first_new_file, mut warnings } = self;
+        let masked_files = reader.take_masked_copy();
         let input = reader.finish();
         let is_empty = input.evidence.is_empty() && input.run.is_empty();
         if let Some(opened) = input.cluster.as_ref().ok().filter(|it| is_empty && it.scenario.origin == Origin::Written)
@@ -71,32 +76,41 @@ impl Session {
             }
             return Outcome::Refused(warnings);
         }
-        Outcome::Case(Box::new(case(input, warnings, lang, guide)))
+        let mut case = case(input, warnings, lang, guide);
+        case.named.private.masked_files = masked_files;
+        Outcome::Case(Box::new(case))
     }
 }
 
 /// What is wrong with the files from index `first` on.
 fn refusal(input: &Input, first: usize, lang: Lang) -> Vec<String> {
     let files = &input.evidence.files[first..];
-    let problems = input.problems.iter().filter(|(file, _)| files.contains(file));
-    let describe = |(file, problem): &(String, crate::DocError)| match files {
-        [_] => problem.text(lang),
-        _ => format!("{file}: {}", problem.text(lang)),
-    };
-    problems.map(describe).collect()
+    // Files from two clusters are refused together, whichever of them is new.
+    let is_new = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
+    let problems: Vec<_> = input.problems.iter().filter(is_new).cloned().collect();
+    match files {
+        [only] if problems.iter().all(|(file, _)| file == only) => problems.iter().map(|it| it.1.text(lang)).collect(),
+        _ => file_warnings(&problems, lang),
+    }
 }
 
 fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phrase) -> Vec<Block>) -> Case {
     let mut report = diagnosis::diagnose(&input.evidence, &Options::new(&input.evidence, lang));
     report.complete(&input, lang);
+    let mut evidence = input.evidence.clone();
+    let mut real_names = input.evidence.anonymize();
+    let mut anonymous_report = diagnosis::diagnose(&input.evidence, &Options::new(&input.evidence, lang));
+    anonymous_report.complete(&input, lang);
+    std::mem::swap(&mut evidence, &mut input.evidence);
     let recorded = Recorded::new(std::mem::take(&mut input.run));
     let run = recorded.run();
     let has_status = input.evidence.has_status();
     // A few log lines beside status output would show less than the status does.
     let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
-    // An import would mix the two clusters.
+    // An import would mix the two clusters, or take one side of a conflict.
     let is_mixed = diagnosis::observed::has_unrelated(&input.evidence);
-    let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !is_mixed);
+    let imported =
+        input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !is_mixed && !report.quorum.has_conflict);
     let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
     let parts = Parts {
         evidence: input.evidence.clone(),
@@ -105,10 +119,10 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
         like_logs: has_timeline.then(|| like_logs(run, lang)),
         is_anonymous: false,
     };
-    let mut anonymous = parts.anonymized().into_variant(run, None, lang);
-    let mut named = parts.into_variant(run, Some(&report), lang);
-    let problems = input.problems.iter().map(|(file, problem)| format!("{file}: {}", problem.text(lang)));
-    named.warnings = warnings.into_iter().chain(problems).collect();
+    let mut anonymous = parts.anonymized(evidence, &mut real_names).into_variant(run, &anonymous_report, lang);
+    let mut named = parts.into_variant(run, &report, lang);
+    named.private.real_names = name_mapping(&real_names);
+    named.warnings = [warnings, file_warnings(&input.problems, lang)].concat();
     // Remarks about a file that the problems do not already cover.
     let is_new = |remark: &&Said| {
         remark.value("file").is_some_and(|file| input.problems.iter().all(|(known, _)| *file != known.into()))
@@ -130,9 +144,8 @@ struct Parts {
 }
 
 impl Parts {
-    fn anonymized(&self) -> Self {
-        let mut evidence = self.evidence.clone();
-        let mut names = evidence.anonymize();
+    /// `evidence` is already anonymized. Adds the monitors that it lacks to its real `names`.
+    fn anonymized(&self, evidence: Evidence, names: &mut Vec<String>) -> Self {
         let scenarios = self.imported.iter().chain(&self.like_logs);
         let simulated = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
         for name in self.timeline.iter().flat_map(|timeline| timeline.names()).chain(simulated) {
@@ -141,7 +154,10 @@ impl Parts {
                 names.push(name.clone());
             }
         }
-        let rename = |name: &str| names.iter().position(|known| known == name).map_or(name.to_owned(), default_name);
+        let rename = |name: &str| {
+            let index = names.iter().position(|known| known == name);
+            index.map_or(name.to_owned(), |index| placeholder_name(index, names))
+        };
         let neutral = |scenario: &Scenario| {
             let mut neutral = scenario.without_names();
             neutral.monitors.iter_mut().zip(&scenario.monitors).for_each(|(to, from)| to.name = rename(&from.name));
@@ -154,7 +170,7 @@ impl Parts {
     }
 
     /// `complete` has the predictions and notes, which are the same for every method.
-    fn into_variant(self, run: &Run, complete: Option<&Report>, lang: Lang) -> Variant {
+    fn into_variant(self, run: &Run, complete: &Report, lang: Lang) -> Variant {
         let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
         let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status(), is_anonymous };
         let mut options = Options::new(&evidence, lang);
@@ -162,9 +178,7 @@ impl Parts {
         let reports = Method::ALL.map(|method| {
             options.install.method = method;
             let mut report = diagnosis::diagnose(&evidence, &options);
-            if let Some(complete) = complete {
-                (report.predictions, report.notes) = (complete.predictions.clone(), complete.notes.clone());
-            }
+            (report.predictions, report.notes) = (complete.predictions.clone(), complete.notes.clone());
             CaseReport::new(&report, &context, &options)
         });
         let of_status = imported.iter().flat_map(|scenario| simulations::of_status(scenario, &evidence, lang));
@@ -177,6 +191,7 @@ impl Parts {
             keys: imported.iter().chain(&like_logs).map(cluster_key).collect(),
             simulations: of_status.chain(like_logs.iter().map(|it| Simulation::of_logs(it, lang))).collect(),
             assumptions: imported.iter().filter(|_| !is_anonymous).flat_map(|it| assumptions(it, lang)).collect(),
+            private: Private::default(),
         }
     }
 }

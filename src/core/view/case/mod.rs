@@ -4,6 +4,7 @@
 //! for every deployment method, both with and without names.
 
 mod build;
+pub(crate) mod private;
 mod report;
 mod simulations;
 mod symptom;
@@ -58,6 +59,8 @@ pub struct Variant {
     pub simulations: Vec<Simulation>,
     /// What the simulations assume.
     pub assumptions: Vec<String>,
+    /// Set only in the variant with names.
+    private: private::Private,
 }
 
 impl Variant {

@@ -74,7 +74,7 @@ impl CaseReport {
         let lang = options.lang;
         let mut this = Self {
             verdict: report.quorum.headline.clone(),
-            detail: report.quorum.detail.clone(),
+            detail: [&report.quorum.detail, &report.checks].into_iter().flatten().cloned().reduce(|a, b| a + " " + &b),
             has_no_fault: report.has_no_fault(),
             findings: report.findings.iter().map(|finding| context.finding(finding, lang)).collect(),
             next: report.next.clone(),

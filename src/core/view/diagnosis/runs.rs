@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::outside::Outside;
 use crate::diagnosis::prediction::{self, Simulator};
+use crate::diagnosis::tolerance::Tolerance;
 use crate::diagnosis::wording::names;
 use crate::diagnosis::{Report, Severity};
 use crate::mon::{MonId, Span, Time};
@@ -102,6 +103,10 @@ pub(super) fn losses(
     lang: Lang,
 ) -> Vec<Loss> {
     let members = &report.quorum.members;
+    let tolerance = report.quorum.tolerance.as_ref();
+    if tolerance.is_some_and(Tolerance::is_beyond_simulation) {
+        return Vec::new();
+    }
     // The simulator has no disks, so it would predict a restart that fails.
     let is_at_risk = |name: &str| {
         report
@@ -112,8 +117,9 @@ pub(super) fn losses(
     let peons = members.iter().map(String::as_str).filter(|member| Some(*member) != leader);
     let order: Vec<MonId> =
         peons.chain(leader).filter(|name| !is_at_risk(name)).filter_map(|name| simulator.id(name)).collect();
-    let fatal = members.len() <= needed;
     let loss = |monitor: &MonId| {
+        let is_only_leader = matches!(tolerance, Some(Tolerance::OneLeader(only)) if only == simulator.name(*monitor));
+        let fatal = members.len() <= needed || is_only_leader;
         let kill = prediction::kill(*monitor);
         let restart = simulator.outage(&prediction::restart(*monitor));
         let stop = (!fatal).then(|| simulator.outage(&kill)).flatten();

@@ -126,12 +126,15 @@ fn in_rank_order(import: &mut ClusterState, mut listed: Vec<Member>, after: &str
     // A line that was cut off or folded has fewer names than ranks.
     import.quorum = (set.len() == ranks.split(',').count()).then_some(set);
     import.is_quorum_assumed = import.quorum.is_none();
-    let disallowed = after.split_once("disallowed_leaders: {").is_some_and(|(_, rest)| !rest.starts_with('}'));
+    let disallowed = after.split_once("disallowed_leaders: {").and_then(|(_, rest)| rest.split('}').next());
+    disallowed.unwrap_or_default().clone_into(&mut import.disallowed);
     let leader: Option<usize> = number_after(after, "leader ").map(|rank| rank as usize);
     if let Some(member) = leader.and_then(|leader| import.mons.get(leader)) {
         import.leader.clone_from(&member.name);
     }
-    if disallowed || leader.is_some_and(|leader| set.first().is_some_and(|first| first.index() != leader)) {
+    if !import.disallowed.is_empty()
+        || leader.is_some_and(|leader| set.first().is_some_and(|first| first.index() != leader))
+    {
         import.obstacle = Some(instead(Phrase::PrintedNotClassic.into()));
     }
     import.guess_edition();

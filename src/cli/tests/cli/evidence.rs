@@ -1,0 +1,92 @@
+//! Folders and unusual files as input to `why`.
+
+use std::fs;
+use std::io::{self, Read};
+use std::path::Path;
+use std::process::Stdio;
+
+use tempfile::tempdir;
+
+use crate::{Output, capture, monscope};
+
+const HEALTHY: &str = "mon: 3 daemons, quorum a,b,c (age 5m)\n";
+
+fn why(args: &str, folder: &Path) -> Output {
+    capture(monscope(&format!("why {args}")).current_dir(folder))
+}
+
+fn write(folder: &Path, name: &str, text: &str) {
+    let path = folder.join(name);
+    fs::create_dir_all(path.parent().expect("a folder")).and_then(|()| fs::write(path, text)).expect("a new file");
+}
+
+#[test]
+fn a_conflict_exits_with_1() {
+    let folder = tempdir().expect("a folder");
+    write(folder.path(), "monday/ceph-s.txt", HEALTHY);
+    write(folder.path(), "tuesday/mon_status.c.txt", "");
+    let Output { status, stdout, .. } = why(".", folder.path());
+    let verdict = stdout.lines().next().unwrap_or_default();
+    assert!(status == 1 && verdict.contains("monday") && verdict.contains("tuesday"), "{stdout}");
+}
+
+#[test]
+fn the_folders_of_two_clusters_are_named() {
+    let folder = tempdir().expect("a folder");
+    for digit in ["7", "8"] {
+        write(folder.path(), &"11111111-2222-3333-4444-555555555555/ceph-s.txt".replace('1', digit), HEALTHY);
+    }
+    let Output { status, stderr, .. } = why(".", folder.path());
+    assert!(status == 2 && stderr.contains("77777777") && stderr.contains("88888888"), "{stderr}");
+    assert!(!stderr.contains("no files"), "{stderr}");
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn an_unreadable_subfolder_does_not_discard_the_others() {
+    let folder = tempdir().expect("a folder");
+    write(folder.path(), "ceph-s.txt", HEALTHY);
+    // Permissions do not stop root, but nobody can open a path that is longer than the system allows.
+    let name = "x".repeat(200);
+    write(folder.path(), "deep/empty.log", "");
+    for _ in 0..25 {
+        let [deep, outer] = ["deep", "outer"].map(|name| folder.path().join(name));
+        fs::create_dir(&outer).and_then(|()| fs::rename(&deep, outer.join(&name))).expect("a deeper folder");
+        fs::rename(outer, deep).expect("the same name");
+    }
+    let Output { stdout, stderr, .. } = why(".", folder.path());
+    assert!(stdout.starts_with("Quorum: 3 of 3") && stderr.contains("xxx"), "{stderr}");
+}
+
+#[test]
+fn zero_bytes_are_refused_before_their_end() {
+    let mut command = monscope("why -");
+    let mut child = command.stdin(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the CLI starts");
+    let written = io::copy(&mut io::repeat(0).take(1 << 30), &mut child.stdin.take().expect("a pipe"));
+    let Output { status, stderr, .. } = child.wait_with_output().expect("the CLI ends").into();
+    assert!(written.is_err() && status == 2 && stderr.contains("not text"), "{stderr}");
+}
+
+#[test]
+fn a_period_without_log_lines_is_noted() {
+    let folder = tempdir().expect("a folder");
+    write(folder.path(), "ceph-s.txt", HEALTHY);
+    write(folder.path(), "ceph-mon.a.log", "2026-03-01T10:00:00.000+0000 7f1c2a7fc640  1 mon.a@0(leader) e3 tick\n");
+    let is_noted = |since| why(&format!(". --since {since}"), folder.path()).stdout.contains("the logs were not used");
+    assert_eq!([is_noted("2026-03-01"), is_noted("2026-03-02")], [false, true]);
+}
+
+#[test]
+fn an_anonymized_report_keeps_its_notes_and_redirected_output_has_no_real_names() {
+    let folder = tempdir().expect("a folder");
+    write(folder.path(), "ceph-s.txt", "mon: 3 daemons, quorum oak,elm,fir (age 5m)\n");
+    let election = "mon.oak calling monitor election";
+    write(
+        folder.path(),
+        "a.log",
+        &format!("2026-03-01 10:00:00.000 7f1c2a7fc640  0 log_channel(cluster) log [INF] : {election}\n"),
+    );
+    let Output { stdout, stderr, .. } = why(". --anonymize", folder.path());
+    assert!(stdout.contains("is anonymized") && stdout.contains("UTC is assumed"), "{stdout}");
+    assert!(!stdout.contains("oak") && !stderr.contains("oak"), "{stdout}{stderr}");
+}

@@ -1,0 +1,165 @@
+//! Finds files that contradict each other.
+//!
+//! Status output has no timestamp. Within one file the later output wins, and election epochs order some outputs. Any
+//! other pair can be in either order, so a healthy output next to a failure proves no quorum.
+
+use super::monitor::Monitor;
+use super::quorum::Claim;
+use super::wording::name;
+use crate::input::observation::{Answer, Fact, Message, Observation};
+use crate::text::{Phrase, Said, Strings};
+
+/// Two observations that cannot both be current.
+pub(super) struct Conflict<'a> {
+    /// The monitor whose state is in doubt.
+    pub disputed: Option<&'a str>,
+    subject: &'a str,
+    text: Phrase,
+    /// The healthy side first.
+    pub sides: [&'a Observation; 2],
+}
+
+impl<'a> Conflict<'a> {
+    fn new(text: Phrase, subject: &'a str, sides: [&'a Observation; 2]) -> Option<Self> {
+        (sides[0].source.file != sides[1].source.file).then_some(Self { disputed: None, subject, text, sides })
+    }
+
+    /// `other` is the status output of another cluster.
+    pub fn of_clusters(ours: &'a Observation, other: &'a Observation) -> Option<Self> {
+        Self::new(Strings::ConflictClusters, "", [ours, other])
+    }
+
+    /// Whether a member of a quorum fails to respond.
+    pub fn is_member_failure(&self) -> bool {
+        self.text == Strings::ConflictMemberFailed
+    }
+
+    pub fn describe(&self, files: &[String]) -> Said {
+        let [first, second] = self.sides.map(|side| files.get(side.source.file).cloned().unwrap_or_default());
+        self.text.with("mon", name(self.subject)).with("first", first).with("second", second)
+    }
+}
+
+/// Removes the replies of disputed monitors, so that no finding rests on either side of a conflict.
+pub(super) fn set_aside(conflicts: &[Conflict<'_>], monitors: &mut [Monitor<'_>]) {
+    for monitor in monitors.iter_mut().filter(|monitor| conflicts.iter().any(|it| it.disputed == Some(monitor.name))) {
+        monitor.observations.retain(|it| !is_reply(it));
+    }
+}
+
+/// Whether this is the result of asking a monitor or its host.
+fn is_reply(observation: &Observation) -> bool {
+    matches!(observation.fact, Fact::Answer(_)) || is_failure(observation)
+}
+
+fn is_failure(observation: &Observation) -> bool {
+    matches!(
+        observation.fact,
+        Fact::NoAnswer
+            | Fact::Process { is_running: false }
+            | Fact::Message(Message::SocketRefused | Message::SocketMissing, _)
+    )
+}
+
+/// The monitor's last reply in each file.
+fn last_replies<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
+    let replies = || monitor.observations.iter().copied().filter(|it| is_reply(it));
+    replies().filter(|reply| !replies().any(|other| supersedes(other, reply))).collect()
+}
+
+fn supersedes(later: &Observation, earlier: &Observation) -> bool {
+    later.source.file == earlier.source.file && later.source.line > earlier.source.line
+}
+
+fn answer(observation: &Observation) -> Option<&Answer> {
+    if let Fact::Answer(answer) = &observation.fact { Some(answer) } else { None }
+}
+
+/// A monitor that answers in one file and fails in another, or that is both in and out of quorum in one epoch.
+pub(super) fn of_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>> {
+    let replies = last_replies(monitor);
+    let conflict = |first: &'a Observation, second: &'a Observation| {
+        let own = answer(first)?;
+        let text = match answer(second) {
+            None => Strings::ConflictFailed,
+            Some(other) if own.state.in_quorum() && !other.state.in_quorum() && own.epoch == other.epoch => {
+                Strings::ConflictLeft
+            }
+            Some(_) => return None,
+        };
+        Some(Conflict { disputed: Some(monitor.name), ..Conflict::new(text, monitor.name, [first, second])? })
+    };
+    replies.iter().find_map(|first| replies.iter().find_map(|second| conflict(first, second)))
+}
+
+/// What contradicts the newest quorum in status output. `claims` are all the quorums in status output.
+pub(super) fn of_quorum<'a>(
+    quorum: &Claim<'a>,
+    claims: &[Claim<'a>],
+    monitors: &[Monitor<'a>],
+    all: &'a [Observation],
+) -> Vec<Conflict<'a>> {
+    let reported = quorum.observation;
+    let is_last_in_file = |it: &Observation| !claims.iter().any(|claim| supersedes(claim.observation, it));
+    let is_unordered = |epoch: Option<u64>| epoch.zip(quorum.epoch).is_none();
+    // Output that lists no members is contradicted only by the failure of a majority.
+    let failures = monitors.iter().filter(|it| last_replies(it).into_iter().any(is_failure)).count();
+    let is_member = |monitor: &&Monitor<'a>| match quorum.size {
+        _ if quorum.members.is_empty() => 2 * failures >= monitors.len(),
+        size if monitor.name.is_empty() => size == Some(quorum.members.len()),
+        _ => quorum.contains(monitor.name),
+    };
+    // A command that asks every monitor on one host finds only that host's socket.
+    let is_wrong_host = |reply: &Observation| {
+        reply.is(Message::SocketMissing) && monitors.iter().any(|monitor| monitor.answer().is_some())
+    };
+    let of_members = monitors.iter().filter(is_member).filter_map(|monitor| {
+        last_replies(monitor).into_iter().filter(|it| is_last_in_file(it)).find_map(|reply| {
+            let text = match answer(reply) {
+                None if !is_wrong_host(reply) => Strings::ConflictMemberFailed,
+                Some(own) if !own.state.in_quorum() && is_unordered(own.epoch) => Strings::ConflictLeft,
+                _ => return None,
+            };
+            let disputed = is_failure(reply).then_some(monitor.name);
+            Some(Conflict { disputed, ..Conflict::new(text, monitor.name, [reported, reply])? })
+        })
+    });
+    let mut rivals = claims.iter().filter(|other| {
+        !other.members.is_empty()
+            && !other.has_same_members(quorum)
+            && (is_unordered(other.epoch) || other.epoch == quorum.epoch)
+            && is_last_in_file(other.observation)
+    });
+    let rival = rivals.find_map(|other| Conflict::new(Strings::ConflictQuorums, "", [reported, other.observation]));
+    // The `ceph` command puts a timestamp on its own error. Other timeouts with a timestamp are past entries of a log.
+    let is_timeout = |it: &&Observation| {
+        it.is(Message::ClientTimeout)
+            && (it.period.is_none() || it.source.summary == "timed out")
+            && is_last_in_file(it)
+    };
+    let timeout =
+        all.iter().filter(is_timeout).find_map(|it| Conflict::new(Strings::ConflictTimeout, "", [reported, it]));
+    of_members.chain(rival).chain(timeout).chain(of_logs(quorum, monitors, all)).collect()
+}
+
+/// Status output is assumed to be newer than the logs. That is false if the logs show its quorum ending, and unsafe if
+/// they end without one.
+fn of_logs<'a>(quorum: &Claim<'a>, monitors: &[Monitor<'a>], all: &'a [Observation]) -> Option<Conflict<'a>> {
+    let elections = all.iter().filter(|it| it.period.is_some()).filter_map(Claim::of);
+    let last = elections.filter(|it| matches!(it.observation.fact, Fact::Election(_))).next_back();
+    let epochs = quorum.epoch.zip(last.as_ref().and_then(|election| election.epoch));
+    if epochs.is_some_and(|(status, logged)| status > logged) {
+        return None;
+    }
+    let departure = |monitor: &Monitor<'a>| {
+        let logged = monitor.as_logged();
+        let stuck = logged.stuck_state().map(|(seen, _)| seen);
+        let left = logged.stop_evidence().first().copied().or(stuck)?;
+        let is_last = last.as_ref().is_none_or(|election| left.is_after(election.observation));
+        is_last.then_some((monitor.name, left, stuck.is_some()))
+    };
+    let departures: Vec<_> = monitors.iter().filter(|it| quorum.contains(it.name)).filter_map(departure).collect();
+    let lacks_majority = 2 * departures.len() >= quorum.members.len();
+    let (name, left, _) = departures.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;
+    Conflict::new(Strings::ConflictLog, name, [quorum.observation, left])
+}

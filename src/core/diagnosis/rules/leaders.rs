@@ -1,0 +1,29 @@
+//! Election settings that make the quorum depend on one monitor.
+
+use super::Confidence::Observed;
+use super::steps::step;
+use super::{Context, Detect, Detection, Role, Rule, Severity};
+use crate::shell::Command::MonDump;
+use crate::text::Strings;
+
+pub(super) const RULES: &[Rule] = &[Rule::new(
+    "one_eligible_leader",
+    Strings::OneLeader,
+    Detect::Cluster(one_eligible_leader),
+    &[step(Strings::StepOneLeader, &[MonDump])],
+)
+.likely(Strings::OneLeaderLikely)
+.severity(Severity::Warning)
+.role(Role::Remark)];
+
+fn one_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let cluster = context.cluster;
+    let quorum = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.members.len() > 1);
+    let detect = |quorum| {
+        let eligible = cluster.eligible_leaders(quorum);
+        let has_spare = 2 * (quorum.members.len() - 1) > quorum.size?;
+        let shown_by = cluster.barred_leaders()?.0;
+        (eligible.len() == 1 && has_spare).then(|| Detection::about(eligible, Observed, vec![shown_by]))
+    };
+    quorum.and_then(detect).into_iter().collect()
+}

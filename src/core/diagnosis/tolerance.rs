@@ -1,0 +1,90 @@
+//! How many monitors a quorum can lose. A new quorum needs a majority, and a leader that can reach it.
+
+use super::cluster::Cluster;
+use super::quorum::Claim;
+use super::rules::Match;
+use super::wording::{join, name, names};
+use crate::input::observation::Fact;
+use crate::text::{Phrase, Said, Strings};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Tolerance {
+    /// Any this many monitors.
+    Any(usize),
+    /// By count only, because the input does not show which monitors may lead.
+    Counted(usize),
+    /// The leader is not the lowest rank, and the input does not show why.
+    UnknownRules,
+    /// Only this member may lead.
+    OneLeader(String),
+    /// Without any one of the `critical` monitors, no leader reaches a majority.
+    Critical { critical: Vec<String>, link: [String; 2] },
+    /// A link is broken. Even if a possible leader would reach a majority, the election may not settle on it.
+    Doubtful,
+}
+
+impl Tolerance {
+    /// `None` if the size of the monmap is unknown.
+    pub(super) fn of(cluster: &Cluster<'_>, quorum: &Claim<'_>, found: &[Match<'_>]) -> Option<Self> {
+        let needed = quorum.size? / 2 + 1;
+        let spare = quorum.members.len().saturating_sub(needed);
+        let eligible = cluster.eligible_leaders(quorum);
+        let is_split = |(rule, it): &&Match<'_>| {
+            rule.cause == "broken_link" || it.evidence.iter().any(|evidence| evidence.is_netsplit())
+        };
+        let splits = || found.iter().filter(is_split).map(|(_, detection)| &detection.monitors[..]);
+        let pings = cluster.all.iter().filter(|it| matches!(it.fact, Fact::Ping { is_alive: false, .. }));
+        let pings = pings.filter_map(|ping| Some([ping.reporter.as_deref()?, ping.monitors.first()?.as_str()]));
+        let links = splits().filter_map(|ends| <[&str; 2]>::try_from(ends).ok()).chain(pings);
+        let links: Vec<[&str; 2]> = links.filter(|ends| ends.iter().all(|end| quorum.contains(end))).collect();
+
+        Some(match eligible[..] {
+            _ if spare == 0 => Self::Any(0),
+            [only] => Self::OneLeader(only.to_owned()),
+            _ if splits().next().is_some() || !links.is_empty() => {
+                Self::critical(quorum.members, &eligible, &links, needed).unwrap_or(Self::Doubtful)
+            }
+            _ if cluster.barred_leaders().is_some() => Self::Any(spare.min(eligible.len().saturating_sub(1))),
+            _ if quorum.leader.is_some_and(|leader| leader != quorum.members[0]) => Self::UnknownRules,
+            _ => Self::Counted(spare),
+        })
+    }
+
+    fn critical(members: &[String], eligible: &[&str], links: &[[&str; 2]], needed: usize) -> Option<Self> {
+        let is_cut = |one: &str, other: &str| links.contains(&[one, other]) || links.contains(&[other, one]);
+        let is_critical = |lost: &&String| {
+            let reach = |leader: &str| members.iter().filter(|peer| peer != lost && !is_cut(leader, peer)).count();
+            eligible.iter().all(|leader| leader == lost || reach(leader) < needed)
+        };
+        let critical: Vec<String> = members.iter().filter(is_critical).cloned().collect();
+        let first = critical.first()?.as_str();
+        let link = links.iter().find(|ends| !ends.contains(&first))?;
+        Some(Self::Critical { link: link.map(str::to_owned), critical })
+    }
+
+    /// Whether nothing in the input speaks against stopping any one monitor.
+    pub(super) const fn allows_restart(&self) -> bool {
+        matches!(self, Self::Any(1..) | Self::Counted(_))
+    }
+
+    /// Whether the imported cluster, which has no broken links and may have a guessed strategy, would mislead.
+    pub(crate) const fn is_beyond_simulation(&self) -> bool {
+        matches!(self, Self::Critical { .. } | Self::Doubtful | Self::UnknownRules)
+    }
+
+    pub(super) fn describe(&self) -> Said {
+        match self {
+            Self::Any(0) => Phrase::DiagnosisNoSpare.into(),
+            Self::Any(1) => Phrase::DiagnosisSpareOne.into(),
+            Self::Any(spare) => Phrase::DiagnosisSpare.with("spare", *spare as u64),
+            Self::UnknownRules => Strings::ToleranceUnknownRules.into(),
+            Self::Counted(1) => Strings::ToleranceCountedOne.into(),
+            Self::Counted(spare) => Strings::ToleranceCounted.with("spare", *spare as u64),
+            Self::OneLeader(leader) => Strings::ToleranceOneLeader.with("mon", name(leader)),
+            Self::Critical { critical, link } => {
+                Strings::ToleranceLink.with("mons", join(critical, Phrase::ListOr)).with("ends", names(link))
+            }
+            Self::Doubtful => Strings::ToleranceDoubtful.into(),
+        }
+    }
+}

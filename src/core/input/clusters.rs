@@ -1,0 +1,80 @@
+//! Detects input that mixes two clusters in a way that cannot be separated again.
+
+use std::collections::BTreeMap;
+
+use super::observation::{Evidence, Fact, Message, Observation};
+use crate::shell::is_uuid;
+
+/// Damaged input can name any number of monitors.
+const MAX_CLAIMS: usize = 256;
+
+/// A monitor's fsid, according to one file.
+struct Claim<'a> {
+    file: usize,
+    monitor: &'a str,
+    fsid: &'a str,
+    is_logged: bool,
+}
+
+/// Two files that belong to different clusters.
+pub(super) fn find_mixed(evidence: &Evidence) -> Option<[usize; 2]> {
+    by_folder(evidence).or_else(|| by_fsid(evidence))
+}
+
+/// cephadm keeps each cluster's logs in `/var/log/ceph/FSID`.
+fn by_folder(evidence: &Evidence) -> Option<[usize; 2]> {
+    let folder = |file: usize| evidence.files[file].split(['/', '\\']).rev().skip(1).find(|part| is_uuid(part));
+    let mut files = evidence.observations.iter().filter_map(|it| Some((it.source.file, folder(it.source.file)?)));
+    let (first, fsid) = files.next()?;
+    files.find(|(_, other)| *other != fsid).map(|(second, _)| [first, second])
+}
+
+/// Status output is kept apart by its fsid, unless the names are the same. Logs are always merged.
+fn by_fsid(evidence: &Evidence) -> Option<[usize; 2]> {
+    let claims = claims(evidence);
+    let is_mixed = |one: &Claim<'_>, other: &Claim<'_>| {
+        one.file < other.file
+            && one.fsid != other.fsid
+            && (one.monitor == other.monitor
+                || (one.is_logged || other.is_logged) && are_strangers(evidence, [one.monitor, other.monitor]))
+    };
+    claims.iter().find_map(|one| Some([one.file, claims.iter().find(|other| is_mixed(one, other))?.file]))
+}
+
+fn claims(evidence: &Evidence) -> Vec<Claim<'_>> {
+    // A monitor that was recreated has its former fsid in its older logs, so only the last in each folder counts.
+    let mut logged: BTreeMap<(&str, &[String]), &Observation> = BTreeMap::new();
+    for start in evidence.observations.iter().filter(|it| it.is(Message::Fsid)) {
+        let folder = evidence.files[start.source.file].rsplit_once(['/', '\\']).map_or("", |(folder, _)| folder);
+        let last = logged.entry((folder, &start.monitors)).or_insert(start);
+        if start.is_after(last) {
+            *last = start;
+        }
+    }
+    let printed = evidence.observations.iter().filter(|it| matches!(it.fact, Fact::Answer(_) | Fact::Quorum(_)));
+    let mut claims = BTreeMap::new();
+    for observation in printed.chain(logged.into_values()) {
+        let fsid = observation.value().or_else(|| observation.monmap()?.fsid.as_deref());
+        // A redacted or placeholder fsid differs from every other.
+        let Some(fsid) = fsid.filter(|fsid| is_uuid(fsid) && !fsid.starts_with("00000000-")) else { continue };
+        let (file, is_logged) = (observation.source.file, observation.is(Message::Fsid));
+        for monitor in observation.monitors.iter().filter(|name| !name.is_empty()) {
+            claims.entry((monitor, fsid, is_logged)).or_insert(Claim { file, monitor, fsid, is_logged });
+        }
+    }
+    claims.into_values().take(MAX_CLAIMS).collect()
+}
+
+/// Whether each monitor has peers, but never the other. A monitor created with the wrong fsid shares a monmap with
+/// its intended cluster, or has no peers.
+fn are_strangers(evidence: &Evidence, monitors: [&str; 2]) -> bool {
+    let memberships = evidence.observations.iter().filter_map(|it| match it.monmap() {
+        Some(monmap) if monmap.members.len() > 1 => Some(monitors.map(|name| monmap.member(name).is_some())),
+        _ if it.monitors.len() > 1 && matches!(it.fact, Fact::Election(_)) => {
+            Some(monitors.map(|name| it.is_about(name)))
+        }
+        _ => None,
+    });
+    let memberships: Vec<[bool; 2]> = memberships.collect();
+    memberships.contains(&[true, false]) && memberships.contains(&[false, true]) && !memberships.contains(&[true, true])
+}

@@ -1,0 +1,138 @@
+//! Masks cephx keys, so that no later stage can quote or store one.
+//!
+//! A key is base64 of its type, its creation time and its length, followed by the secret. It therefore begins with `AQ`
+//! (AES) or `Ag` (AES-256), and ends with padding. Either end may have been cut off.
+
+use std::borrow::Cow;
+use std::ops::Range;
+
+use memchr::memchr3_iter;
+
+const MASK: &[u8] = b"KEY_REDACTED";
+/// Whatever follows `key` and one of these is a key, however malformed. Each has the bytes that end the value.
+const LABELS: [(&str, &str, &[u8]); 5] = [
+    ("type=key", " val=", b":"),
+    ("decode key", " '", b"'"),
+    ("-key", "=", b" "),
+    ("--key", " ", b" "),
+    ("--key", "\", \"", b"\""),
+];
+/// The length of a key's header. The secret follows it.
+const HEADER_CHARS: usize = 16;
+/// More than the length of any key.
+const MAX_CHARS: usize = 128;
+
+pub(in crate::input) fn contains_key(text: &[u8]) -> bool {
+    find(text, 0).is_some()
+}
+
+pub(in crate::input) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
+    let (mut masked, mut end) = (Vec::new(), 0);
+    while let Some(key) = find(text, end) {
+        masked.extend(&text[end..key.start.max(end)]);
+        masked.extend(MASK);
+        end = key.end;
+    }
+    if end == 0 { text.into() } else { [&masked, &text[end..]].concat().into() }
+}
+
+fn find(text: &[u8], from: usize) -> Option<Range<usize>> {
+    memchr3_iter(b'A', b'y', b'=', &text[from..]).map(|at| from + at).find_map(|at| match text[at] {
+        b'A' => by_header(text, at),
+        b'y' => by_label(text, at + 1),
+        _ => by_padding(text, at),
+    })
+}
+
+fn by_header(text: &[u8], start: usize) -> Option<Range<usize>> {
+    let (before, rest) = text.split_at(start);
+    let is_exact = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
+    if !is_exact && !rest.starts_with(b"AQ") {
+        return None;
+    }
+    let length = encoded_length(rest);
+    let letters = rest[..length].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
+    let context = before[start.saturating_sub(12)..].to_ascii_lowercase();
+    let is_labelled = ["key", "secret"].iter().any(|word| memchr::memmem::find(&context, word.as_bytes()).is_some());
+    // Host names and paths can begin like a key, so a short one needs more than its first letters.
+    let is_key = match before.last() {
+        Some(byte) if byte.is_ascii_alphanumeric() => is_exact && rest[..length].get(14..HEADER_CHARS) == Some(b"AA"),
+        _ => is_labelled && length > 3 || is_exact && length >= 12 || letters >= HEADER_CHARS || length >= 32,
+    };
+    let padding = rest[length..].iter().take_while(|byte| **byte == b'=').count();
+    is_key.then_some(start..start + length + padding)
+}
+
+/// The length of the base64 at the start of `text`, including characters that JSON or a URL has escaped.
+fn encoded_length(text: &[u8]) -> usize {
+    let is_escape = |at: usize| matches!(text[at..], [b'%', ..] | [b'\\', b'/' | b'u', ..]);
+    (0..text.len().min(MAX_CHARS)).take_while(|at| is_base64(text[*at]) || is_escape(*at)).count()
+}
+
+fn by_label(text: &[u8], at: usize) -> Option<Range<usize>> {
+    let (before, after) = text.split_at(at);
+    let (_, separator, ends) = LABELS
+        .iter()
+        .find(|(label, separator, _)| before.ends_with(label.as_bytes()) && after.starts_with(separator.as_bytes()))?;
+    let start = at + separator.len();
+    let length = text[start..].iter().take_while(|byte| !ends.contains(byte) && !b"\r\n".contains(byte)).count();
+    (length > 0).then_some(start..start + length)
+}
+
+/// The end of a key that was wrapped, or whose start was cut off.
+fn by_padding(text: &[u8], at: usize) -> Option<Range<usize>> {
+    const MIN_CHARS: usize = 8;
+    let end = if text[at..].starts_with(b"==") { at + 2 } else { at + 1 };
+    if text.get(end).is_some_and(|next| !next.is_ascii_whitespace() && !b":;,.'\")]<\\".contains(next)) {
+        return None;
+    }
+    let length = text[..at].iter().rev().take(MAX_CHARS).take_while(|byte| is_base64(**byte)).count();
+    let indent = text[..at - length].iter().rev().take(MAX_CHARS).find(|byte| !b"> \t".contains(byte));
+    let starts_line = indent.is_none_or(|byte| b"\r\n".contains(byte));
+    let has_capital = text[at - length..at].iter().any(u8::is_ascii_uppercase);
+    let is_key = match end - at {
+        2 => length >= MIN_CHARS || starts_line && length > 0,
+        _ => length >= MIN_CHARS && starts_line && has_capital,
+    };
+    is_key.then_some(at - length..end)
+}
+
+const fn is_base64(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn keys_are_masked_and_their_surroundings_kept() {
+        for (text, expected) in [
+            ("key = AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==", "key = #"),
+            (r#"{"key":"AQBvaBFZAAAAABAA9VHg\/Cg3r\u002bn8fMaX8KL01A\u003d\u003d"}"#, r##"{"key":"#"}"##),
+            (r"[mon.]\nAQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==\n", r"[mon.]\n#\n"),
+            ("type=key val=not base64: Malformed input", "type=key val=#: Malformed input"),
+            ("failed to decode key 'QBvaBFZ'", "failed to decode key '#'"),
+            ("ceph --key=x --id admin", "ceph --key=# --id admin"),
+            ("> L01A==: Malformed input", "> #: Malformed input"),
+            ("secret=AQBva", "secret=#"),
+        ] {
+            let masked = mask(text.as_bytes());
+            assert_eq!(String::from_utf8_lossy(&masked), expected.replace('#', "KEY_REDACTED"));
+            assert_eq!(mask(&masked), masked);
+        }
+    }
+
+    #[test]
+    fn other_text_is_kept() {
+        for text in [
+            "mon.AQUA-01@0(leader) e3 /var/lib/ceph/mon/ceph-AQUA/store.db",
+            "<== mon.1 v2:10.0.0.2:3300/0 7 ==== election(propose 9) ==== 33+0+0",
+            "==> mon_status.a.txt <==",
+            "FAILED ceph_assert(result==0), FAILED ceph_assert(r == 0)",
+            r#"[{"key": "datacenter", "val": "dc1"}] --keyring /etc/ceph/keyring cmd= args=[]"#,
+        ] {
+            assert_eq!(mask(text.as_bytes()), text.as_bytes());
+        }
+    }
+}

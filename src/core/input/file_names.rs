@@ -1,0 +1,125 @@
+//! Checks the monitor names that were taken from file names against the monmaps in the input.
+
+use std::collections::BTreeSet;
+
+use super::observation::{Fact, Observation};
+
+const SEPARATORS: [char; 3] = ['.', '-', '_'];
+
+/// The names that the contents of the input confirm.
+pub(super) struct KnownNames {
+    members: BTreeSet<String>,
+    /// Monitors that a line names. One that was removed or has not joined is in no monmap.
+    mentioned: BTreeSet<String>,
+}
+
+impl KnownNames {
+    /// `guesses` are the files whose monitor is known only from their name, each with that name.
+    pub fn new(observations: &[Observation], guesses: &[(usize, String)]) -> Self {
+        let members = observations.iter().filter_map(Observation::monmap).flat_map(|monmap| &monmap.members);
+        let is_guess = |observation: &Observation, name: &String| {
+            let found = guesses.binary_search_by_key(&observation.source.file, |(file, _)| *file);
+            found.is_ok_and(|index| guesses[index].1 == *name)
+        };
+        let mentioned = observations.iter().flat_map(|it| it.monitors.iter().filter(move |name| !is_guess(it, name)));
+        Self { members: members.map(|member| member.name.clone()).collect(), mentioned: mentioned.cloned().collect() }
+    }
+
+    /// The monitor that a name such as `b.20260301` or `b.example.com` stands for. `None` if a monmap contradicts it.
+    pub fn resolve<'a>(&'a self, guess: &'a str) -> Option<&'a str> {
+        let known = || self.members.union(&self.mentioned).map(String::as_str).filter(|name| !name.is_empty());
+        if known().any(|name| name == guess) {
+            return Some(guess);
+        }
+        let short = without_suffixes(guess);
+        let is_short_host = |name: &str| name.split_once('.').is_some_and(|(host, _)| host == short);
+        let candidates: Vec<&str> = known().filter(|name| has_word(guess, name) || is_short_host(name)).collect();
+        let longest = candidates.iter().copied().max_by_key(|name| name.len());
+        match longest {
+            Some(longest) => candidates.iter().all(|name| has_word(longest, name)).then_some(longest),
+            None => self.members.is_empty().then_some(short),
+        }
+    }
+}
+
+/// Gives a file's observations about `guess` to `name`. Without a name, only those that do not need one are kept.
+pub(super) fn rename(observations: &mut Vec<Observation>, file: usize, guess: &str, name: Option<&str>) {
+    // The timeline combines the files, so its source can be another one.
+    let is_affected =
+        |it: &Observation| it.source.file == file || matches!(it.fact, Fact::Election(_) | Fact::Incident(_));
+    let needs_name = |it: &Observation| matches!(it.fact, Fact::NoAnswer | Fact::Log | Fact::Incident(_));
+    observations.retain(|it| name.is_some() || !(is_affected(it) && it.is_about(guess) && needs_name(it)));
+    for observation in observations.iter_mut().filter(|it| is_affected(it)) {
+        observation.rename(&mut |known| {
+            if known == guess {
+                name.unwrap_or_default().clone_into(known);
+            }
+        });
+    }
+}
+
+/// Whether `text` is `word`, possibly with more parts before or after it. `node-1` is not a part of `node-1-2`.
+fn has_word(text: &str, word: &str) -> bool {
+    let is_extra = |part: &str, separator: &str| {
+        let is_index = part.len() < 4 && part.parse::<u16>().is_ok();
+        separator == "." || !is_index
+    };
+    text.match_indices(word).any(|(at, _)| {
+        let (before, after) = (&text[..at], &text[at + word.len()..]);
+        let next = after.strip_prefix(SEPARATORS).and_then(|rest| rest.split(SEPARATORS).next());
+        let previous = before.strip_suffix(SEPARATORS).and_then(|rest| rest.rsplit(SEPARATORS).next());
+        (after.is_empty() || next.is_some_and(|part| is_extra(part, &after[..1])))
+            && (before.is_empty() || previous.is_some_and(|part| part.parse::<u64>().is_ok() || is_copy_mark(part)))
+    })
+}
+
+/// Removes a date or the extension of a copy, with everything after it.
+fn without_suffixes(name: &str) -> &str {
+    let is_suffix = |(at, separator): &(usize, &str)| {
+        let rest = &name[at + 1..];
+        let digits = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b'-').filter(u8::is_ascii_digit);
+        rest.starts_with("20") && digits.count() >= 8
+            || *separator == "." && rest.split('.').next().is_some_and(is_copy_mark)
+    };
+    name.match_indices(SEPARATORS).find(is_suffix).map_or(name, |(at, _)| &name[..at])
+}
+
+fn is_copy_mark(part: &str) -> bool {
+    ["txt", "json", "out", "old", "new", "bak", "orig", "copy", "before", "after"].contains(&part)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn known(members: &[&str]) -> KnownNames {
+        KnownNames { members: members.iter().map(|name| (*name).to_owned()).collect(), mentioned: BTreeSet::new() }
+    }
+
+    #[test]
+    fn names_are_matched_against_the_monmap() {
+        let known = known(&["b", "node-1", "node-1.lan", "elm.example.com"]);
+        for (guess, name) in [
+            ("b.20260301", Some("b")),
+            ("b-2026-03-01", Some("b")),
+            ("20260301_b", Some("b")),
+            ("b.txt.old", Some("b")),
+            ("b.example.com", Some("b")),
+            ("node-1.lan.2", Some("node-1.lan")),
+            ("elm", Some("elm.example.com")),
+            ("node-1-2", None),
+            ("node-12", None),
+            ("site-b", None),
+            ("old", None),
+        ] {
+            assert_eq!(known.resolve(guess), name, "{guess}");
+        }
+    }
+
+    #[test]
+    fn without_a_monmap_only_dates_and_extensions_are_removed() {
+        for (guess, name) in [("b.20260301", "b"), ("b.txt.old", "b"), ("node-2001.lan", "node-2001.lan")] {
+            assert_eq!(known(&[]).resolve(guess), Some(name));
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! Collects the lines of a file that may be status output, and remembers their line numbers.
+
+use memchr::memmem;
+
+use super::decode::encoding;
+use super::status::{FILE_MAX, Outputs, surroundings};
+use crate::scenario::limits::DOCUMENT_MAX;
+
+/// Other tools' logs may quote status output. Only so much of their text is searched for it.
+const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
+/// Only JSON with one of these fields can describe monitors and be longer than a scenario.
+const LARGE_OUTPUT_FIELDS: [&str; 2] = ["\"monmap\"", "\"daemon_type\""];
+
+/// Parsing takes many times the memory of the text, so a long file is searched in windows, and only the windows that
+/// have status output are kept.
+#[derive(Default)]
+pub(super) struct StatusText {
+    text: Vec<u8>,
+    lines: u64,
+    /// Pairs of a line in `text` and the same line in the file, after each gap.
+    line_map: Vec<(u64, u64)>,
+    /// The bytes and lines before the current window.
+    window_start: (usize, u64),
+    has_large_output: bool,
+    /// The file is too long to be a scenario, and parts without status output were dropped.
+    pub is_thinned: bool,
+    pub is_too_long: bool,
+}
+
+impl StatusText {
+    pub fn push(&mut self, line: &[u8], file_line: u64, is_log: bool) {
+        if self.text.len() + line.len() > if is_log { MAX_FOREIGN_LOG_BYTES } else { FILE_MAX } {
+            self.is_too_long |= !is_log;
+            return;
+        }
+        let window = self.text.len() - self.window_start.0;
+        // An indented line continues the output before it.
+        let is_continuation = line.first().is_none_or(|byte| b" \t}]".contains(byte));
+        if !self.has_large_output && window > if is_continuation { 2 * DOCUMENT_MAX } else { DOCUMENT_MAX } {
+            self.end_window();
+        }
+        if !self.has_large_output && line.len() > 2 * DOCUMENT_MAX && !has_large_output(line) {
+            self.is_thinned = true;
+            return;
+        }
+        self.lines += 1;
+        if self.file_line(self.lines) != file_line {
+            self.line_map.push((self.lines, file_line));
+        }
+        self.text.extend(line);
+        self.text.push(b'\n');
+    }
+
+    fn end_window(&mut self) {
+        let (bytes, lines) = self.window_start;
+        self.has_large_output = has_large_output(&self.text[bytes..]);
+        let is_empty = || Outputs::in_text(&surroundings::without(&encoding::to_utf8(&self.text[bytes..]))).is_empty();
+        if !self.has_large_output && is_empty() {
+            self.text.truncate(bytes);
+            self.line_map.retain(|(line, _)| *line <= lines);
+            (self.lines, self.is_thinned) = (lines, true);
+        }
+        self.window_start = (self.text.len(), self.lines);
+    }
+
+    pub fn take(&mut self) -> String {
+        encoding::to_utf8(&std::mem::take(&mut self.text))
+    }
+
+    pub fn file_line(&self, line: u64) -> u64 {
+        let gaps = self.line_map.partition_point(|(first, _)| *first <= line);
+        self.line_map[..gaps].last().map_or(line, |(first, in_file)| in_file + (line - first))
+    }
+}
+
+fn has_large_output(text: &[u8]) -> bool {
+    LARGE_OUTPUT_FIELDS.iter().any(|field| memmem::find(text, field.as_bytes()).is_some())
+}

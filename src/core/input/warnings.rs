@@ -1,0 +1,41 @@
+//! Summarizes the problems with files, so that a folder of unrelated files does not bury the report.
+
+use std::collections::BTreeMap;
+
+use super::Input;
+use crate::scenario::DocError;
+use crate::text::{Lang, Said, Strings};
+
+const MAX_WARNINGS: usize = 10;
+const MAX_NAMED_FILES: usize = 3;
+
+/// One line for each problem, which names the files that have it.
+pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String> {
+    let mut groups: BTreeMap<String, (usize, Vec<&str>)> = BTreeMap::new();
+    for (index, (file, problem)) in problems.iter().enumerate() {
+        groups.entry(problem.text(lang)).or_insert((index, Vec::new())).1.push(file);
+    }
+    let mut groups: Vec<_> = groups.into_iter().collect();
+    groups.sort_by_key(|(_, (first, _))| *first);
+    let rest: Vec<&str> = groups.iter().skip(MAX_WARNINGS).flat_map(|(_, (_, files))| files).copied().collect();
+    let named = groups.iter().take(MAX_WARNINGS).map(|(problem, (_, files))| (files, problem.as_str()));
+    let rest = (!rest.is_empty()).then(|| (&rest, lang.say(Strings::InputOtherProblems)));
+    named.chain(rest).map(|(files, problem)| format!("{}: {problem}", list(files, lang))).collect()
+}
+
+/// The remarks about the logs, where those about many files are only counted.
+pub fn log_warnings(input: &Input, lang: Lang) -> Vec<String> {
+    let (of_files, others): (Vec<&Said>, Vec<&Said>) =
+        input.run.remarks.iter().partition(|remark| remark.value("file").is_some());
+    let omitted = of_files.len().saturating_sub(MAX_WARNINGS);
+    let count = (omitted > 0).then(|| Strings::InputMoreSkipped.with("count", omitted as u64));
+    of_files.into_iter().take(MAX_WARNINGS).chain(&count).chain(others).map(|remark| remark.text(lang)).collect()
+}
+
+fn list(files: &[&str], lang: Lang) -> String {
+    if files.len() <= MAX_NAMED_FILES + 1 {
+        return files.join(", ");
+    }
+    let (named, others) = files.split_at(MAX_NAMED_FILES);
+    Strings::InputMoreFiles.with("files", named.join(", ")).with("count", others.len() as u64).text(lang)
+}

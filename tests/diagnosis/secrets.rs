@@ -1,0 +1,119 @@
+//! No part of a cephx key reaches a report, an error or the page's storage.
+
+use std::io::Write;
+
+use flate2::write::GzEncoder;
+use monscope_core::diagnosis::{Options, diagnose};
+use monscope_core::internal::masked_files;
+use monscope_core::text::Lang;
+use monscope_core::view::case::Outcome;
+use proptest::prelude::*;
+
+use super::page::{case, outcome};
+use super::{File, load, read, report};
+
+const STAMP: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
+const LINES: [&str; 8] = [
+    "-1 auth: error parsing file /etc/ceph/keyring: error setting modifier for [mon.] type=key val=#: Malformed input",
+    "-1 auth: failed to decode key '#'",
+    "-1 mon.b@1(probing) e3 unexpected #",
+    r##"-1 mon.b@1(probing) e3 bad request {"entity":"client.admin","key":"#"}"##,
+    "-1 mon.b@1(probing) e3 ceph-mon --key=# -i b: No space left on device",
+    "-1 mon.b@1(probing) e3 mount -o secret=#,name=admin failed",
+    " 0 log_channel(cluster) log [INF] : mon.b calling monitor election #",
+    "-1 mon.b@1(probing) e3 a line whose quotation is shortened in the middle of the key, which the next words push \
+     towards the limit: #",
+];
+
+fn base64(bytes: &[u8]) -> String {
+    const DIGITS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    let group = |chunk: &[u8]| {
+        let bits = chunk.iter().chain(&[0, 0]).take(3).fold(0, |bits, byte| bits << 8 | usize::from(*byte));
+        let length = chunk.len();
+        (0..4).map(move |n| if n > length { '=' } else { char::from(DIGITS[bits >> (18 - 6 * n) & 63]) })
+    };
+    bytes.chunks(3).flat_map(group).collect()
+}
+
+/// A key of type 1 (AES) or 2 (AES-256), as Ceph encodes it.
+fn key() -> impl Strategy<Value = String> {
+    (1..=2_u8, any::<[u8; 8]>(), any::<[u8; 32]>()).prop_map(|(kind, created, secret)| {
+        base64(&[&[kind, 0][..], &created, &[16 * kind, 0], &secret[..16 * usize::from(kind)]].concat())
+    })
+}
+
+/// Ways in which a log reaches monscope. `at` is the position of the key in `line`.
+fn saved(form: u8, line: &str, at: usize) -> Vec<u8> {
+    let text = format!("{STAMP}  1 mon.b@1(probing) e3 handle_auth_request failed\n{line}\n");
+    match form {
+        0 => text.into(),
+        1 => text.trim_end().replace('\n', "\r\n").into(),
+        2 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        3 => {
+            let mut encoder = GzEncoder::new(Vec::new(), flate2::Compression::fast());
+            encoder.write_all(text.as_bytes()).and_then(|()| encoder.finish()).expect("memory is writable")
+        }
+        4 => format!("{}\x1b[31m{}\n", &line[..at + 2], &line[at + 2..]).into(),
+        _ => {
+            let record = serde_json::json!({
+                "__REALTIME_TIMESTAMP": "1772359200000000", "SYSLOG_IDENTIFIER": "ceph-mon", "MESSAGE": line.as_bytes(),
+            });
+            format!("{record}\n").into()
+        }
+    }
+}
+
+/// Everything that the CLI can print and that the page can show or store.
+fn outputs(files: &[File]) -> String {
+    let input = read(files);
+    let options = Options::new(&input.evidence, Lang::En);
+    let report = diagnose(&input.evidence, &options);
+    let outcome = outcome(&[], files);
+    let stored = match &outcome {
+        Outcome::Case(case) => masked_files(case).expect("the original files must not be stored"),
+        _ => &[],
+    };
+    let stored: String = stored.iter().map(|(_, text)| String::from_utf8_lossy(text)).collect();
+    let error = monscope_core::input::open(&files[0].1).err();
+    format!(
+        "{report:?} {:?} {:?} {outcome:?} {error:?} {stored}",
+        report.log_findings(&input.run, &options),
+        input.problems
+    )
+}
+
+fn assert_hidden(key: &str, output: &str) {
+    // The secret follows a header of 16 characters.
+    for part in key.trim_end_matches('=').as_bytes()[16..].windows(6) {
+        let part = str::from_utf8(part).expect("ASCII");
+        assert!(!output.contains(part), "{part} of {key} in {output}");
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(45), ..Default::default() })]
+
+    #[test]
+    fn a_whole_or_truncated_key_is_masked(key in key(), line in 0..LINES.len(), form in 0..6_u8, length in 22..80_usize) {
+        let key = &key[..length.min(key.len())];
+        let template = format!("{STAMP} {}", LINES[line]);
+        let at = template.find('#').expect("a place for the key");
+        assert_hidden(key, &outputs(&[("ceph-mon.b.log".into(), saved(form, &template.replace('#', key), at))]));
+    }
+
+    #[test]
+    fn a_wrapped_key_is_masked(key in key(), line in 0..LINES.len() - 1, at in 1..38_usize) {
+        let text = format!("{STAMP} {}\n", LINES[line].replace('#', &format!("{}\n{}", &key[..at], &key[at..])));
+        assert_hidden(&key, &outputs(&[("ceph-mon.b.log".into(), text.into())]));
+    }
+}
+
+#[test]
+fn the_stored_copy_gives_the_same_report() {
+    let mut files = load("faults/wrong-key");
+    assert!(masked_files(&case(&files)).is_none());
+    files.push(("keyring".into(), b"[mon.]\n\tkey = AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==\n".into()));
+    files.push(("mon_status.a.png".into(), b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".into()));
+    let case = case(&files);
+    assert_eq!(report(masked_files(&case).expect("a masked copy")), report(&files));
+}
