@@ -10,6 +10,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use clap::ArgGroup;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use monscope_core::experiment::{FaultKind, Found, Scan, Search, SearchSpec};
+use monscope_core::internal::Strings;
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase, Said};
 use rayon::prelude::*;
@@ -22,7 +23,7 @@ use crate::{input, output, values};
 const AFTER_HELP: &str = "\
 Examples:
   monscope find cluster.txt --goal two_leaders --faults kill,restart,cut --max-faults 3
-  monscope find cold-start --violate 'unwritable <= 60s' --faults cut > found.txt
+  monscope find cold-start --goal 'unwritable >= 60s' --faults cut > found.txt
 
 Exit status: 0 if found, 1 if not found, 2 on an error, 130 after Ctrl-C.";
 
@@ -99,6 +100,9 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let workers = Workers::start(&args.jobs)?;
     if search.ignored_actions() > 0 {
         output::note(Phrase::CliFindIgnored.with("n", search.ignored_actions() as u64).text(lang));
+    }
+    if !scenario.compare.is_empty() {
+        output::note(lang.say(Strings::FindFirstRunOnly));
     }
     let scan = scan(&search, &workers);
     let Some(run) = scan.hit else {

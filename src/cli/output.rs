@@ -39,9 +39,9 @@ pub(crate) fn pad(text: &str, columns: usize) -> String {
     format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
 }
 
-/// The number of terminal columns. Labels are ASCII or Chinese, whose characters take two columns.
+/// The number of terminal columns. Labels are ASCII, `≥` or Chinese, whose characters take two columns.
 pub(crate) fn width(text: &str) -> usize {
-    text.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum()
+    text.chars().map(|c| if c.is_ascii() || c == '≥' { 1 } else { 2 }).sum()
 }
 
 /// Styled lines for standard output. Styles are dropped outside a terminal and under `NO_COLOR`.

@@ -1,9 +1,14 @@
 //! Exports for monscope's own page and CLI. They are outside the compatibility promise, and can change in any release.
 
 pub use crate::diagnosis::report::checks_made;
+pub use crate::experiment::compare::comparison_warnings;
+pub use crate::experiment::sweep::{
+    cut_off_runs, lower_bounds, marked_quantiles, omits_second_run, result_warnings, sweep_warnings,
+};
 pub use crate::input::anonymize::name_mapping;
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::reader::is_file_refused;
 pub use crate::input::warnings::{file_warnings, log_warnings};
 pub use crate::text::strings::Strings;
 pub use crate::view::case::private::{masked_files, real_names};
+pub use crate::view::comparison_bounds::{blocked_text, stopped_at};

@@ -36,6 +36,21 @@ test("a comparison shows both runs, their difference, and where it begins", () =
     page.assertNoComplaints();
   }));
 
+test("a compared setting that has no effect is pointed out", () =>
+  withPage({}, async (page) => {
+    await page.open(at(20_000, "monitors 3\ncompare option paxos_propose_interval 5s"));
+    await page.expectVisible(page.region.getByText("paxos_propose_interval has no effect on the simulation."));
+    page.assertNoComplaints();
+  }));
+
+test("nothing is claimed about a run after a limit has stopped it", () =>
+  withPage({}, async (page) => {
+    await page.open(at(2_000_000, "monitors 15\ncompare at 10s pause 0 1 2 3 4 5 6\ncompare at 10s kill 7"));
+    await page.expectVerdict(/stopped at .*Later times cannot be compared/);
+    await page.expectVisible(table(page).getByRole("row", { name: /unknown 0 ≥/ }));
+    await page.expectVisible(page.region.getByText(/^Stopped at /));
+  }));
+
 test("the runs are side by side on a laptop, and stacked on a phone", async () => {
   for (const width of [1366, 360]) {
     await withPage({ viewport: { width, height: 740 } }, async (page) => {
@@ -91,7 +106,7 @@ test("a fault in either run goes to both, and so does its undo", () =>
     await monitor(page, "5 monitors", "e, .*peon").waitFor();
 
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.runUntil(40_000));
-    await expectRow(page, "3 monitors", "none", "0", "30.0 s");
+    await expectRow(page, "3 monitors", "none", "0", "≥30.0 s");
     await expectRow(page, "5 monitors", "mon.c", "1");
 
     await page.region.getByRole("button", { name: /^Undo/ }).click();

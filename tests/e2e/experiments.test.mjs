@@ -70,6 +70,41 @@ test("the lease preset shows faster failover and needless elections", () =>
     page.assertNoComplaints();
   }));
 
+test("the default end suits a long lease, and outages that an earlier end cuts off are marked", () =>
+  withPage({}, async (page) => {
+    await page.open(urlOf(CRASH));
+    const sheet = await openExperiment(page, "Sweep");
+    await sheet.getByRole("combobox", { name: "Setting to vary" }).selectOption("mon_lease");
+    await fill(sheet, { Values: "5s,60s", "Runs per variant": "20" });
+    await button(sheet, "Run sweep").click();
+    await summary(sheet, "each 192 s long");
+    const medians = async () => (await rowsOf(sheet, BLOCKED)).map((row) => row[2]);
+    assert.ok(Number((await medians())[1]) > 80, `${await medians()}`);
+    assert.equal(await sheet.getByText("lower bound").count(), 0);
+
+    await fill(sheet, { "End time (s)": "40" });
+    await button(sheet, "Run sweep").click();
+    await summary(sheet, "each 40 s long");
+    assert.deepEqual((await medians()).map((median) => median.startsWith("≥")), [false, true]);
+    for (const text of ["≥ marks a lower bound", "20 of 40 runs ended", "last action", "mon_lease=60s: median ≥"]) {
+      await sheet.getByText(text).waitFor();
+    }
+    await bars(sheet, /^mon_lease=60s, blocked for .*a lower bound/).first().waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("a sweep reports an overridden setting, and that it measures one run of a comparison", () =>
+  withPage({}, async (page) => {
+    await page.open(urlOf(`${CRASH}at 0s latency 9ms\ncompare monitors 3`));
+    const sheet = await openExperiment(page, "Sweep");
+    await sheet.getByRole("combobox", { name: "Setting to vary" }).selectOption("latency");
+    await fill(sheet, { "Runs per variant": "2" });
+    await button(sheet, "Run sweep").click();
+    await sheet.getByText("overrides latency").waitFor();
+    await sheet.getByText("Only the first run of the comparison is measured").waitFor();
+    page.assertNoComplaints();
+  }));
+
 test("every setting has valid example values, and implied settings are mentioned", () =>
   withPage({}, async (page) => {
     await page.open(urlOf(CRASH));

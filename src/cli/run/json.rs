@@ -2,7 +2,9 @@
 
 use std::io::{self, Write};
 
+use monscope_core::experiment::Comparison;
 use monscope_core::input::Evidence;
+use monscope_core::internal::comparison_warnings;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::json_lines::line;
@@ -23,9 +25,12 @@ pub(super) fn write(
     out: &mut impl Write,
 ) -> io::Result<Outcome> {
     let mut emit = |line: String| out.write_all(escape_lines(&line).as_bytes());
-    let outcome = simulation::play(player, until, lang, progress, |player, events| {
+    let mut outcome = simulation::play(player, until, lang, progress, |player, events| {
         events.iter().try_for_each(|event| emit(line(&player.event_view(event))))
     })?;
+    if let Some(comparison) = Comparison::of(player) {
+        outcome.warnings.extend(comparison_warnings(&comparison).iter().map(|warning| warning.text(lang)));
+    }
     for (expect, status) in &outcome.expectations {
         let met = match status {
             Status::Met => Some(true),

@@ -1,9 +1,11 @@
 //! Plays a scenario to its end and checks its expectations.
 
+use std::convert::Infallible;
+
 use monscope_core::mon::Time;
 use monscope_core::player::expectations::holds;
 use monscope_core::player::{FLIGHTS_MAX, Met, Player};
-use monscope_core::scenario::Expect;
+use monscope_core::scenario::{Expect, Scenario};
 use monscope_core::sim::{Event, Trace};
 use monscope_core::text::{Lang, Phrase};
 
@@ -26,7 +28,7 @@ pub(super) struct Outcome {
     /// Each expectation in scenario syntax, with its status.
     pub expectations: Vec<(String, Status)>,
     end: Time,
-    limit_warning: Option<String>,
+    pub warnings: Vec<String>,
 }
 
 /// Passes the events of each step to `observe` at once, because the player discards old events in a long run.
@@ -49,7 +51,15 @@ pub(super) fn play<E>(
     }
     let rows = player.score().rows().iter();
     let rows = rows.map(|(expect, met)| (player.scenario().expect_line(expect), status(player, expect, *met, until)));
-    Ok(Outcome { expectations: rows.collect(), end: player.now(), limit_warning: limit_warning(player, lang) })
+    let warnings = limit_warning(player, lang).into_iter().collect();
+    Ok(Outcome { expectations: rows.collect(), end: player.now(), warnings })
+}
+
+/// Plays a scenario up to `until`, or to the time at which a limit stops it.
+pub(super) fn replay(scenario: Scenario, until: Time, lang: Lang) -> Player {
+    let mut player = Player::new(scenario);
+    let Ok(_) = play(&mut player, until, lang, &Progress::hidden(), |_, _| Ok::<(), Infallible>(()));
+    player
 }
 
 fn status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
@@ -83,7 +93,7 @@ impl Outcome {
     }
 
     pub fn report_problems(&self, lang: Lang) {
-        self.limit_warning.iter().for_each(output::warn);
+        self.warnings.iter().for_each(output::warn);
         for (expect, status) in &self.expectations {
             let message = |phrase: Phrase| phrase.with("expect", expect.as_str());
             let skipped = || message(Phrase::CliExpectSkipped).with("at", self.end.to_string()).text(lang);

@@ -5,12 +5,13 @@ use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
+use monscope_core::internal::{Strings, blocked_text, comparison_warnings};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
 use monscope_core::sim::EventKind;
 use monscope_core::text::{Lang, Phrase};
-use monscope_core::view::comparison::{Difference, Row};
+use monscope_core::view::comparison::Difference;
 use monscope_core::view::inspect::fields::Names;
 use monscope_core::view::verdict::verdict;
 use monscope_core::view::{gather, log, still};
@@ -51,7 +52,7 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
     let mut timeline = Timeline::default();
     let mut leader = None;
     let mut skewed = Vec::new();
-    let Ok(outcome) = simulation::play(player, until, lang, progress, |player, events| {
+    let Ok(mut outcome) = simulation::play(player, until, lang, progress, |player, events| {
         for action in events.iter().filter_map(|event| player.action(event)) {
             timeline.push(action.at, PLAIN, Names { player, lang }.did(action));
         }
@@ -88,23 +89,31 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
         let tally = Phrase::CliExpectations.with("met", met).with("failed", failed).with("skipped", skipped);
         report.line(if outcome.passed() { PLAIN } else { BAD }, tally.text(lang));
     }
-    write_comparison(&mut report, player, lang);
+    outcome.warnings.extend(write_comparison(&mut report, player, lang));
     (outcome, report)
 }
 
-/// Everything above is about the first run of a comparison. This adds the outcomes of both.
-fn write_comparison(report: &mut Report, first: &Player, lang: Lang) {
-    let Some(comparison) = Comparison::of(first).filter(|comparison| comparison.includes(first.now())) else {
-        return;
-    };
-    let mut second = Player::new(comparison.second().clone());
-    second.advance_to(first.now());
-    let difference = Difference::of(first, &second, lang);
-    report.newline().line(BOLD, &difference.sentence);
-    for Row { label, leader, elections, blocked } in difference.rows {
-        let row = Phrase::CompareCliRow.with("run", label).with("leader", leader).with("n", u64::from(elections));
-        report.line(PLAIN, row.with("span", lang.span_left(blocked)).text(lang));
+/// Everything above is about the first run of a comparison. This adds the outcomes of both, at the last time that both
+/// have reached. Returns the warnings about the comparison.
+fn write_comparison(report: &mut Report, first: &Player, lang: Lang) -> Vec<String> {
+    let Some(comparison) = Comparison::of(first) else { return Vec::new() };
+    let end = first.scenario().compare_until().map_or(first.now(), |until| until.min(first.now()));
+    let second = simulation::replay(comparison.second().clone(), end, lang);
+    let earlier =
+        (second.now() < first.now()).then(|| simulation::replay(first.scenario().clone(), second.now(), lang));
+    let Difference { sentence, rows } = Difference::of(earlier.as_ref().unwrap_or(first), &second, lang);
+    report.newline();
+    if earlier.is_some() {
+        report.line(PLAIN, Strings::CompareCliEnd.with("at", second.now().to_string()).text(lang));
     }
+    report.line(BOLD, sentence);
+    for row in &rows {
+        let line = Phrase::CompareCliRow.with("run", &row.label).with("leader", &row.leader);
+        report.line(PLAIN, line.with("n", u64::from(row.elections)).with("span", blocked_text(row, lang)).text(lang));
+    }
+    let limit = simulation::limit_warning(&second, lang)
+        .map(|warning| Strings::CompareCliSecondRun.with("run", &rows[1].label).with("warning", warning));
+    comparison_warnings(&comparison).iter().chain(&limit).map(|warning| warning.text(lang)).collect()
 }
 
 fn describe(player: &Player, lang: Lang) -> String {

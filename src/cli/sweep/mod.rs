@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 use clap::ValueHint;
 use monscope_core::experiment::{Sweep, SweepSpec, Tally, Variant};
+use monscope_core::internal::{Strings, lower_bounds, omits_second_run, result_warnings, sweep_warnings};
 use monscope_core::mon::Time;
 use monscope_core::scenario::{Edition, Scenario, Session};
 use monscope_core::text::{Lang, Phrase, Said};
@@ -39,7 +40,7 @@ pub(crate) struct Args {
     /// Values to try for a Ceph option, monitors, strategy, edition, latency or loss; may be given twice
     #[arg(long, value_name = "NAME=VALUE,...")]
     vary: Vec<String>,
-    /// Stop each run at this simulated time [default: 30s after the last time in the scenario]
+    /// Stop each run at this simulated time [default: 30s after the last time in the scenario; more with slow timers]
     #[arg(long, value_name = "TIME", value_parser = values::parse_time)]
     until: Option<Time>,
     /// Print a table, CSV or JSON lines
@@ -72,6 +73,11 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if sweep.ends_early() {
         output::note(lang.say(Phrase::CliSweepEndsEarly));
     }
+    // A table says this below its title.
+    if omits_second_run(&sweep) && !matches!(args.format, Format::Table) {
+        output::note(lang.say(Strings::SweepFirstRunOnly));
+    }
+    sweep_warnings(&sweep).iter().for_each(|warning| output::warn(warning.text(lang)));
 
     let tallies = measure(&sweep, &workers).map_err(fail)?;
     let title = if scenario.title.is_empty() { &input::label(&args.input) } else { lang.told(&scenario.title) };
@@ -85,6 +91,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             Format::Csv => output::print_raw(records::csv(&results).as_bytes())?,
             Format::Json => output::print_raw(records::json(&results).as_bytes())?,
         }
+        result_warnings(&sweep, &results.tallies).iter().for_each(|warning| output::warn(warning.text(lang)));
         if let Some(path) = &args.plot {
             output::write_file(path, plot::svg(&results, lang))?;
         }
@@ -163,9 +170,16 @@ impl Results<'_> {
         self.runs() < self.sweep.runs()
     }
 
-    fn subtitle(&self, lang: Lang) -> String {
+    fn has_lower_bounds(&self) -> bool {
+        self.tallies.iter().any(|tally| lower_bounds(&tally.unwritable_ms).contains(&true))
+    }
+
+    /// The lines below the title. The title of a comparison alone would suggest that both of its runs were measured.
+    fn subtitles(&self, lang: Lang) -> Vec<String> {
         let phrase = if self.is_partial() { Phrase::CliSweepPartial } else { Phrase::CliSweepRuns };
-        self.with_counts(phrase).with("until", values::seconds(self.sweep.until())).text(lang)
+        let runs = self.with_counts(phrase).with("until", values::seconds(self.sweep.until())).text(lang);
+        let scope = omits_second_run(self.sweep).then(|| lang.say(Strings::SweepFirstRunOnly).to_owned());
+        [runs].into_iter().chain(scope).collect()
     }
 
     fn with_counts(&self, phrase: Phrase) -> Said {

@@ -1,6 +1,7 @@
 //! The distributions of a sweep as an SVG file: one row of histograms for each variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
+use monscope_core::internal::{Strings, cut_off_runs, marked_quantiles};
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::svg::tenths;
@@ -12,7 +13,8 @@ use crate::{theme, values};
 
 const WIDTH: f32 = 840.0;
 const MARGIN: f32 = 20.0;
-const HEADER_HEIGHT: f32 = 66.0;
+const TITLE_BASELINE: f32 = 32.0;
+const LINE_HEIGHT: f32 = 20.0;
 const ROW_HEIGHT: f32 = 156.0;
 const BAR_HEIGHT: f32 = 66.0;
 const MAX_TICKS: u64 = 8;
@@ -56,15 +58,22 @@ const COLUMNS: [Column; 2] = [
 ];
 
 pub(super) fn svg(results: &Results<'_>, lang: Lang) -> String {
-    let height = row_top(results.tallies.len()) + 6.0;
-    let mut plot = Plot { body: String::new(), lang };
+    let mut subtitles: Vec<_> = results.subtitles(lang).iter().map(|line| line.replace('`', "")).collect();
+    if results.has_lower_bounds() {
+        subtitles.push([Strings::SweepLowerBound, Strings::SweepHollowBars].map(|it| lang.say(it)).join(" "));
+    }
+    let baseline = |line: usize| TITLE_BASELINE + LINE_HEIGHT * line as f32;
+    let mut plot = Plot { body: String::new(), header_height: baseline(subtitles.len()) + 14.0, lang };
+    let height = plot.row_top(results.tallies.len()) + 6.0;
     plot.rect("panel", [0.0, 0.0, WIDTH, height]);
-    plot.text("ink title", (MARGIN, 32.0), &shorten_title(results.title));
-    plot.text("ink-2", (MARGIN, 52.0), &results.subtitle(lang));
-    let mut description = vec![results.subtitle(lang)];
+    plot.text("ink title", (MARGIN, TITLE_BASELINE), &shorten_title(results.title));
+    for (index, subtitle) in subtitles.iter().enumerate() {
+        plot.text("ink-2", (MARGIN, baseline(index + 1)), subtitle);
+    }
+    let mut description = subtitles;
     for (row, (variant, tally)) in results.rows().enumerate() {
         let heading = heading(variant, tally, lang);
-        plot.text("ink heading", (MARGIN, row_top(row) + 16.0), &heading);
+        plot.text("ink heading", (MARGIN, plot.row_top(row) + 16.0), &heading);
         let summary = |it: &Column| format!("{}: {}", lang.say(it.label), it.summary((it.measurement)(tally), lang));
         description.extend([heading].into_iter().chain(COLUMNS.iter().map(summary)));
     }
@@ -81,10 +90,6 @@ pub(super) fn svg(results: &Results<'_>, lang: Lang) -> String {
         style(),
         plot.body,
     )
-}
-
-fn row_top(row: usize) -> f32 {
-    HEADER_HEIGHT + ROW_HEIGHT * row as f32
 }
 
 fn heading(variant: &Variant, tally: &Tally, lang: Lang) -> String {
@@ -123,18 +128,24 @@ fn escape(text: &str) -> String {
 
 impl Column {
     fn summary(&self, distribution: &Distribution, lang: Lang) -> String {
-        let Some(quantiles) = distribution.quantiles() else { return String::new() };
-        let [median, p95, max] = [quantiles.median, quantiles.p95, quantiles.max].map(self.format_value);
+        let Some([_, median, p95, max]) = marked_quantiles(distribution, self.format_value) else {
+            return String::new();
+        };
         Phrase::CliSweepSummary.with("median", median).with("high", p95).with("max", max).text(lang)
     }
 }
 
 struct Plot {
     body: String,
+    header_height: f32,
     lang: Lang,
 }
 
 impl Plot {
+    fn row_top(&self, row: usize) -> f32 {
+        self.header_height + ROW_HEIGHT * row as f32
+    }
+
     /// All histograms of a column share both axes.
     fn column(&mut self, column: &Column, tallies: &[Tally]) {
         let distributions = || tallies.iter().map(column.measurement);
@@ -146,13 +157,18 @@ impl Plot {
         // A bar that holds a single value is labeled at its center.
         let tick_offset = if axis.bin_width == 1 { bar_width / 2.0 } else { 0.0 };
         for (row, distribution) in distributions().enumerate() {
-            let top = row_top(row) + 44.0;
+            let top = self.row_top(row) + 44.0;
             let base = top + BAR_HEIGHT;
             self.text("ink-2 end", (column.left + column.width, top - 8.0), &column.summary(distribution, self.lang));
             for bin in distribution.histogram(axis.bin_width) {
                 // A single run in the tail must remain visible.
-                let height = (BAR_HEIGHT * bin.count as f32 / peak as f32).max(2.0);
+                let cut_off = cut_off_runs(distribution, bin.from..bin.from + axis.bin_width);
+                let height = (BAR_HEIGHT * bin.count as f32 / peak as f32).max(if cut_off > 0 { 4.0 } else { 2.0 });
                 self.rect(column.hue, [x(bin.from) + 0.5, base - height, bar_width - 1.0, height]);
+                if cut_off > 0 {
+                    let hollow = (height * cut_off as f32 / bin.count as f32 - 2.0).max(1.0);
+                    self.rect("panel", [x(bin.from) + 1.5, base - height + 1.0, bar_width - 3.0, hollow]);
+                }
             }
             self.rect("edge", [column.left - 1.0, top, 1.0, BAR_HEIGHT]);
             self.text("ink-2 end", (column.left - 6.0, top + 8.0), &peak.to_string());

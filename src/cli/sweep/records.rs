@@ -1,13 +1,15 @@
 //! The results of a sweep for other programs: one line for each variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
+use monscope_core::internal::lower_bounds;
 use serde_json::{Map, json};
 
 use super::{Results, leaders};
 use crate::output::escape;
 
 const CSV_COLUMNS: &str = "runs,unrecovered,unwritable_ms_min,unwritable_ms_median,unwritable_ms_p95,\
-    unwritable_ms_max,elections_min,elections_median,elections_p95,elections_max,leaders,partial";
+    unwritable_ms_max,elections_min,elections_median,elections_p95,elections_max,leaders,partial,\
+    unwritable_lower_bounds";
 
 pub(super) fn json(results: &Results<'_>) -> String {
     let line = |(variant, tally): (&Variant, &Tally)| {
@@ -21,6 +23,7 @@ pub(super) fn json(results: &Results<'_>) -> String {
             "elections": tally.elections.quantiles(),
             "leaders": leaders,
             "partial": results.is_partial(),
+            "unwritable_lower_bounds": lower_bound_names(tally),
         });
         escape(&record.to_string()) + "\n"
     };
@@ -38,9 +41,16 @@ pub(super) fn csv(results: &Results<'_>) -> String {
         fields.extend([tally.runs.to_string(), tally.unrecovered().to_string()]);
         fields.extend(numbers(&tally.unwritable_ms).chain(numbers(&tally.elections)));
         fields.extend([csv_text(&leaders.join(" ")), results.is_partial().to_string()]);
+        fields.push(lower_bound_names(tally).join(" "));
         lines.push(fields);
     }
     lines.iter().map(|fields| fields.join(",") + "\n").collect()
+}
+
+/// The statistics in `unwritable_ms` that are only lower bounds.
+fn lower_bound_names(tally: &Tally) -> Vec<&'static str> {
+    let statistics = ["min", "median", "p95", "max"].into_iter().zip(lower_bounds(&tally.unwritable_ms));
+    statistics.filter_map(|(name, is_lower_bound)| is_lower_bound.then_some(name)).collect()
 }
 
 /// A leading apostrophe keeps spreadsheets from evaluating the text as a formula.

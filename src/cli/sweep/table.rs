@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
+use monscope_core::internal::{Strings, marked_quantiles};
 use monscope_core::text::{Lang, Phrase};
 
 use super::{Results, leaders, rounded_seconds};
@@ -15,8 +16,7 @@ type Section = Vec<String>;
 
 pub(super) fn report(results: &Results<'_>, lang: Lang) -> Report {
     let quantiles = |heading: Phrase, measurement: fn(&Tally) -> &Distribution, format: fn(u64) -> String| {
-        let rows = results.tallies.iter().filter_map(|tally| measurement(tally).quantiles());
-        let rows = rows.map(|it| [it.min, it.median, it.p95, it.max].map(format));
+        let rows = results.tallies.iter().filter_map(|tally| marked_quantiles(measurement(tally), format));
         numeric_section(lang.say(heading), QUANTILES.map(|name| lang.say(name)), rows)
     };
     let mut sections: Vec<Section> = Vec::new();
@@ -32,12 +32,19 @@ pub(super) fn report(results: &Results<'_>, lang: Lang) -> Report {
     ]);
 
     let mut report = Report::default();
-    report.line(BOLD, results.title).line(PLAIN, results.subtitle(lang)).newline();
+    report.line(BOLD, results.title);
+    for subtitle in results.subtitles(lang) {
+        report.line(PLAIN, subtitle);
+    }
+    report.newline();
     for line in 0..results.tallies.len() + 2 {
         let cells: Vec<_> = sections.iter().map(|section| pad(&section[line], widest(section.iter()))).collect();
         report.line(if line < 2 { BOLD } else { PLAIN }, cells.join("    ").trim_end());
     }
     report.newline().line(PLAIN, lang.say(Phrase::CliSweepLegend));
+    if results.has_lower_bounds() {
+        report.line(PLAIN, lang.say(Strings::SweepLowerBound));
+    }
     report
 }
 

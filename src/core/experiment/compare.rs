@@ -1,7 +1,7 @@
 //! Two runs that differ in the `compare` lines of a scenario.
 
-use super::Outcome;
 use super::simulation::Simulation;
+use super::{Outcome, warnings};
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
 use crate::scenario::{Action, By, Scenario, Scripted};
@@ -21,6 +21,7 @@ pub struct Comparison {
     second: Scenario,
     end: Time,
     first_difference: Option<Time>,
+    warnings: Vec<Said>,
 }
 
 impl Comparison {
@@ -32,7 +33,9 @@ impl Comparison {
         let first = Some(player.document()).filter(|first| !first.compare.is_empty())?;
         let second = first.second_run().ok()?;
         let end = first.compare_until().unwrap_or_else(|| first.default_end());
-        Some(Self { first_difference: first_difference(&first, &second, end), first, second, end })
+        let plain = first.plain();
+        let warnings = warnings::about_changes(&plain, &first.compare, &[&plain, &second]);
+        Some(Self { first_difference: first_difference(&first, &second, end), first, second, end, warnings })
     }
 
     /// Whether the player still has the script that this comparison was made from.
@@ -100,6 +103,11 @@ impl Comparison {
         let is_as_asked = !of_second || second.script.iter().any(|it| it.at == at && it.action == action);
         if is_as_asked { Ok(for_first) } else { Err(refusal()) }
     }
+}
+
+/// Warnings about the compared settings, for example that one of them has no effect.
+pub fn comparison_warnings(comparison: &Comparison) -> &[Said] {
+    &comparison.warnings
 }
 
 /// The first time, up to `until`, from which the runs differ for a second: one is blocked and the other is not, or both

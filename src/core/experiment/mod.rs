@@ -9,14 +9,15 @@
 //! time slices, and get the same results. Every result can be turned into an ordinary scenario.
 
 mod baseline;
-mod compare;
+pub(crate) mod compare;
 mod limits;
 mod outcome;
 mod presets;
 mod search;
 mod settle;
 mod simulation;
-mod sweep;
+pub(crate) mod sweep;
+mod warnings;
 mod what_if;
 
 pub use baseline::{Baseline, NO_LEADER_AT, Recovery, as_printed};

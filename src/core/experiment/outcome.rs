@@ -3,7 +3,7 @@
 use crate::mon::{MonId, Span};
 use crate::sim::World;
 
-/// The result of a run so far. The initial election is left out, unless the cluster has never had a quorum.
+/// The result of a run so far. Startup is left out, unless the cluster has never had a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// The leader under which maps can be updated now. `None`: map updates are blocked.

@@ -21,6 +21,12 @@ pub struct Breakpoint {
     was: bool,
 }
 
+/// Rewrites text that begins with `outage >=` or `unwritable >=` to the opposite bound, which an expectation can state.
+pub(crate) fn as_upper_bound(text: &str) -> Option<String> {
+    let opposite = |name| Some([name, " <=", text.strip_prefix(name)?.trim_start().strip_prefix(">=")?].concat());
+    ["outage", "unwritable"].into_iter().find_map(opposite)
+}
+
 impl Breakpoint {
     /// Reads a break point for a scenario: what stands in an `expect` line after its time, with `outage >= 10s` and
     /// `unwritable >= 10s` the other way round: it stops once that is so. `branch any mon 2`: when it decides anything.
@@ -30,9 +36,7 @@ impl Breakpoint {
     pub fn read(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
         let text = text.trim();
         // A reader that knows what is expected knows the most; here the least counts.
-        let longer = ["outage", "unwritable"]
-            .into_iter()
-            .find_map(|name| Some([name, " <=", text.strip_prefix(name)?.trim_start().strip_prefix(">=")?].concat()));
+        let longer = as_upper_bound(text);
         let any = text.strip_prefix("branch any ").map(|rest| ["branch ", Branch::Propose4.id(), " ", rest].concat());
         let plain = longer.as_ref().or(any.as_ref());
         let (never, what) = read_conditions(plain.map_or(text, String::as_str), scenario)?;

@@ -88,6 +88,7 @@ impl Scenario {
     pub fn variant(&self, changes: &[Change]) -> Result<Self, Said> {
         let mut variant = self.plain();
         changes.iter().try_for_each(|change| variant.apply(change))?;
+        variant.follow_default_strategy(self, changes);
         Ok(variant)
     }
 
@@ -106,7 +107,23 @@ impl Scenario {
             }
             second.apply(change)?;
         }
+        second.follow_default_strategy(self, &settings);
         Ok(second)
+    }
+
+    /// The strategy that this scenario has without a `strategy` line.
+    fn default_strategy(&self) -> Strategy {
+        let named = Strategy::ALL.into_iter().find(|it| *it as u64 == self.options.mon_election_default_strategy);
+        named.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
+    }
+
+    /// The simulator does not read `mon_election_default_strategy`, so the variant has to apply it, as the parser does.
+    fn follow_default_strategy(&mut self, original: &Self, changes: &[Change]) {
+        let is_explicit = original.strategy != original.default_strategy()
+            || changes.iter().any(|change| matches!(change, Change::Strategy(_)));
+        if !is_explicit {
+            self.strategy = self.default_strategy();
+        }
     }
 
     fn partitions_mut(&mut self) -> impl Iterator<Item = &mut Vec<Vec<MonId>>> {

@@ -26,6 +26,7 @@ impl World {
             self.last_deed = Some((index, self.unwritable()));
         }
         self.checker.disturbed(event);
+        self.finish_startup();
         match action {
             Action::Boot(mons) => {
                 let starts = |m: &&Monitor| {

@@ -20,7 +20,8 @@ phrases! {
     CliEnd = "At {at} s: {state}",
     CliTotals = "Elections won: {n}. Map updates were blocked for {span} in total, including startup.",
     CliExpectations = "Expectations: {met} met, {failed} failed, {skipped} skipped.",
-    CliSweepEndsEarly = "the runs end before the scenario's last action",
+    CliSweepEndsEarly = "some or all runs end before the scenario's last action, which each run delays by a random \
+        offset; use a later `--until`",
     CliSweepModern = "all variants use `edition modern`, because the luminous edition has only the classic strategy",
     CliSweepMessenger = "all variants use `session messenger`, because the scenario's sessions cannot lose packets",
     CliSweepInterrupted = "interrupted after {done} of {runs} runs per variant; the results are partial",

@@ -46,4 +46,11 @@ phrases! {
     CompareStart = "Run side by side",
     CompareCurrent = "Current comparison",
     CompareOpenAlone = "Continue with “{run}” only",
+    @internal
+    CompareStopped = "The run with “{run}” stopped at {at}, at a limit of the simulator. Later times cannot be \
+        compared.",
+    CompareStoppedState = "Stopped at {at}",
+    CompareUnknown = "unknown",
+    CompareCliSecondRun = "second run (“{run}”): {warning}",
+    CompareCliEnd = "The comparison ends at {at} s.",
 }

@@ -20,7 +20,8 @@ phrases! {
     SweepVaryForm = "expected a setting and its values, such as `mon_lease=2s,5s`, found `{text}`",
     SweepBadValue = "invalid value `{value}` for `{name}`: {reason}",
     SweepNoValues = "list at least one value for `{name}`",
-    SweepEndsEarly = "The runs end before the scenario's last action.",
+    SweepEndsEarly = "Some or all runs end before the scenario's last action, which each run delays by a random \
+        offset. Use a later end time.",
     SweepValueForm = "separate the values with single commas",
     SweepValueTwice = "it is listed twice",
     SweepSettingTwice = "`{name}` is varied twice; list all its values together",
@@ -42,4 +43,16 @@ phrases! {
     FindTwoLeaders = "Two leaders in one epoch",
     FindRepeatedElections = "Elections that keep repeating while every monitor is up",
     FindLeftOut = "A quorum that leaves out a running monitor",
+    @internal
+    ExperimentOverridden = "The action `{action}` overrides `{option}`, so the setting has no effect from then on.",
+    SweepFirstRunOnly = "Only the first run of the comparison is measured; `compare` lines are ignored.",
+    SweepCutOff = "{n} of {runs} runs ended before an outage was over, or before a delayed action. Their outages are \
+        lower bounds. To see whether these runs recover, use a later end time.",
+    SweepEarlyFault = "In {n} of {runs} runs, the first fault occurs during startup, so its outage cannot be measured \
+        separately. Move the fault to a later time.",
+    SweepNoDifference = "`{option}` had no effect on the results: all its values gave the same measurements.",
+    SweepLowerBound = "≥ marks a lower bound: some runs ended too soon to show the full outage.",
+    SweepHollowBars = "Hollow bars count these runs.",
+    FindFirstRunOnly = "Only the first run of the comparison is searched; `compare` lines are ignored.",
+    FindLowerBoundAlone = "`unwritable >=` and `outage >=` cannot be combined with other conditions",
 }

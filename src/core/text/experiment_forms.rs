@@ -89,4 +89,6 @@ phrases! {
         complete Paxos recovery and commit updates.",
     FindOpen = "Open this run",
     FindIgnored = "The search starts at the first full quorum, so it ignored the scenario's later actions ({count}).",
+    @internal
+    SweepBarCutOff = "{value} (a lower bound in {n} runs)",
 }

@@ -1,11 +1,13 @@
 //! The words for two runs side by side: what to call each run, and how their outcomes differ.
 
+use super::comparison_bounds::stopped_at;
 use super::verdict::{Telling, action};
 use super::wording::{Lang, Phrase};
 use crate::experiment::Outcome;
 use crate::mon::{MonId, Span};
 use crate::player::Player;
 use crate::scenario::{Change, Scenario};
+use crate::text::Strings;
 
 /// The sentence ignores smaller differences in the time blocked, which random latencies can cause.
 const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
@@ -64,7 +66,7 @@ pub struct Row {
     pub blocked: Span,
 }
 
-/// The outcomes of both runs up to their current time.
+/// The outcomes of both runs up to their current time. The row of a run that stopped at a limit ends at that time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     pub sentence: String,
@@ -75,12 +77,22 @@ impl Difference {
     pub fn of(first: &Player, second: &Player, lang: Lang) -> Self {
         let [first_label, second_label] = labels(first.scenario(), lang);
         let rows = [row(first, first_label, lang), row(second, second_label, lang)];
-        Self { sentence: sentence(&rows, lang), rows }
+        let stop = |(player, row): (&Player, &Row)| {
+            let at = lang.span_left(Span(stopped_at(player)?.0));
+            Some(Strings::CompareStopped.with("run", &row.label).with("at", at).text(lang))
+        };
+        let stop = [first, second].into_iter().zip(&rows).find_map(stop);
+        Self { sentence: stop.unwrap_or_else(|| sentence(&rows, lang)), rows }
     }
 }
 
 fn row(player: &Player, label: String, lang: Lang) -> Row {
     let Outcome { leader, elections, blocked, .. } = Outcome::of(player.world());
+    if let Some(stop) = stopped_at(player) {
+        // The clock has moved on, but nothing was simulated.
+        let unsimulated = if leader.is_none() { player.now().since(stop).min(blocked) } else { Span::ZERO };
+        return Row { label, leader: lang.owned(Strings::CompareUnknown), elections, blocked: blocked - unsimulated };
+    }
     let leader = match leader {
         Some(mon) => Phrase::Mon.with("mon", &player.scenario().monitors[mon.index()].name).text(lang),
         None => lang.owned(Phrase::CompareNoLeader),

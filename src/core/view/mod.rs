@@ -8,6 +8,7 @@
 pub mod announcements;
 pub mod case;
 pub mod comparison;
+pub(crate) mod comparison_bounds;
 pub mod diagnosis;
 pub mod draw;
 pub mod film;

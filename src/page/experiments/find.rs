@@ -1,6 +1,7 @@
 //! The Find tab.
 
 use monscope_core::experiment::{FaultKind, GoalPreset, SearchSpec};
+use monscope_core::internal::Strings;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario;
@@ -81,6 +82,7 @@ pub struct FindResults {
     preset: Option<GoalPreset>,
     runs: u32,
     max_runs: u32,
+    is_comparison: bool,
     report: Option<SearchReport>,
 }
 
@@ -112,7 +114,8 @@ fn start(handle: &Handle) -> Result<(), Said> {
     let (spec, goal) = (handle.state().form.spec()?, handle.state().form.goal());
     let preset = handle.state().form.preset;
     let scenario = handle.page.run.look(Player::as_made);
-    let results = FindResults { goal, preset, runs: 0, max_runs: spec.runs, report: None };
+    let is_comparison = !scenario.compare.is_empty();
+    let results = FindResults { goal, preset, runs: 0, max_runs: spec.runs, is_comparison, report: None };
     // The worker validates the rest, which keeps the search out of the page's download.
     handle.start(&scenario, Job::Find { scenario: scenario.to_text(), spec }, results);
     Ok(())
@@ -205,6 +208,9 @@ fn results(handle: &Handle, results: &FindResults) -> Option<Html> {
             { outcome }
             if report.found.is_ok() && results.preset == Some(GoalPreset::TwoLeaders) {
                 <p>{ lang.say(Phrase::FindNoSplitBrain) }</p>
+            }
+            if results.is_comparison {
+                <p class="aside">{ with_code(lang.say(Strings::FindFirstRunOnly)) }</p>
             }
             if report.ignored_actions > 0 {
                 <p class="aside">{ Phrase::FindIgnored.with("count", report.ignored_actions as u64).text(lang) }</p>

@@ -1,5 +1,7 @@
 //! What the stage adds for two runs side by side: their difference, and a heading for each.
 
+use monscope_core::internal::{Strings, blocked_text, comparison_warnings, stopped_at};
+use monscope_core::mon::Span;
 use monscope_core::view::comparison::{Difference, Row};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen::JsCast;
@@ -11,6 +13,7 @@ use super::svg::line;
 use super::verdict;
 use crate::page::browser::use_element;
 use crate::page::state::PageHandle;
+use crate::page::widgets::with_code;
 
 /// The second run's ring. It lasts as long as the comparison is shown.
 #[hook]
@@ -39,13 +42,15 @@ pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> H
     let lang = first.lang;
     let Difference { sentence, rows } = first.run.look(|one| second.run.look(|other| Difference::of(one, other, lang)));
     let heads = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
+    let warnings = first.run.comparison(|comparison| comparison_warnings(comparison).to_vec()).unwrap_or_default();
     let row = |row: Row| {
+        let blocked = blocked_text(&row, lang);
         html! {
             <tr>
                 <th scope="row" title={row.label.clone()}>{ row.label }</th>
                 <td>{ row.leader }</td>
                 <td>{ row.elections }</td>
-                <td>{ lang.span_left(row.blocked) }</td>
+                <td>{ blocked }</td>
             </tr>
         }
     };
@@ -56,6 +61,7 @@ pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> H
                 <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ lang.say(head) }</th> }) }</tr></thead>
                 <tbody>{ for rows.map(row) }</tbody>
             </table>
+            <>{ for warnings.iter().map(|it| html! { <p class="caveat">{ with_code(&it.text(lang)) }</p> }) }</>
             if has_notes {
                 { verdict::note(first) }
             }
@@ -68,10 +74,15 @@ pub fn heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.inspected().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
+    let stop = page.run.look(stopped_at).map(|at| page.lang.span_left(Span(at.0)));
     html! {
         <div {class}>
             <h2>{ page.run_label() }</h2>
-            <p>{ line(&verdict.headline) }{ " " }{ line(&verdict.count) }</p>
+            if let Some(at) = stop {
+                <p>{ Strings::CompareStoppedState.with("at", at).text(page.lang) }</p>
+            } else {
+                <p>{ line(&verdict.headline) }{ " " }{ line(&verdict.count) }</p>
+            }
         </div>
     }
 }

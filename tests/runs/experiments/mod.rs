@@ -1,5 +1,6 @@
 //! Comparisons, sweeps and searches. Their results are checked against a full `Player`.
 
+mod caveats;
 mod compare;
 mod conditions;
 mod search;

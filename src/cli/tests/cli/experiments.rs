@@ -37,6 +37,48 @@ fn a_sweep_reports_and_plots_each_variant() -> io::Result<()> {
 }
 
 #[test]
+fn a_plot_marks_lower_bounds_and_an_omitted_run() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("plot.svg");
+    let plot = |args: &str| {
+        assert_eq!(capture(monscope(&format!("sweep {args} --runs 5 --plot")).arg(&path)).status, 0);
+        fs::read_to_string(&path)
+    };
+    let (complete, cut_off) = (plot("crash.txt")?, plot("crash.txt --until 25s")?);
+    assert!(!complete.contains('≥') && cut_off.contains(">median ≥") && cut_off.contains(">≥ marks a lower bound"));
+    let hollow_bars = |svg: &str| svg.matches("<rect class=\"panel\"").count() - 1;
+    assert!(hollow_bars(&complete) == 0 && hollow_bars(&cut_off) > 0);
+    assert!(plot("exit-vs-kill")?.contains(">Only the first run"));
+    Ok(())
+}
+
+#[test]
+fn a_comparison_ends_where_either_run_stops() {
+    let faults = "at 10s pause 0 1 2 3 4 5 6\nat 10s kill 7\n";
+    let in_second = faults.replace("at ", "compare at ");
+    let in_first = format!("{faults}{}", faults.replace("at ", "compare without "));
+    for (script, warning) in [(in_second, "warning: second run"), (in_first, "warning: the simulation stopped")] {
+        let output = run_on_stdin("run - --until 4000s --format text", &format!("monitors 15\n{script}"));
+        assert!(output.status == 0 && output.stderr.starts_with(warning), "{output:?}");
+        assert!(output.stderr.contains("stopped at 17") && output.stdout.contains("blocked: ≥17"), "{output:?}");
+    }
+}
+
+#[test]
+fn run_warns_about_a_compared_setting_without_effect() {
+    for format in ["text", "json"] {
+        let output = run_on_stdin(&format!("run - --format {format}"), "monitors 3\ncompare option paxos_min_wait 1s");
+        assert_eq!(output.stderr, "warning: paxos_min_wait has no effect on the simulation.\n");
+    }
+}
+
+#[test]
+fn a_comparison_that_ends_before_the_run_is_still_reported() {
+    let output = run_on_stdin("run - --format text", "monitors 3\ncompare at 10s kill 0\ncompare until 15s");
+    assert!(output.stdout.contains("The comparison ends at 15") && output.stdout.contains("≥5.0 s"), "{output:?}");
+}
+
+#[test]
 fn a_title_stays_text() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     let (input, plot) = (folder.path().join("input.json"), folder.path().join("plot.svg"));

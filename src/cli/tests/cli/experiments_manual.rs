@@ -19,6 +19,14 @@ fn examples() -> Vec<(&'static str, Vec<&'static str>)> {
 }
 
 #[test]
+fn the_linked_runs_meet_their_expectations() {
+    for file in ["connectivity-storm.txt", "connectivity-left-out.txt"] {
+        let output = capture(monscope(&format!("run {file} --format text")).current_dir(FOLDER));
+        assert_eq!((output.status, output.stderr.as_str()), (0, ""), "{file}");
+    }
+}
+
+#[test]
 fn the_figures_and_the_output_are_up_to_date() -> io::Result<()> {
     let examples = examples();
     assert!(!examples.is_empty());

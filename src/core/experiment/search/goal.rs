@@ -3,10 +3,11 @@
 use super::SearchSpec;
 use crate::experiment::simulation::Simulation;
 use crate::mon::Time;
+use crate::player::breakpoints::as_upper_bound;
 use crate::player::expectations::{holds, stretch, waits_for_the_end};
 use crate::scenario::{Condition, Expect, Scenario, When, read_conditions};
 use crate::sim::{Trace, World};
-use crate::text::{Phrase, Said};
+use crate::text::{Phrase, Said, Strings};
 
 #[derive(Clone, Debug)]
 pub(super) struct Goal {
@@ -21,8 +22,8 @@ pub(super) struct Goal {
 
 impl Goal {
     pub fn parse(spec: &SearchSpec, scenario: &Scenario) -> Result<Self, Said> {
-        let (never, conditions) = read_conditions(&spec.goal, scenario)
-            .map_err(|error| Phrase::FindBadGoal.with("reason", error.said.clone()))?;
+        let (never, conditions) =
+            read_goal(&spec.goal, scenario).map_err(|reason| Phrase::FindBadGoal.with("reason", reason))?;
         let is_negated = never != spec.violate;
         let periods = conditions.iter().filter_map(stretch);
         let period_end = periods.map(|period| period.to).max().unwrap_or_default();
@@ -75,5 +76,20 @@ impl Goal {
 
     fn holds(&self, at: Time, world: &World, trace: &Trace) -> bool {
         self.conditions.iter().all(|condition| holds(condition, at, world, trace)) != self.is_negated
+    }
+}
+
+/// Reads conditions as in an `expect` line. `unwritable >= 60s` is read as `never unwritable <= 60s`, which is possible
+/// only for a single condition, because `never` applies to the whole line.
+fn read_goal(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), Said> {
+    let read = |text: &str| read_conditions(text, scenario).map_err(|error| error.said.clone());
+    let mut bounds = text.char_indices().filter_map(|(at, _)| Some((at, as_upper_bound(&text[at..])?)));
+    let Some((start, bound)) = bounds.next() else { return read(text) };
+    if bounds.next().is_some() {
+        return Err(Strings::FindLowerBoundAlone.into());
+    }
+    match read(&format!("{}{bound}", &text[..start]))? {
+        (never, conditions) if conditions.len() == 1 => Ok((!never, conditions)),
+        _ => Err(Strings::FindLowerBoundAlone.into()),
     }
 }

@@ -1,19 +1,22 @@
 //! Many runs of each variant of a scenario.
 
 mod axis;
+mod caveats;
+mod end;
 mod tally;
 
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-pub use tally::{Bin, Distribution, Quantiles, Tally};
+pub use caveats::{omits_second_run, result_warnings, sweep_warnings};
+pub use tally::{Bin, Distribution, Quantiles, Tally, cut_off_runs, lower_bounds, marked_quantiles};
 
-use super::Outcome;
 use super::limits::{self, MAX_VARIANTS};
 use super::simulation::Simulation;
+use super::{Outcome, warnings};
 use crate::mon::{Span, Time};
-use crate::scenario::{Change, Scenario};
+use crate::scenario::{Action, Change, Scenario};
 use crate::sim::Cluster;
 use crate::sim::random::Chance;
 use crate::text::{Phrase, Said};
@@ -27,7 +30,7 @@ pub struct SweepSpec {
     pub vary: Vec<String>,
     /// The number of runs of each variant.
     pub runs: u32,
-    /// `None`: [`Scenario::default_end`].
+    /// `None`: [`Scenario::default_end`], or later if a variant's timers need more time.
     pub until: Option<Time>,
 }
 
@@ -53,8 +56,7 @@ impl Variant {
     /// Returns how this run shifts the time of an action: by part of the lease renewal interval. Actions at 0 s set
     /// the cluster up, and are not shifted.
     fn shift(&self, run: u32) -> impl Fn(&mut Time) + use<> {
-        let options = &self.scenario.options;
-        let renewal = options.mon_lease.times_milli(options.mon_lease_renew_interval_factor);
+        let renewal = end::lease_renewal(&self.scenario);
         let millionths = Chance::of_run(self.scenario.seed, run).below(1_000_000);
         let offset = Span::from_ms(renewal.0 / 1_000 * millionths / 1_000_000);
         move |at| {
@@ -62,6 +64,22 @@ impl Variant {
                 *at += offset;
             }
         }
+    }
+
+    /// Whether this run delays an action that is due by `until` past that time.
+    fn postpones_action(&self, run: u32, until: Time) -> bool {
+        let last_due = self.scenario.script.iter().rfind(|scripted| scripted.at <= until);
+        last_due.map(|scripted| scripted.at).is_some_and(|mut at| {
+            self.shift(run)(&mut at);
+            at > until
+        })
+    }
+
+    fn ends_early(&self, runs: u32, until: Time) -> bool {
+        self.scenario.script.last().is_some_and(|last| {
+            let is_close = last.at > Time::ZERO && last.at + end::lease_renewal(&self.scenario) > until;
+            last.at > until || is_close && (0..runs).any(|run| self.postpones_action(run, until))
+        })
     }
 }
 
@@ -71,6 +89,8 @@ pub struct Sweep {
     variants: Vec<Variant>,
     runs: u32,
     until: Time,
+    warnings: Vec<Said>,
+    omits_second_run: bool,
 }
 
 impl Sweep {
@@ -88,8 +108,6 @@ impl Sweep {
         if count > MAX_VARIANTS {
             return Err(Phrase::SweepTooManyVariants.with("count", count as u64).with("most", MAX_VARIANTS as u64));
         }
-        let until = spec.until.unwrap_or_else(|| scenario.default_end());
-        limits::check(u64::from(spec.runs) * count as u64, until)?;
 
         let all_changes: Vec<Change> = axes.iter().flat_map(|axis| &axis.values).map(|it| it.1.clone()).collect();
         let mut base = scenario.plain().prepared_for(&all_changes)?;
@@ -99,8 +117,15 @@ impl Sweep {
             let scenario = base.variant(&changes)?;
             Ok(Variant { values, cluster: scenario.cluster(), scenario })
         };
-        let variants = axis::combinations(&axes).into_iter().map(variant).collect::<Result<_, Said>>()?;
-        Ok(Self { variants, runs: spec.runs, until })
+        let variants = axis::combinations(&axes).into_iter().map(variant).collect::<Result<Vec<_>, Said>>()?;
+        let scenarios: Vec<&Scenario> = variants.iter().map(|variant| &variant.scenario).collect();
+        let until = spec.until.unwrap_or_else(|| end::default_end(scenario, scenarios.iter().copied()));
+        limits::check(u64::from(spec.runs) * count as u64, until)?;
+
+        let warnings = warnings::about_changes(&base, &all_changes, &scenarios);
+        let is_covered = |change: &Change| matches!(change, Change::Until(_)) || all_changes.contains(change);
+        let omits_second_run = !scenario.compare.iter().all(is_covered);
+        Ok(Self { variants, runs: spec.runs, until, warnings, omits_second_run })
     }
 
     /// In order of the values. The last setting varies fastest.
@@ -117,9 +142,9 @@ impl Sweep {
         self.until
     }
 
-    /// Whether the runs end before the scenario's last action.
+    /// Whether any run ends before the scenario's last action, which each run delays by its own offset.
     pub fn ends_early(&self) -> bool {
-        self.variants.iter().filter_map(|variant| variant.scenario.script.last()).any(|last| last.at > self.until)
+        self.variants.iter().any(|variant| variant.ends_early(self.runs, self.until))
     }
 
     /// Simulates some runs of a variant.
@@ -133,12 +158,19 @@ impl Sweep {
             let (mut script, shift) = (variant.scenario.script.clone(), variant.shift(run));
             script.iter_mut().for_each(|scripted| shift(&mut scripted.at));
             cluster.seed = variant.seed(run);
+            let faults = script.iter().filter(|it| it.at > Time::ZERO && !matches!(it.action, Action::Boot(_)));
+            let first_fault = faults.map(|it| it.at).next().filter(|at| *at <= self.until);
             let mut simulation = Simulation::new(&cluster, script);
+            if let Some(at) = first_fault {
+                simulation.advance_to(Time(at.0 - 1));
+                tally.early_faults += u32::from(simulation.world.is_starting());
+            }
             simulation.advance_to(self.until);
             if simulation.is_full() {
                 return Err(Phrase::SweepRunTooLarge.into());
             }
-            tally.add(run, Outcome::of(&simulation.world));
+            let outcome = Outcome::of(&simulation.world);
+            tally.add(run, outcome, outcome.leader.is_none() || variant.postpones_action(run, self.until));
         }
         Ok(tally)
     }

@@ -2,6 +2,7 @@
 //! the order in which tallies are merged does not matter.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
@@ -16,13 +17,18 @@ pub struct Tally {
     pub elections: Distribution,
     /// The number of runs that each monitor leads at the end, by id.
     leaders: BTreeMap<u8, u32>,
+    /// The number of runs whose first fault came during startup.
+    pub(super) early_faults: u32,
 }
 
 impl Tally {
-    pub(super) fn add(&mut self, run: u32, outcome: Outcome) {
+    /// `is_cut_off`: the run ended too soon to show how long its longest outage is.
+    pub(super) fn add(&mut self, run: u32, outcome: Outcome, is_cut_off: bool) {
+        let entry = Entry { count: 1, cut_off: 0, first_run: run };
         self.runs += 1;
-        self.unwritable_ms.add((outcome.longest_blocked.0 + 500) / 1_000, Entry { count: 1, first_run: run });
-        self.elections.add(outcome.elections.into(), Entry { count: 1, first_run: run });
+        self.unwritable_ms
+            .add((outcome.longest_blocked.0 + 500) / 1_000, Entry { cut_off: is_cut_off.into(), ..entry });
+        self.elections.add(outcome.elections.into(), entry);
         if let Some(leader) = outcome.leader {
             *self.leaders.entry(leader.0).or_default() += 1;
         }
@@ -30,6 +36,7 @@ impl Tally {
 
     pub fn merge(&mut self, other: &Self) {
         self.runs += other.runs;
+        self.early_faults += other.early_faults;
         other.unwritable_ms.0.iter().for_each(|(value, entry)| self.unwritable_ms.add(*value, *entry));
         other.elections.0.iter().for_each(|(value, entry)| self.elections.add(*value, *entry));
         other.leaders.iter().for_each(|(leader, count)| *self.leaders.entry(*leader).or_default() += count);
@@ -49,6 +56,8 @@ impl Tally {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Entry {
     count: u32,
+    /// In how many of these runs the value is only a lower bound.
+    cut_off: u32,
     first_run: u32,
 }
 
@@ -77,22 +86,34 @@ pub struct Bin {
 
 impl Distribution {
     fn add(&mut self, value: u64, added: Entry) {
-        let entry = self.0.entry(value).or_insert(Entry { count: 0, ..added });
+        let entry = self.0.entry(value).or_insert(Entry { count: 0, cut_off: 0, ..added });
         entry.count += added.count;
+        entry.cut_off += added.cut_off;
         entry.first_run = entry.first_run.min(added.first_run);
+    }
+
+    pub(super) fn cut_off(&self) -> u32 {
+        self.0.values().map(|entry| entry.cut_off).sum()
+    }
+
+    /// The minimum, median, 95th percentile and maximum, each with whether it would rise if the cut-off values did.
+    fn percentiles(&self) -> Option<[(u64, bool); 4]> {
+        let runs: u64 = self.0.values().map(|entry| u64::from(entry.count)).sum();
+        let percentile = |percent: u64| {
+            let (rank, mut seen, mut exact) = ((runs * percent).div_ceil(100).max(1), 0, 0);
+            self.0.iter().find_map(|(value, entry)| {
+                seen += u64::from(entry.count);
+                exact += u64::from(entry.count - entry.cut_off);
+                (seen >= rank).then_some((*value, exact < rank))
+            })
+        };
+        Some([percentile(0)?, percentile(50)?, percentile(95)?, percentile(100)?])
     }
 
     /// Returns `None` if there are no runs.
     pub fn quantiles(&self) -> Option<Quantiles> {
-        let runs: u64 = self.0.values().map(|entry| u64::from(entry.count)).sum();
-        let percentile = |percent: u64| {
-            let (rank, mut seen) = ((runs * percent).div_ceil(100), 0);
-            self.0.iter().find_map(|(value, entry)| {
-                seen += u64::from(entry.count);
-                (seen >= rank).then_some(*value)
-            })
-        };
-        Some(Quantiles { min: percentile(0)?, median: percentile(50)?, p95: percentile(95)?, max: percentile(100)? })
+        let [min, median, p95, max] = self.percentiles()?.map(|(value, _)| value);
+        Some(Quantiles { min, median, p95, max })
     }
 
     /// The bins that are not empty, in ascending order. Each starts at a multiple of `width`.
@@ -107,4 +128,20 @@ impl Distribution {
         }
         bins
     }
+}
+
+/// Whether the minimum, median, 95th percentile and maximum are only lower bounds.
+pub fn lower_bounds(distribution: &Distribution) -> [bool; 4] {
+    distribution.percentiles().unwrap_or_default().map(|(_, is_lower_bound)| is_lower_bound)
+}
+
+/// The minimum, median, 95th percentile and maximum as text, with `≥` before a lower bound. `None` without runs.
+pub fn marked_quantiles(distribution: &Distribution, format: impl Fn(u64) -> String) -> Option<[String; 4]> {
+    let mark = |(value, is_lower_bound)| format!("{}{}", if is_lower_bound { "≥" } else { "" }, format(value));
+    Some(distribution.percentiles()?.map(mark))
+}
+
+/// The number of runs whose value is in this range, and is only a lower bound.
+pub fn cut_off_runs(distribution: &Distribution, values: Range<u64>) -> u32 {
+    distribution.0.range(values).map(|(_, entry)| entry.cut_off).sum()
 }

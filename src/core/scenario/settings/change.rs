@@ -3,7 +3,7 @@
 use super::members::Members;
 use super::{Setting, Settings, words};
 use crate::mon::release::options::{OPTIONS, Unit};
-use crate::mon::{Edition, Span, Time};
+use crate::mon::{Edition, MonId, Span, Time};
 use crate::scenario::format::keywords::MODERN_ACTIONS;
 use crate::scenario::{
     Action, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
@@ -68,6 +68,7 @@ impl Settings {
             option.set(&mut scenario.options, stored);
         }
         fit_script(&mut scenario, &members, &mut left);
+        boot_added(&mut scenario, &members);
         fit_story(&mut scenario, &members, &mut left);
         fit_comparison(&mut scenario, &members);
         Some((scenario, left))
@@ -121,6 +122,18 @@ fn fit_script(scenario: &mut Scenario, members: &Members, left: &mut Left) {
         all.extend(fit_every(every, &fit, &mut left.script));
     }
     (scenario.script, scenario.every) = (script, all);
+}
+
+/// A script that boots monitors by name starts no others, so added monitors join its first boot.
+fn boot_added(scenario: &mut Scenario, members: &Members) {
+    let is_seated = |mon: &MonId| scenario.monitors[mon.index()].seat;
+    let first_boot = scenario.script.iter_mut().find_map(|scripted| match &mut scripted.action {
+        Action::Boot(mons) if mons.is_empty() || mons.iter().any(is_seated) => Some(mons),
+        _ => None,
+    });
+    if let Some(named) = first_boot.filter(|mons| !mons.is_empty()) {
+        named.extend(members.added());
+    }
 }
 
 /// What can still be meant of something that is done again and again, each at the time it was done at.

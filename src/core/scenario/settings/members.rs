@@ -78,6 +78,11 @@ impl Members {
         before.iter().filter_map(|mon| self.one(*mon)).collect()
     }
 
+    /// The monitors that the scenario did not have before.
+    pub(super) fn added(&self) -> impl Iterator<Item = MonId> {
+        (0..self.monitors.len()).map(|index| MonId(index as u8)).filter(|mon| !self.now.contains(&Some(*mon)))
+    }
+
     /// A bit for each of these names, by identity.
     pub(super) fn named<'a>(&self, names: impl Iterator<Item = &'a str>) -> u64 {
         let mut all = RankSet::EMPTY;

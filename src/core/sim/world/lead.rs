@@ -4,15 +4,28 @@
 //! or not anybody has noticed that this is over.
 
 use super::start::FSID;
-use crate::mon::{Kind, MonId, Monitor, Span, State, Time};
+use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Time};
 use crate::sim::World;
 
-/// What it took to form the first quorum with a committed monmap.
+/// A late message from an election can undo its quorum within this time, plus a round trip.
+const ELECTION_RACE: Span = Span::from_secs(1);
+
+/// If the same quorum is elected again more often than this, that is an election storm and not startup.
+const MAX_STARTUP_REPEATS: u8 = 3;
+
+/// What it took to form the first quorum with a committed monmap. The elections that directly follow are included if no
+/// action precedes them, and they only add monitors that missed the first one, or restore a quorum that a race undid.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Startup {
     pub end: Time,
     pub victories: u32,
     pub unwritable: Span,
+    quorum: RankSet,
+    /// Whether that quorum ended so soon that a race explains it.
+    was_brief: bool,
+    repeats: u8,
+    /// Whether later elections can no longer be part of the startup.
+    is_final: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -74,13 +87,49 @@ impl World {
 
     pub(in crate::sim) fn find_serving(&mut self) {
         let serves = |m: &&Monitor| self.leads(m) && self.has_quorum_in_reach(m);
+        let was_serving = self.serving.is_some();
         self.serving = self.monitors.iter().find(serves).map(|m| m.id);
         self.unwritable.note(self.serving.is_none(), self.now);
-        // A new cluster commits its first monmap, and then holds another election.
-        if self.startup.is_none() && self.serving.is_some_and(|leader| self.monitor(leader).monmap.epoch > 0) {
-            self.startup = Some(Startup { end: self.now, victories: self.victories, unwritable: self.unwritable() });
-            self.unwritable.restart_count();
+        if self.startup.is_none_or(|startup| !startup.is_final && was_serving != self.serving.is_some()) {
+            self.track_startup();
         }
+    }
+
+    fn track_startup(&mut self) {
+        // A new cluster commits its first monmap, and then holds another election.
+        let Some(leader) = self.serving.map(|leader| self.monitor(leader)).filter(|it| it.monmap.epoch > 0) else {
+            let race = ELECTION_RACE + self.wire.latency.1.times_milli(2_000);
+            if let Some(startup) = &mut self.startup {
+                startup.was_brief = self.now.since(startup.end) < race;
+            }
+            return;
+        };
+        let (quorum, previous) = (leader.quorum, self.startup.unwrap_or_default());
+        let is_repeat = quorum == previous.quorum && previous.was_brief && previous.repeats < MAX_STARTUP_REPEATS;
+        if quorum.len() <= previous.quorum.len() && !is_repeat {
+            return self.finish_startup();
+        }
+        self.startup = Some(Startup {
+            end: self.now,
+            victories: self.victories,
+            unwritable: self.unwritable(),
+            quorum,
+            repeats: previous.repeats + u8::from(is_repeat),
+            ..Startup::default()
+        });
+        self.unwritable.restart_count();
+    }
+
+    /// If a quorum has formed, nothing that happens from now on is part of the startup.
+    pub(in crate::sim) const fn finish_startup(&mut self) {
+        if let Some(startup) = &mut self.startup {
+            startup.is_final = true;
+        }
+    }
+
+    /// Whether the election in progress may still be part of the startup.
+    pub(crate) fn is_starting(&self) -> bool {
+        self.startup.is_none_or(|startup| !startup.is_final && self.serving.is_none())
     }
 
     fn followers<'a>(&'a self, leader: &'a Monitor) -> impl Iterator<Item = Option<&'a Monitor>> {

@@ -1,6 +1,7 @@
 //! One histogram for each variant, on a shared axis. Each bar is a button.
 
 use monscope_core::experiment::{Bin, Distribution, Tally};
+use monscope_core::internal::{Strings, cut_off_runs, marked_quantiles};
 use monscope_core::mon::{Span, Time};
 use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::histogram::HistogramAxis;
@@ -71,22 +72,32 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
         let (label, tally) = &series[variant];
         // Each row has its own height, because one narrow distribution would flatten all others.
         let tallest = bins.iter().map(|bin| bin.count).max().unwrap_or(1);
-        let median = measure.of(tally).quantiles().map(|it| measure.describe_median(it.median, lang));
-        let caption = median.map(|median| Phrase::SweepChartRow.with("variant", label).with("median", median));
+        let quantiles = marked_quantiles(measure.of(tally), |value| measure.describe_median(value, lang));
+        let caption =
+            quantiles.map(|[_, median, ..]| Phrase::SweepChartRow.with("variant", label).with("median", median));
         let bar = |from: u64| {
             let Some(&Bin { count: runs, run, .. }) = bins.iter().find(|bin| bin.from == from) else {
                 return html! { <span key={from} /> };
             };
-            let name =
-                Phrase::SweepBar.with("variant", label).with("value", measure.describe_bin(from, axis.bin_width));
+            let cut_off = cut_off_runs(measure.of(tally), from..from + axis.bin_width);
+            let mut value = measure.describe_bin(from, axis.bin_width);
+            if cut_off > 0 {
+                value = Strings::SweepBarCutOff.with("value", value).with("n", count(cut_off));
+            }
+            let name = Phrase::SweepBar.with("variant", label).with("value", value);
             let name = name.with("count", count(runs)).with("runs", count(tally.runs)).text(lang);
             let percent = (u64::from(runs) * 100 / u64::from(tallest)).max(MIN_BAR_PERCENT);
+            let hollow = (percent * u64::from(cut_off) / u64::from(runs)).max(MIN_BAR_PERCENT);
+            let top = format!("{}%", 100 - percent);
             html! {
                 <button key={from} type="button" class="bin" aria-label={name.clone()} title={name}
                     tabindex={if from == bins[0].from { "0" } else { "-1" }}
                     onclick={open.reform(move |_| (variant, run))}>
                     <svg aria-hidden="true">
-                        <rect y={format!("{}%", 100 - percent)} width="100%" height={format!("{percent}%")} />
+                        <rect y={top.clone()} width="100%" height={format!("{percent}%")} />
+                        if cut_off > 0 {
+                            <rect class="cut-off" x="5%" y={top} width="90%" height={format!("{hollow}%")} />
+                        }
                     </svg>
                 </button>
             }

@@ -1,9 +1,12 @@
 //! The results of a sweep: notes, charts and tables.
 
 use monscope_core::experiment::{Sweep, Tally, Variant};
+use monscope_core::internal::{
+    Strings, lower_bounds, marked_quantiles, omits_second_run, result_warnings, sweep_warnings,
+};
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::{Edition, Scenario};
-use monscope_core::text::{Lang, Phrase};
+use monscope_core::text::{Lang, Phrase, Said};
 use monscope_core::view::job::Response;
 use monscope_core::view::wording::tenths;
 use yew::prelude::*;
@@ -23,7 +26,7 @@ pub struct SweepResults {
     sweep: Sweep,
     /// One for each variant.
     tallies: Vec<Tally>,
-    notes: Vec<Phrase>,
+    notes: Vec<Said>,
 }
 
 impl SweepResults {
@@ -36,8 +39,10 @@ impl SweepResults {
             (any(&|it| it.network.session != original.network.session), Phrase::SweepUsesMessenger),
             (!any(&|it| first_fault(it).is_some()), Phrase::SweepNoFaults),
             (sweep.ends_early(), Phrase::SweepEndsEarly),
+            (omits_second_run(&sweep), Strings::SweepFirstRunOnly),
         ];
-        let notes = notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect();
+        let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| Said::from(note));
+        let notes = notes.chain(sweep_warnings(&sweep).iter().cloned()).collect();
         Self { tallies: vec![Tally::default(); sweep.variants().len()], sweep, notes }
     }
 
@@ -109,11 +114,13 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
     let blocked_columns =
         [Phrase::SweepColumnMin, Phrase::SweepColumnMedian, Phrase::SweepColumnP95, Phrase::SweepColumnMax];
     let outcome_columns = [Phrase::SweepColumnElections, Phrase::SweepColumnLeader, Phrase::SweepColumnUnrecovered];
+    let warnings = result_warnings(&results.sweep, &results.tallies);
+    let notes = results.notes.iter().chain(&warnings).map(|note| html! { <p>{ with_code(&note.text(lang)) }</p> });
     Some(html! {
         <>
-            { for results.notes.iter().map(|note| html! { <p>{ with_code(lang.say(*note)) }</p> }) }
-            if results.tallies.iter().any(|tally| tally.unrecovered() > 0) {
-                <p>{ lang.say(Phrase::SweepUnfinished) }</p>
+            <>{ for notes }</>
+            if results.tallies.iter().any(|tally| lower_bounds(&tally.unwritable_ms).contains(&true)) {
+                <p class="aside">{ lang.say(Strings::SweepLowerBound) }{ " " }{ lang.say(Strings::SweepHollowBars) }</p>
             }
             <p class="aside">{ lang.say(Phrase::SweepChartHint) }</p>
             <div class="pair">
@@ -131,8 +138,7 @@ pub fn view(handle: &Handle, job: &StartedJob<SweepResults>) -> Option<Html> {
 type Cells = fn(&Variant, &Tally, Lang) -> Option<Vec<String>>;
 
 fn blocked_cells(_: &Variant, tally: &Tally, _: Lang) -> Option<Vec<String>> {
-    let ms = tally.unwritable_ms.quantiles()?;
-    Some([ms.min, ms.median, ms.p95, ms.max].map(|ms| tenths(ms * 1_000)).into())
+    marked_quantiles(&tally.unwritable_ms, |ms| tenths(ms * 1_000)).map(Vec::from)
 }
 
 fn outcome_cells(variant: &Variant, tally: &Tally, lang: Lang) -> Option<Vec<String>> {

@@ -1,0 +1,41 @@
+//! The default end of a sweep's runs.
+
+use crate::experiment::MAX_UNTIL;
+use crate::mon::{Span, Time};
+use crate::scenario::{Action, Scenario};
+
+/// What [`Scenario::default_end`] allows for recovery. It is enough for Ceph's default timers.
+const DEFAULT_MARGIN: Span = Span::from_secs(30);
+
+/// Extends the scenario's default end until the slowest variant has time for a failover. All variants get the same end,
+/// so that their numbers of elections can be compared.
+pub(super) fn default_end<'a>(scenario: &Scenario, variants: impl Iterator<Item = &'a Scenario>) -> Time {
+    let slowest = variants.map(failover_time).max().unwrap_or_default();
+    let extension = Span(slowest.0.next_multiple_of(DEFAULT_MARGIN.0).saturating_sub(DEFAULT_MARGIN.0));
+    let end = scenario.default_end();
+    (end + extension).min(MAX_UNTIL).max(end)
+}
+
+/// The interval at which the leader renews its lease. A run delays its actions by less than this.
+pub(super) fn lease_renewal(scenario: &Scenario) -> Span {
+    scenario.options.mon_lease.times_milli(scenario.options.mon_lease_renew_interval_factor)
+}
+
+/// An estimate of the longest time from a scripted fault to the next quorum, if that takes two elections.
+fn failover_time(scenario: &Scenario) -> Span {
+    /// Probes, proposals, victories and Paxos recovery, for both elections.
+    const MESSAGE_DELAYS: u64 = 16;
+    let options = &scenario.options;
+    let actions = || scenario.script.iter().map(|scripted| &scripted.action);
+    let lease_factor = options.mon_lease_ack_timeout_factor.max(options.mon_accept_timeout_factor);
+    let detection = options.mon_lease.times_milli(lease_factor).max(options.mon_elector_ping_timeout);
+    // A monitor that has voted waits a second longer than the candidate.
+    let election = options.mon_election_timeout + Span::from_secs(1);
+    let latencies =
+        actions().filter_map(|it| if let Action::Latency { range, .. } = it { Some(range.1) } else { None });
+    let messages = Span(latencies.fold(scenario.network.latency.1, Span::max).0 * MESSAGE_DELAYS);
+    let may_sync = scenario.monitors.iter().any(|mon| mon.last_committed.is_some())
+        || actions().any(|it| matches!(it, Action::Commit { .. } | Action::Wipe(_) | Action::Add(_)));
+    let sync = if may_sync { options.mon_sync_timeout } else { Span::ZERO };
+    lease_renewal(scenario) + detection + options.mon_probe_timeout + sync + election + election + messages
+}

@@ -1,0 +1,45 @@
+//! Finds the changes of a sweep or comparison that may not do what the user expects.
+
+use crate::mon::Options;
+use crate::mon::release::options::OPTIONS;
+use crate::scenario::{Action, Change, Scenario};
+use crate::text::{Said, Strings};
+
+/// Warnings about the `variants` that `changes` make of `base`. Those about one setting name it in the value `option`.
+pub(super) fn about_changes(base: &Scenario, changes: &[Change], variants: &[&Scenario]) -> Vec<Said> {
+    // Remarks that do not depend on the changes were shown when the scenario was loaded.
+    let mut unchanged = base.clone();
+    for change in changes {
+        if let Change::Option(index, _) = change {
+            OPTIONS[*index].set(&mut unchanged.options, OPTIONS[*index].get(&Options::default()));
+        }
+    }
+    let known = unchanged.remarks();
+    let remarks = variants.iter().flat_map(|variant| variant.remarks()).filter(|remark| !known.contains(remark));
+    let overrides = variants.iter().flat_map(|variant| overrides(variant, changes));
+    let mut warnings = Vec::new();
+    for warning in remarks.chain(overrides) {
+        if !warnings.contains(&warning) {
+            warnings.push(warning);
+        }
+    }
+    warnings
+}
+
+/// For each changed setting, the first action that replaces its value in the whole cluster.
+fn overrides(scenario: &Scenario, changes: &[Change]) -> Vec<Said> {
+    let timeline = scenario.timeline();
+    let first_override = |change: &Change| {
+        timeline.iter().find_map(|scripted| {
+            let setting = match (change, &scripted.action) {
+                (Change::Latency(..), Action::Latency { link: None, .. }) => "latency",
+                (Change::Loss(_), Action::Loss { link: None, .. }) => "loss",
+                (Change::Strategy(_), Action::SetStrategy(_)) => "strategy",
+                _ => return None,
+            };
+            let action = scenario.action_line(scripted.at, &scripted.action);
+            Some(Strings::ExperimentOverridden.with("option", setting).with("action", action))
+        })
+    };
+    changes.iter().filter_map(first_override).collect()
+}
