@@ -11,6 +11,7 @@ use hyper::body::{Bytes, Incoming};
 use hyper::header::{self, HeaderValue};
 use hyper::http::uri::Authority;
 use hyper::{Method, Request, StatusCode};
+use percent_encoding::percent_decode_str;
 use tokio::io::AsyncReadExt;
 
 use super::Files;
@@ -48,7 +49,8 @@ impl Routes {
             response.headers_mut().insert(header::ALLOW, HeaderValue::from_static("GET, HEAD"));
             return response;
         }
-        let path = request.uri().path().trim_start_matches('/');
+        let path = percent_decode_str(request.uri().path()).decode_utf8_lossy();
+        let path = path.trim_start_matches('/');
         let response = match path.strip_prefix("open/").and_then(|rest| rest.split_once('/')) {
             Some((token, index)) if token == self.token => self.user_file(index).await,
             Some(_) => Some(failure(StatusCode::NOT_FOUND, "this link has expired; use the latest URL from monscope")),

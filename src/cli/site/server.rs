@@ -48,6 +48,30 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_path_is_percent_decoded_exactly_once() -> io::Result<()> {
+        let site = &[("a b/集群 100%+#1.txt", b"odd".as_slice()), ("%41", b"percent"), ("A", b"letter")];
+        let routes = Arc::new(Routes { site: site.to_vec().leak(), token: "token".into(), files: Vec::new() });
+        tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
+            for (path, body) in [
+                ("/a%20b/%E9%9B%86%E7%BE%A4%20100%25+%231.txt", "odd"),
+                ("/a%20b/%e9%9b%86%e7%be%a4%20100%25%2B%231.txt", "odd"),
+                ("/a+b/%E9%9B%86%E7%BE%A4%20100%25+%231.txt", "not found\n"),
+                ("/%2541", "percent"),
+                ("/%41", "letter"),
+                ("/%ff%00%", "not found\n"),
+            ] {
+                let (mut client, server) = tokio::io::duplex(4096);
+                client.write_all(format!("GET {path} HTTP/1.0\r\nHost: localhost\r\n\r\n").as_bytes()).await?;
+                serve_connection(server, Arc::clone(&routes), IDLE_TIMEOUT).await;
+                let mut response = String::new();
+                client.read_to_string(&mut response).await?;
+                assert!(response.ends_with(body), "{path}: {response}");
+            }
+            Ok(())
+        })
+    }
+
+    #[test]
     fn idle_connections_are_closed_before_during_and_after_a_request() -> io::Result<()> {
         let routes = Arc::new(Routes { site: &[("index.html", b"page")], token: "token".into(), files: Vec::new() });
         tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
