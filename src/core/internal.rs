@@ -12,3 +12,4 @@ pub use crate::input::warnings::{file_warnings, log_warnings};
 pub use crate::text::strings::Strings;
 pub use crate::view::case::private::{masked_files, real_names};
 pub use crate::view::comparison_bounds::{blocked_text, stopped_at};
+pub use crate::view::draw::xml::escape_xml;

@@ -63,3 +63,20 @@ fn previews_are_written_without_the_page() -> io::Result<()> {
     assert_eq!(preview + "\n", stdout("picture cold-start --for-page"));
     Ok(())
 }
+
+#[test]
+fn characters_that_xml_forbids_are_never_written() -> io::Result<()> {
+    let is_forbidden = |c: char| matches!(c, '\u{fffe}' | '\u{ffff}') || c < ' ' && !"\t\n\r".contains(c);
+    let text: String = ('\0'..='\u{ffff}').filter(|c| is_forbidden(*c)).flat_map(|c| ['x', c]).collect();
+    let scenario = serde_json::json!({
+        "monscope": 1, "title": text, "monitors": 3, "notes": [{ "at_ms": 1000, "text": text }],
+    });
+    let folder = tempfile::tempdir()?;
+    fs::write(folder.path().join("in.json"), scenario.to_string())?;
+    for kind in ["--notes", "--whole", "--strip", "--moving --notes", "--for-page", "--steps slides"] {
+        let output = capture(monscope(&format!("picture in.json {kind}")).current_dir(&folder));
+        let svg = fs::read_to_string(folder.path().join("slides/01.svg")).unwrap_or(output.stdout);
+        assert!(svg.starts_with("<svg") && !svg.contains(is_forbidden), "{kind}: {}", output.stderr);
+    }
+    Ok(())
+}

@@ -1,5 +1,6 @@
 //! A display list as SVG text. Every shape says itself how it is painted, so that any viewer shows it.
 
+use super::xml::escape_xml;
 use super::{Anchor, Form, HUES, Palette, Shape, accent, hand};
 
 /// Prints a number with at most two decimals: `12`, `-0.5`, `1.25`.
@@ -53,17 +54,7 @@ pub(super) struct Svg<'a> {
 
 impl Svg<'_> {
     pub fn escaped(&mut self, text: &str) {
-        for c in text.chars() {
-            match c {
-                '&' => self.out.push_str("&amp;"),
-                '<' => self.out.push_str("&lt;"),
-                '>' => self.out.push_str("&gt;"),
-                '"' => self.out.push_str("&quot;"),
-                // XML has no word for most of these.
-                c if c.is_control() => self.out.push(' '),
-                c => self.out.push(c),
-            }
-        }
+        self.out.push_str(&escape_xml(text));
     }
 
     pub fn attribute(&mut self, name: &str, value: &str) {
