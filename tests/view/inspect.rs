@@ -189,3 +189,37 @@ fn every_monitor_of_the_gallery_can_be_inspected() {
         }
     }
 }
+
+#[test]
+fn mon_down_waits_for_the_grace_periods_of_the_release() {
+    let health = |release: &str, script: &str, seconds: u64| {
+        let edition =
+            if release == "luminous" { String::new() } else { format!("edition modern\nmin_mon_release {release}") };
+        let mut player = Player::new(scenario::read(&format!("monitors 5\n{edition}\n{script}")).expect("a scenario"));
+        player.advance_to(Time::from_ms(seconds * 1_000));
+        let lines = print(&player, MonId(1), Command::HealthDetail).expect("it is running");
+        lines.into_iter().map(|line| line.text).collect::<Vec<_>>()
+    };
+    let (existing, new) = ("at 5s kill 4", "cluster new\nat 5s kill 4");
+    let (new_leader, new_peon) = ("at 5s kill 4\nat 100s restart 0", "at 5s kill 4\nat 100s restart 1");
+    for (release, script, quiet_at, warns_at) in [
+        ("luminous", new, None, 50),
+        ("pacific", existing, None, 50),
+        ("pacific", new, Some(59), 61),
+        ("quincy", new_leader, None, 150),
+        ("reef", existing, Some(59), 61),
+        ("reef", new_leader, Some(159), 161),
+        ("reef", new_peon, None, 150),
+        ("squid", "at 100s add f", None, 130),
+        ("tentacle", "at 100s add f", Some(279), 281),
+        ("tentacle", "at 100s boot f\nat 150s kill f", Some(279), 281),
+        ("tentacle", new, Some(179), 181),
+    ] {
+        quiet_at
+            .into_iter()
+            .for_each(|at| assert_eq!(health(release, script, at), ["HEALTH_OK"], "{release} {script}"));
+        assert!(health(release, script, warns_at)[0].contains("mons down"), "{release} {script}");
+    }
+    let both = health("tentacle", "at 5s kill 4\nat 100s add f", 130);
+    assert!(both[0].contains("2/6 mons down") && both.len() == 3 && both[2].contains("mon.e"), "{both:?}");
+}

@@ -7,6 +7,7 @@ use serde::Serialize;
 use serde_json::ser::{PrettyFormatter, Serializer};
 
 use super::fields::name;
+use super::mon_down::is_in_grace_period;
 use crate::mon::message::Features;
 use crate::mon::monmap::{Addr, Member, MonMap, NameSet, Protocols};
 use crate::mon::release::feature::{FEATURES, RELEASES, Release};
@@ -245,16 +246,19 @@ impl<'a> Printer<'a> {
     fn mons_down(&self) -> Option<HealthCheck> {
         let (mut quorum, mut details) = (Vec::new(), Vec::new());
         for (rank, member) in (0..).zip(&self.m.monmap.members) {
-            let name = name(self.player, MonId(member.name.0));
+            let id = MonId(member.name.0);
+            let name = name(self.player, id);
             if self.m.quorum.contains(Rank(rank)) {
                 quorum.push(name);
-                continue;
+            } else if !is_in_grace_period(self.player, self.m, id) {
+                let is_old = self.release < Release::NAUTILUS;
+                let addr = if is_old { self.addr(member.addr, Protocols::V1) } else { self.peer(member.addr) };
+                details.push(format!("mon.{name} (rank {rank}) addr {addr} is down (out of quorum)"));
             }
-            let is_old = self.release < Release::NAUTILUS;
-            let addr = if is_old { self.addr(member.addr, Protocols::V1) } else { self.peer(member.addr) };
-            details.push(format!("mon.{name} (rank {rank}) addr {addr} is down (out of quorum)"));
         }
-        let summary = format!("{}/{} mons down, quorum {}", details.len(), self.m.monmap.len(), quorum.join(","));
+        // The count includes monitors that are still in their grace period.
+        let size = self.m.monmap.members.len();
+        let summary = format!("{}/{size} mons down, quorum {}", size - quorum.len(), quorum.join(","));
         (!details.is_empty()).then_some(HealthCheck { code: "MON_DOWN", summary, details })
     }
 

@@ -3,6 +3,7 @@
 pub mod ceph_output;
 pub mod fields;
 pub mod flight;
+mod mon_down;
 
 use super::draw::glyph;
 use super::draw::glyph::Glyph;

@@ -1,0 +1,47 @@
+//! The grace periods of the `MON_DOWN` health check, as in Ceph's `HealthMonitor::check_for_mon_down`.
+
+use crate::mon::{Edition, MonId, Monitor, Release, Span, Time};
+use crate::player::Player;
+use crate::scenario::Action;
+
+/// The default of `mon_down_mkfs_grace`.
+const MKFS_GRACE: Span = Span::from_secs(60);
+/// The default of `mon_down_uptime_grace`.
+const UPTIME_GRACE: Span = Span::from_secs(60);
+/// The default of `mon_down_added_grace`.
+const ADDED_GRACE: Span = Span::from_secs(180);
+
+/// Whether the leader of `member`'s quorum does not yet report that `absent` is down.
+pub(super) fn is_in_grace_period(player: &Player, member: &Monitor, absent: MonId) -> bool {
+    let world = player.world();
+    let leader = member.leader.and_then(|rank| world.owner(member.monmap.addr(rank)?));
+    let leader = leader.map_or(member, |leader| world.monitor(leader));
+    let created = player.scenario().is_new().then_some(Time::ZERO);
+    let periods = [
+        (Release::PACIFIC, created, MKFS_GRACE),
+        (Release::REEF, Some(leader.started), UPTIME_GRACE),
+        (Release::TENTACLE, time_added(player, absent).or(created), ADDED_GRACE),
+    ];
+    leader.edition == Edition::Modern
+        && periods.into_iter().any(|(first_release, start, length)| {
+            leader.settings.release >= first_release && start.is_some_and(|start| player.now() <= start + length)
+        })
+}
+
+/// When the script last asked for a monitor to enter the monmap. `None` if it has been a member all along.
+fn time_added(player: &Player, mon: MonId) -> Option<Time> {
+    let mut is_member = player.scenario().monitors.get(mon.index())?.seat;
+    let mut added = None;
+    for entry in &player.script()[..player.actions_done()] {
+        let joins = match &entry.action {
+            Action::Add(other) => *other == mon,
+            Action::Boot(mons) | Action::Wipe(mons) => mons.contains(&mon),
+            _ => false,
+        };
+        if joins && !is_member {
+            (is_member, added) = (true, Some(entry.at));
+        }
+        is_member &= entry.action != Action::Remove(mon);
+    }
+    added
+}
