@@ -65,11 +65,14 @@ pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, E
     let bytes = read(path, lang)?;
     let opened = parse(&bytes, &label(path), lang)?;
     let evidence = opened.evidence(&label(path), &bytes);
-    let scenario = opened.scenario;
+    warn_about(&opened.scenario, &label(path), lang);
+    Ok((opened.scenario, evidence))
+}
+
+pub(crate) fn warn_about(scenario: &Scenario, label: &str, lang: Lang) {
     for remark in scenario.remarks() {
-        output::warn(format!("{}: {}", label(path), remark.text(lang)));
+        output::warn(format!("{label}: {}", remark.text(lang)));
     }
-    Ok((scenario, evidence))
 }
 
 pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Opened> {

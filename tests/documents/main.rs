@@ -12,6 +12,7 @@ mod manual;
 mod neutral;
 mod pasted;
 mod printed;
+mod prose;
 mod remarks;
 mod text;
 mod translations;

@@ -244,7 +244,11 @@ fn a_scenario_as_people_save_it_is_the_clean_one() {
         numbered,
     ] {
         match paste::read(&saved) {
-            Ok(found) => assert_eq!(found, clean, "{saved}"),
+            Ok(found) => {
+                let has_prose = saved.starts_with('T');
+                assert_eq!(found.import_remarks.len(), usize::from(has_prose), "{saved}");
+                assert_eq!(Scenario { import_remarks: Vec::new(), ..found }, clean, "{saved}");
+            }
             Err(error) => panic!("{error}\n{saved}"),
         }
     }

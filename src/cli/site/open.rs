@@ -94,7 +94,10 @@ fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     }
     if let Some(first) = files.first().filter(|_| reader.finish().status().is_none()) {
         let label = input::label(&first.path);
-        input::parse(&contents(first)?, &label, lang)?;
+        let opened = input::parse(&contents(first)?, &label, lang)?;
+        if opened.found.is_empty() {
+            input::warn_about(&opened.scenario, &label, lang);
+        }
         if files.len() > 1 {
             output::warn(format!("opening only `{label}`: multiple inputs must be status output or logs"));
         }

@@ -3,7 +3,7 @@
 use super::decode::{encoding, signs, strip_colours};
 use super::install;
 use super::status::import::{self, hint};
-use super::status::{self, FILE_MAX, Opened, Outputs, refusal, surroundings, typed};
+use super::status::{self, FILE_MAX, Opened, Outputs, prose, refusal, surroundings};
 use crate::scenario::syntax::{Cursor, Value, json};
 use crate::scenario::{self, DocError, Place, Scenario, format, limits};
 use crate::shell::Install;
@@ -104,13 +104,15 @@ fn find_scenario(text: &str, bare: &str, known: Option<DocError>, own_error: Doc
         return Err(own_error);
     }
     if known.is_none()
-        && let Some(text) = typed::as_written(&strip_colours(text))
+        && let Some(scenario) = prose::parse_scenario(&strip_colours(text))
     {
-        return scenario::parse(&text);
+        return scenario;
     }
     let values = status::json_values(bare);
-    if let Some(value) = values.iter().find(|value| import::recognise(value) == import::Kind::Scenario) {
-        return scenario::parse_value(value);
+    if let Some((value, range)) = values.iter().find(|(value, _)| import::recognise(value) == import::Kind::Scenario) {
+        let line_breaks = "\n".repeat(bare[range.clone()].matches('\n').count());
+        let around = [&bare[..range.start], &line_breaks, &bare[range.end..]].concat();
+        return prose::around_json(scenario::parse_value(value)?, &around);
     }
     let is_json = bare.trim_start().starts_with(['{', '`']);
     if is_json && has_scenario_fields(bare) {
@@ -118,5 +120,5 @@ fn find_scenario(text: &str, bare: &str, known: Option<DocError>, own_error: Doc
     }
     // In truncated JSON, the start of each line can be mistaken for a log prefix and stripped.
     let evidence = if known.is_none() && hint::is_cut_off(text) { text } else { bare };
-    Err(refusal::explain(evidence, known, values.first()))
+    Err(refusal::explain(evidence, known, values.first().map(|(value, _)| value)))
 }

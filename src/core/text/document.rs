@@ -253,4 +253,12 @@ phrases! {
     CallNumber = "expected a finite number within the supported range, found `{number}`",
     CallPlain = "expected a JSON-compatible value, found a value of type {kind}",
     CallUndrawable = "this browser could not create the elements needed to draw the cluster; try another browser",
+
+    @internal
+    // Lines that do not begin with a keyword.
+    DocNeedsTime = "an action needs a time; did you mean `{near}`?",
+    DocNeedsExpect = "`{word}` is a condition, which needs `expect` and a time; did you mean `{near}`?",
+    DocNoStatement = "`{word}` is not {kind}; write an action like `at 10s kill 0`, or start a comment with `#`",
+    DocBesideJson = "a statement in the text format cannot be added to a JSON scenario; move it into the JSON object, \
+        or start the line with `#`",
 }

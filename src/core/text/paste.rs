@@ -64,4 +64,8 @@ phrases! {
     GivenOtherMap = "mon.{name} has a different monmap (epoch {epoch}), and starts with that monmap in the simulation.",
     GivenOtherCluster = "mon.{name} has a different fsid, so it belongs to another cluster.",
     GivenNoSeat = "mon.{name} responded, but is not in the latest monmap.",
+
+    @internal
+    GivenProseLine = "Line {lines} was skipped because it does not look like part of the scenario.",
+    GivenProseLines = "Lines {lines} were skipped because they do not look like part of the scenario.",
 }

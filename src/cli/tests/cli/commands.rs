@@ -204,3 +204,18 @@ fn completions_cover_the_options() {
         assert!(!script.contains("write-previews"), "{shell}");
     }
 }
+
+#[test]
+fn every_command_warns_once_about_skipped_prose_and_refuses_a_stray_action() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    std::fs::write(folder.path().join("mail.txt"), "Hi,\n```\nmonitors 3\nat 2s kill 0\n```\nThanks a lot.\n")?;
+    std::fs::write(folder.path().join("stray.txt"), "monitors 3\nkill 0\n")?;
+    let warning = "warning: mail.txt: Lines 1, 6 were skipped";
+    for command in ["run FILE", "sweep FILE --runs 2", "find FILE --goal serving", "picture FILE"] {
+        let run = |file| capture(monscope(&command.replace("FILE", file)).current_dir(&folder));
+        let (mail, stray) = (run("mail.txt"), run("stray.txt"));
+        assert!(mail.status != 2 && mail.stderr.matches(warning).count() == 1, "{command}: {mail:?}");
+        assert!(stray.status == 2 && stray.stderr.contains("`at 10s kill 0`"), "{command}: {stray:?}");
+    }
+    Ok(())
+}

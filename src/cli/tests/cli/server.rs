@@ -54,6 +54,7 @@ fn the_site_is_at_the_root() {
     assert_eq!(server.location, "?scenario=cold-start&lang=zh");
     assert_eq!(server.get("/?scenario=cold-start").as_deref(), Ok("<mon-scope>"));
     assert!(server.get("/films/cold-start.svg").is_ok_and(|body| body.starts_with("<svg")));
+    assert_eq!(server.get("/films/cold%2Dstart%2esvg"), server.get("/films/cold-start.svg"));
     assert_eq!(server.get("/films/unknown.svg"), Err(404));
     let (_, head, body) = server.request("HEAD", "/page.wasm", "localhost");
     assert!(head.contains("content-type: application/wasm") && body.is_empty(), "{head}");
@@ -66,7 +67,7 @@ fn only_the_named_files_are_served_and_only_with_the_token() {
     let files = server.files_path();
     assert_eq!(server.get(&files).as_deref(), Ok(r#"["mon.b.log"]"#));
     assert_eq!(server.get(&format!("{files}0")).as_deref(), Ok(include_str!("../data/logs/mon.b.log")));
-    for name in ["1", "-1", "mon.c.log", "../../invalid.txt"] {
+    for name in ["1", "-1", "mon.c.log", "../../invalid.txt", "%2e%2e%2f%2e%2e%2finvalid.txt", "%2530"] {
         assert_eq!(server.get(&format!("{files}{name}")), Err(404), "{name}");
     }
     let other = Server::start(&["logs/mon.b.log"]).files_path();
@@ -101,4 +102,26 @@ fn a_busy_port_is_named() {
     assert_eq!(server.location, "");
     let output = run(&format!("--no-browser --port {}", server.port));
     assert!(output.status == 2 && output.stderr.contains(&format!("port {}", server.port)), "{output:?}");
+}
+
+#[test]
+fn files_with_special_characters_in_their_names_are_served() -> io::Result<()> {
+    let (folder, log) = (tempfile::tempdir()?, include_str!("../data/logs/mon.b.log"));
+    let name = "集群 100%20+#1.log";
+    std::fs::write(folder.path().join(name), log)?;
+    let server = Server::start(&[&folder.path().join(name).to_string_lossy()]);
+    assert_eq!(server.get(&server.files_path()), Ok(format!("[\"{name}\"]")));
+    assert_eq!(server.get(&format!("{}%30", server.files_path())).as_deref(), Ok(log));
+    Ok(())
+}
+
+#[test]
+fn skipped_prose_is_reported_before_the_page_opens() -> io::Result<()> {
+    let file = tempfile::NamedTempFile::new()?;
+    std::fs::write(&file, "Hi,\nmonitors 3\nThanks a lot.\n")?;
+    // The port is busy, so the command ends after it has read the file.
+    let server = Server::start(&[]);
+    let output = crate::capture(monscope(&format!("--no-browser --port {}", server.port)).arg(file.path()));
+    assert_eq!(output.stderr.matches("Lines 1, 3 were skipped").count(), 1, "{output:?}");
+    Ok(())
 }

@@ -15,9 +15,10 @@ mod objects;
 mod opened;
 mod outputs;
 mod own_maps;
+pub(super) mod prose;
 pub(super) mod refusal;
 pub(super) mod surroundings;
-pub(super) mod typed;
+mod typed;
 mod xml;
 mod yaml;
 
@@ -26,13 +27,16 @@ pub(super) use import::plain_addr as plain_address;
 pub use opened::{Installed, Opened, View};
 pub(super) use outputs::Outputs;
 
+use std::ops::Range;
+
 use super::observation::Monmap;
 use crate::scenario::syntax::Value;
 
-/// The JSON objects and lists in a text.
-pub(super) fn json_values(text: &str) -> Vec<Value> {
+/// The JSON objects and lists in a text, each with its range of bytes.
+pub(super) fn json_values(text: &str) -> Vec<(Value, Range<usize>)> {
     const MAX_VALUES: usize = 20;
-    objects::pieces(text).iter().take(MAX_VALUES).filter_map(|piece| piece.value().ok()).collect()
+    let value = |piece: &objects::Piece<'_>| Some((piece.value().ok()?, piece.start..piece.start + piece.text.len()));
+    objects::pieces(text).iter().take(MAX_VALUES).filter_map(value).collect()
 }
 
 /// `monmap e3: 3 mons at {a=…,b=…,c=…}`

@@ -1,51 +1,11 @@
-//! Scenarios as people type and save them: `AT 12S KILL 0`, `12 sec`, curly quotes, a fence of Markdown around it. The
-//! format itself is strict; here a line becomes what it was clearly meant to be, and keeps its number.
+//! Converts a statement as people type it (`AT 12S KILL 0`, `12 sec`, curly quotes) to the spelling of the format.
 
-use crate::scenario::format::keywords::words;
-use crate::scenario::format::text::statements;
-use crate::scenario::syntax::{Number, nearest};
+use crate::scenario::syntax::Number;
 
-/// The same scenario in the words of the format; `None`: this is none.
-pub(in crate::input) fn as_written(text: &str) -> Option<String> {
-    let (statements, words) = (statements(), words());
-    let begins = |line: &str| statements.contains(&first_word(line).as_str());
-    let lines: Vec<&str> = text.lines().map(|line| unmarked(line, &begins)).collect();
-    let is_said = |line: &&&str| !line.is_empty() && !line.starts_with(['#', '`', '~']);
-    let meant = lines.iter().filter(|line| begins(line)).count();
-    // Alone, it is the heading of somebody's table.
-    let says_how_many = |line: &&str| first_word(line) == "monitors" && line.len() > "monitors".len();
-    let is_scenario = lines.iter().any(says_how_many) || 2 * meant > lines.iter().filter(is_said).count();
-    if meant == 0 || !is_scenario {
-        return None;
-    }
-    let (first, last) = (lines.iter().position(|line| begins(line))?, lines.iter().rposition(|line| begins(line))?);
-    let read = lines.iter().enumerate().map(|(place, line)| {
-        let is_around = place < first || place > last;
-        if line.starts_with("```") || line.starts_with("~~~") {
-            String::new()
-        } else if begins(line) || line.starts_with('#') {
-            statement(line, &words)
-        } else if is_around && nearest(&first_word(line), &statements).is_none() {
-            // Somebody says what this is.
-            String::new()
-        } else {
-            (*line).to_owned()
-        }
-    });
-    Some(read.collect::<Vec<_>>().join("\n"))
-}
-
-fn first_word(line: &str) -> String {
+pub(super) fn first_word(line: &str) -> String {
     let line: String = line.chars().take(40).map(narrow).collect();
     let word = line.split([' ', '\t', ':', '=']).next().unwrap_or_default();
     word.to_ascii_lowercase()
-}
-
-/// Without the marks of a mail, a list, or a listing with numbers.
-fn unmarked<'a>(line: &'a str, begins: &dyn Fn(&str) -> bool) -> &'a str {
-    let line = line.trim();
-    let rest = line.trim_start_matches(|c: char| c.is_ascii_digit() || c.is_whitespace() || ">|.:)-*•+".contains(c));
-    if begins(rest) || rest.starts_with("```") { rest } else { line }
 }
 
 /// Letters and digits of East Asian keyboards are twice as wide.
@@ -75,10 +35,8 @@ const QUOTES: [(char, &str); 12] = [
     ('＂', "＂"),
 ];
 
-fn statement(line: &str, words: &[&str]) -> String {
-    if line.starts_with('#') {
-        return line.to_owned();
-    }
+/// `words` are the words of the grammar, which are converted to lower case.
+pub(super) fn normalize(line: &str, words: &[&str]) -> String {
     let mut out = String::new();
     let mut rest = line;
     let is_title = first_word(line) == "title";
@@ -141,7 +99,7 @@ fn plain(text: &str, known: &[&str], is_first: bool) -> String {
     let mut parts = text.split_whitespace().peekable();
     while let Some(part) = parts.next() {
         let mut part = part;
-        if is_first && words.is_empty() {
+        if is_first && words.is_empty() && !part.starts_with(|c: char| c.is_ascii_digit()) {
             // `monitors: 5`
             let (name, value) = part.split_once([':', '=']).unwrap_or((part, ""));
             words.push(name.to_ascii_lowercase());
@@ -153,7 +111,7 @@ fn plain(text: &str, known: &[&str], is_first: bool) -> String {
         let lower = part.to_lowercase();
         // `12 s`
         if part.ends_with(|c: char| c.is_ascii_digit())
-            && let Some(unit) = parts.peek().map(|next| next.trim_end_matches(['.', ';', ',']).to_lowercase())
+            && let Some(unit) = parts.peek().map(|next| next.trim_end_matches(['.', ';', ',', ':']).to_lowercase())
             && unit_of(&unit).is_some()
             && let Some(time) = times(&[lower.as_str(), &unit].concat())
         {
@@ -162,7 +120,7 @@ fn plain(text: &str, known: &[&str], is_first: bool) -> String {
             continue;
         }
         let bare = lower.trim_end_matches(['.', ';', ',']);
-        if let Some(time) = times(bare) {
+        if let Some(time) = times(bare.trim_end_matches(':')) {
             words.push(time);
         } else if known.contains(&bare) {
             words.push(bare.to_owned());
@@ -230,7 +188,8 @@ fn time(text: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::as_written;
+    use super::normalize;
+    use crate::scenario::format::keywords::words;
 
     #[test]
     fn a_line_becomes_what_it_was_meant_to_be() {
@@ -253,15 +212,11 @@ mod tests {
             ("note 12 s « Parti \"là\" »", "note 12s \"Parti \\\"là\\\"\""),
             ("note 12 s \"12 S, Kill; \\\"0\\\".\"", "note 12s \"12 S, Kill; \\\"0\\\".\""),
             ("Title: At 12 S, Kill.", "title At 12 S, Kill."),
-            ("> at 40s restart 0", "at 40s restart 0"),
-            ("12. at 40s restart 0", "at 40s restart 0"),
+            ("at 12 s: kill 0", "at 12s kill 0"),
             ("at 1s cut 0 - 1", "at 1s cut 0 - 1"),
             ("at 1s cut 0 → 1", "at 1s cut 0 -> 1"),
         ] {
-            assert_eq!(as_written(typed).as_deref(), Some(written), "{typed}");
+            assert_eq!(normalize(typed, &words()), written, "{typed}");
         }
-        let around = "Here is what I saw:\n```text\nmonitors 3\n```\nRegards";
-        assert_eq!(as_written(around).as_deref(), Some("\n\nmonitors 3\n\n"));
-        assert_eq!(as_written("Dear all,\nat last it works.\nRegards,\nme"), None);
     }
 }

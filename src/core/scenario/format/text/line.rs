@@ -81,9 +81,13 @@ impl Line {
     }
 
     pub fn word(&mut self, expected: Phrase) -> Result<Token, DocError> {
-        let token = self.peek().cloned().ok_or_else(|| self.expected(expected))?;
+        self.advance().ok_or_else(|| self.expected(expected))
+    }
+
+    pub(super) fn advance(&mut self) -> Option<Token> {
+        let token = self.peek().cloned()?;
         self.next += 1;
-        Ok(token)
+        Some(token)
     }
 
     /// Takes the next word if it is this one, and not in quotes.

@@ -5,10 +5,14 @@ mod below;
 mod line;
 mod parts;
 mod print;
+mod recognize;
+mod suggest;
 
 pub use line::{Kind, Line, quote};
 pub(super) use parts::OPTION;
 pub use print::{print, say};
+pub(crate) use recognize::{LineKind, Recognizer};
+pub(crate) use suggest::begins_with_action;
 
 use super::grammar::{Form, Syntax, actions, changes, conditions};
 use super::keywords::LATER_CONDITIONS;
@@ -194,7 +198,7 @@ fn statement(
         return Err(word.expected(Phrase::DocStatementSuch));
     }
     let Some(statement) = STATEMENTS.iter().find(|one| one.word == word.text) else {
-        return Err(DocError::unknown(word.at, Phrase::DocStatement, &word.text, &statements()));
+        return Err(suggest::unknown_statement(&word, line));
     };
     if word.text == "expect" {
         line.know(named_like_conditions(document));

@@ -1,0 +1,302 @@
+//! Tells statements from the prose around them, in a scenario that was copied from an email or a ticket.
+//!
+//! A line resembles a statement if it is made of the grammar's words and of values, even with a mistake in it. The
+//! parser then reads it or reports the mistake. The first word alone decides nothing: many keywords begin sentences.
+
+use super::suggest::{is_action, is_time, parses, similar_action};
+use super::{Kind, Line, STATEMENTS, To, statements};
+use crate::mon::Kind as MessageKind;
+use crate::mon::release::feature::RELEASES;
+use crate::mon::release::options::OPTIONS;
+use crate::scenario::format::grammar::Form;
+use crate::scenario::format::grammar::conditions::CONDITIONS;
+use crate::scenario::format::keywords;
+use crate::scenario::syntax::{Cursor, Number, nearest};
+use crate::scenario::{Edition, How, Overlay, Session, Starts, StateName, Strategy, limits};
+
+/// Common English words that the grammar does not use. One of them marks a line as a sentence.
+const PROSE_WORDS: &str = "about again also an and any are as be been but can cheers could dear did do does for had \
+    has have he hello her here hi his if is it its just me my not of or our please regards she should so than thank \
+    thanks that the their them there these they this those too us very was we were what when where which while who \
+    why will with would wrote you your";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LineKind {
+    /// A statement or an action, possibly with a mistake.
+    Statement,
+    Prose,
+    /// A mistake if it is between statements, and prose otherwise.
+    Unclear,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Class {
+    /// A number, a time, a monitor, an operator or a quoted text.
+    Value,
+    /// A word of the grammar, or an identifier such as `dc1`.
+    Term,
+    /// A word that occurs only in sentences.
+    Prose,
+    Other,
+}
+
+pub(crate) struct Recognizer {
+    keywords: Vec<&'static str>,
+    terms: Vec<&'static str>,
+    /// The names in the text's `monitors` line.
+    monitors: Vec<String>,
+    has_question: bool,
+}
+
+/// A line's words, and how it was typed.
+struct Features {
+    words: Vec<String>,
+    /// Of the words after the first.
+    classes: Vec<Class>,
+    first_class: Class,
+    is_capitalized: bool,
+    /// A colon follows the first word, as in `Monitors: 5`.
+    is_labeled: bool,
+    has_final_punctuation: bool,
+    is_sentence: bool,
+}
+
+impl Features {
+    fn unknown_words(&self) -> usize {
+        count_unknown(&self.classes)
+    }
+
+    /// Whether a value comes before any unknown word, as in `expect by 35s …`.
+    fn begins_with_value(&self) -> bool {
+        self.classes.iter().find(|class| **class != Class::Term) == Some(&Class::Value)
+    }
+
+    fn has_only_known_words(&self) -> bool {
+        !self.classes.is_empty() && self.unknown_words() == 0
+    }
+
+    /// Whether it would parse if it began with these words instead.
+    fn parses_after(&self, start: &str) -> bool {
+        parses(&[start, &self.words[1..].join(" ")].join(" "))
+    }
+}
+
+fn count_unknown(classes: &[Class]) -> usize {
+    classes.iter().filter(|class| matches!(class, Class::Prose | Class::Other)).count()
+}
+
+impl Recognizer {
+    /// `lines` are the lines of the text that begin with a keyword, as typed and normalized.
+    pub fn new(lines: &[(&str, String)]) -> Self {
+        let mut terms = keywords::words();
+        terms.extend(OPTIONS.iter().map(|option| option.name));
+        let names: [&[&str]; 10] = [
+            &Edition::NAMES,
+            &How::NAMES,
+            &MessageKind::NAMES,
+            &Overlay::NAMES,
+            &Session::NAMES,
+            &Starts::NAMES,
+            &StateName::NAMES,
+            &Strategy::NAMES,
+            RELEASES,
+            &["existing", "true", "false"],
+        ];
+        terms.extend(names.into_iter().flatten());
+        let mut recognizer = Self { keywords: statements(), terms, monitors: Vec::new(), has_question: false };
+        let lines: Vec<Features> = lines.iter().filter_map(|(typed, line)| recognizer.features(typed, line)).collect();
+        recognizer.has_question =
+            lines.iter().any(|line| matches!(&line.words[..], [ask, time, ..] if ask == "ask" && is_time(time)));
+        // Any words can be names, so "Monitors keep flapping" counts only if there is no better line.
+        let lists = lines.into_iter().filter(|line| line.words[0] == "monitors" && !line.is_sentence);
+        let best = lists.min_by_key(|line| line.is_capitalized && line.unknown_words() > 0);
+        recognizer.monitors = best.map(|mut line| line.words.split_off(1)).unwrap_or_default();
+        recognizer
+    }
+
+    /// `typed` is the line as it was typed, and `normalized` is the same line in the spelling of the format.
+    pub fn classify(&self, typed: &str, normalized: &str) -> LineKind {
+        let Some(line) = self.features(typed, normalized) else { return LineKind::Prose };
+        let first = line.words[0].as_str();
+        let is_command = self.keywords.contains(&first) || is_action(&line.words);
+        let is_statement = if strsim::osa_distance(first, "title") <= 1 {
+            // Any text can follow, so only a complete sentence such as "Title says it all." is prose.
+            let continues = typed.split_whitespace().nth(1).is_some_and(|word| word.starts_with(char::is_lowercase));
+            !(line.is_capitalized && !line.is_labeled && continues && line.has_final_punctuation)
+        } else if is_command {
+            has_timed_action(&line) || self.has_arguments(&line)
+        } else {
+            has_timed_action(&line)
+                || !line.has_final_punctuation && ends_with_action(&line, 1)
+                || !line.is_sentence && (self.is_misspelled(&line) || lacks_keyword(&line))
+        };
+        let is_typed_as_prose = line.is_capitalized || line.has_final_punctuation;
+        let is_prose = if line.is_sentence {
+            is_typed_as_prose || !is_command
+        } else if is_command && !self.is_lesson_word(first) {
+            false
+        } else {
+            is_typed_as_prose && (line.unknown_words() > 0 || !line.classes.contains(&Class::Value))
+        };
+        match (is_statement, is_prose) {
+            (true, _) => LineKind::Statement,
+            (false, true) => LineKind::Prose,
+            (false, false) => LineKind::Unclear,
+        }
+    }
+
+    /// Whether it is a keyword such as `on`, `only` or `because`, in a text without the questions that they add to.
+    fn is_lesson_word(&self, word: &str) -> bool {
+        !self.has_question && STATEMENTS.iter().any(|it| it.word == word && matches!(it.to, To::Above))
+    }
+
+    fn features(&self, typed: &str, normalized: &str) -> Option<Features> {
+        let words = split(normalized);
+        let typed = typed.split(" #").next().unwrap_or(typed).trim_end();
+        let first = typed.split_whitespace().next()?;
+        let is_capitalized = first.starts_with(char::is_uppercase) && typed.contains(char::is_lowercase);
+        let introduces_or_asks = typed.ends_with([':', '?', '：', '？']);
+        let has_final_punctuation = introduces_or_asks || typed.ends_with(['.', '!', ',', '。', '！', '，']);
+        let is_written_out = is_capitalized && has_final_punctuation;
+        let mut classes: Vec<Class> = words.iter().map(|word| self.class(word)).collect();
+        for (index, pair) in words.windows(2).enumerate() {
+            // In "Expect a delay.", `a` is not a monitor.
+            let is_noun = classes[index + 1] == Class::Other || is_written_out && classes[index + 1] != Class::Value;
+            if pair[0] == "a" && is_noun && (is_capitalized || has_final_punctuation) {
+                classes[index] = Class::Prose;
+            }
+        }
+        let has_prose_word = classes.contains(&Class::Prose);
+        let first_class = *classes.first()?;
+        classes.remove(0);
+        // `Monitors: alpha, beta, gamma.` is a list.
+        let is_labeled = first.contains([':', '：']);
+        let has_several_unknown = count_unknown(&classes) >= 2 && !(is_labeled && words[0] == "monitors");
+        Some(Features {
+            is_sentence: has_prose_word || introduces_or_asks || is_written_out && has_several_unknown,
+            is_labeled,
+            words,
+            classes,
+            first_class,
+            is_capitalized,
+            has_final_punctuation,
+        })
+    }
+
+    fn class(&self, word: &str) -> Class {
+        let is_monitor = word.len() == 1 || word.starts_with("mon.") || self.monitors.iter().any(|name| name == word);
+        let is_number = Number::parse(word.trim_start_matches(['#', '+', '-'])).is_some();
+        let is_literal = word.starts_with('"') || word.chars().all(|c| "-<>=|*".contains(c));
+        if is_monitor || is_number || is_literal || word.split("..").all(is_time) {
+            Class::Value
+        } else if is_prose_word(word) {
+            Class::Prose
+        } else if self.terms.contains(&word) || word.contains(|c: char| c.is_ascii_digit() || c == '_') {
+            Class::Term
+        } else {
+            Class::Other
+        }
+    }
+
+    /// Whether what follows a keyword or an action is meant as its arguments.
+    fn has_arguments(&self, line: &Features) -> bool {
+        let first = line.words[0].as_str();
+        let statement = STATEMENTS.iter().find(|statement| statement.word == first);
+        if self.is_lesson_word(first) {
+            let has_text = line.words.iter().any(|word| word.starts_with('"'));
+            return !line.is_sentence && (has_text || line.has_only_known_words());
+        }
+        // The text of a note is a sentence too, if its quotes are missing.
+        let takes_text = statement.is_some_and(|it| it.syntax.terms.iter().any(|it| matches!(it.1, Form::Quoted(_))));
+        if takes_text && line.words.get(1).is_some_and(|word| is_time(word)) {
+            return true;
+        }
+        let is_typed_as_code = !line.is_capitalized && !line.has_final_punctuation;
+        if line.is_sentence {
+            return is_typed_as_code && line.begins_with_value();
+        }
+        let is_complete = match statement {
+            Some(_) if first == "monitors" && line.is_capitalized => false,
+            Some(_) => line.parses_after(first) && (line.is_labeled || !line.has_final_punctuation),
+            None => line.classes.is_empty(),
+        };
+        is_complete
+            || line.begins_with_value()
+            || line.has_only_known_words()
+            || is_typed_as_code && line.unknown_words() <= 1
+    }
+
+    /// `sede 42`, `monitors5`, `kil 0`, `kill(0)`
+    fn is_misspelled(&self, line: &Features) -> bool {
+        let first = line.words[0].as_str();
+        let stem = first.split(|c: char| c.is_ascii_digit() || c == '(').next().unwrap_or(first);
+        if stem != first && (self.keywords.contains(&stem) || is_action(&[stem.to_owned()])) {
+            return line.unknown_words() == 0;
+        }
+        if first.starts_with("mon.") {
+            return line.has_only_known_words();
+        }
+        let keyword = nearest(first, &self.keywords).map(str::to_owned);
+        let action = similar_action(first).map(|action| format!("at 1s {action}"));
+        keyword.iter().chain(&action).any(|start| {
+            if line.is_capitalized || line.has_final_punctuation {
+                line.has_only_known_words() && line.parses_after(start)
+            } else {
+                line.has_only_known_words() || line.parses_after(start)
+            }
+        })
+    }
+}
+
+/// `12s kill 0`, `at12s kill 0`, `Then at 12s kil 0`, `at 12s kill the leader`
+fn has_timed_action(line: &Features) -> bool {
+    let Some(time) = line.words.iter().take(3).position(|word| is_time(word)) else { return false };
+    let action = &line.words[time + 1..];
+    if line.classes.get(time + 1) == Some(&Class::Value) {
+        is_action(action) || similar_action(&action[0]).is_some()
+    } else {
+        is_action(action) && (!line.is_sentence || time == 0 || line.words[0] == "at")
+    }
+}
+
+/// `Step 2: kill 0`, `leader 1`, `mon_lease 2s`, `stop 0`, or the rest of a wrapped line such as `3 4`
+fn lacks_keyword(line: &Features) -> bool {
+    let first = line.words[0].as_str();
+    let is_rank = |word: &String| word.parse::<u64>().is_ok_and(|number| number < limits::MONS_MAX);
+    let may_be_keyword = match line.first_class {
+        Class::Value => is_time(first) || is_rank(&line.words[0]) && line.words.last().is_some_and(is_rank),
+        Class::Term => first.starts_with(|c: char| c.is_ascii_alphabetic()),
+        Class::Other => !line.is_capitalized && !line.is_labeled,
+        Class::Prose => false,
+    };
+    may_be_keyword && line.has_only_known_words() && line.classes.contains(&Class::Value)
+        || (1..line.words.len()).any(|start| ends_with_action(line, start))
+        || line.classes.is_empty() && !line.is_capitalized && CONDITIONS.contains(&first)
+}
+
+/// Whether the words from `start` on are an action and its arguments.
+fn ends_with_action(line: &Features, start: usize) -> bool {
+    let arguments = line.classes.get(start..).unwrap_or_default();
+    arguments.first() == Some(&Class::Value) && is_action(&line.words[start..]) && count_unknown(arguments) == 0
+}
+
+/// Chinese has no spaces between words, and no part in the grammar.
+pub(super) fn is_prose_word(word: &str) -> bool {
+    let stem = word.split(['\'', '’']).next().unwrap_or(word);
+    word.contains(|c| ('\u{3040}'..='\u{9fff}').contains(&c)) && !word.starts_with('"')
+        || PROSE_WORDS.split(' ').any(|known| known == stem)
+}
+
+/// The first words of a line, in lower case. A quoted text becomes `""`, even if it is not closed.
+fn split(line: &str) -> Vec<String> {
+    const MAX_WORDS: usize = 64;
+    let before_quote = line.split('"').next().unwrap_or(line);
+    let Ok(mut tokens) = Line::split(&mut Cursor::new(line)) else {
+        return split(before_quote).into_iter().chain(["\"\"".to_owned()]).collect();
+    };
+    let word = |token: super::line::Token| match token.kind {
+        Kind::Quoted => "\"\"".to_owned(),
+        _ => token.text.trim_matches(['(', ')', '`', ',', ':', '!', '?']).to_lowercase(),
+    };
+    std::iter::from_fn(|| tokens.advance()).map(word).filter(|word| !word.is_empty()).take(MAX_WORDS).collect()
+}

@@ -1,0 +1,96 @@
+//! Suggests a statement for a line that does not begin with a keyword.
+
+use super::line::Token;
+use super::recognize::is_prose_word;
+use super::{Kind, Line, STATEMENTS, quote, statements};
+use crate::mon::release::options::OPTIONS;
+use crate::scenario::format::grammar::actions;
+use crate::scenario::format::grammar::conditions::CONDITIONS;
+use crate::scenario::syntax::{Cursor, DocError, nearest, parse_time, shorten};
+use crate::text::{Phrase, Strings};
+
+/// The error for a line whose `first` word is not a keyword. `rest` is the remainder of the line.
+pub(super) fn unknown_statement(first: &Token, rest: &mut Line) -> DocError {
+    let spelled = |token: Token| if token.kind == Kind::Quoted { quote(&token.text) } else { token.text };
+    let words: Vec<String> =
+        [first.clone()].into_iter().chain(std::iter::from_fn(|| rest.advance())).map(spelled).collect();
+    let said = match suggestion(&words) {
+        Some((phrase, statement)) => phrase.with("near", shorten(&statement)),
+        None => Strings::DocNoStatement.into(),
+    };
+    DocError::new(first.at, said.with("word", shorten(&first.text)).with("kind", Phrase::DocStatement))
+}
+
+fn suggestion(words: &[String]) -> Option<(Phrase, String)> {
+    let (first, line) = (words[0].as_str(), words.join(" "));
+    let instead = |statement: String| Some((Phrase::DocUnknownNear, statement));
+    if let Some(time) = time_in(first) {
+        let keyword = if words.get(1).is_some_and(|word| word.starts_with('"')) { "note" } else { "at" };
+        return instead([keyword, time, &words[1..].join(" ")].join(" ").trim_end().to_owned());
+    }
+    if is_action(words) {
+        return Some((Strings::DocNeedsTime, timed_action(words, 0)));
+    }
+    if CONDITIONS.contains(&first) {
+        return Some((Strings::DocNeedsExpect, format!("expect by 30s {line}")));
+    }
+    if OPTIONS.iter().any(|option| option.name == first) {
+        return instead(format!("option {line}"));
+    }
+    if parses(&format!("expect {line}")) {
+        return instead(format!("expect {line}"));
+    }
+    if let Some(keyword) = nearest(first, &statements()).filter(|_| !is_prose_word(&first.to_lowercase())) {
+        return instead(keyword.to_owned());
+    }
+    if let Some(start) = (1..words.len().min(8)).find(|start| is_action(&words[*start..])) {
+        return instead(timed_action(words, start));
+    }
+    let action = similar_action(first)?;
+    // `kill0`
+    let joined = first.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
+    let words = [action].into_iter().chain(joined).map(str::to_owned).chain(words[1..].iter().cloned());
+    instead(timed_action(&words.collect::<Vec<_>>(), 0))
+}
+
+/// An `at` statement for the action that begins at `start`, with the time that the line gives or with an example.
+fn timed_action(words: &[String], start: usize) -> String {
+    let (time, action) = match &words[start..] {
+        [action @ .., at, time] if at == "at" && is_time(time) => (time_in(time), action),
+        action => (words[..start].iter().find_map(|word| time_in(word)), action),
+    };
+    format!("at {} {}", time.unwrap_or("10s"), action.join(" "))
+}
+
+/// The time in `12s`, `at12s`, `12s:`, `t=12s`, `@12s` or `[12s]`.
+fn time_in(word: &str) -> Option<&str> {
+    let time = ["at", "t="].iter().find_map(|prefix| word.strip_prefix(prefix)).unwrap_or(word);
+    let time = time.trim_matches(['@', '+', '-', '[', ']', ':', ',']);
+    parse_time(time).map(|_| time)
+}
+
+pub(super) fn is_time(word: &str) -> bool {
+    time_in(word).is_some()
+}
+
+/// Whether the words begin with the name of an action.
+pub(super) fn is_action(words: &[String]) -> bool {
+    let is_name = |name: &str| actions::names().contains(&name);
+    // `quorum exit`
+    words.first().is_some_and(|word| is_name(word)) || words.get(..2).is_some_and(|pair| is_name(&pair.join("_")))
+}
+
+pub(crate) fn begins_with_action(line: &str) -> bool {
+    is_action(&line.split_whitespace().take(2).map(str::to_lowercase).collect::<Vec<_>>())
+}
+
+pub(super) fn similar_action(word: &str) -> Option<&'static str> {
+    nearest(word, &actions::names())
+}
+
+/// Whether a line has the syntax of a statement. Its values may still be invalid.
+pub(super) fn parses(line: &str) -> bool {
+    let Ok(mut line) = Line::split(&mut Cursor::new(line)) else { return false };
+    let statement = STATEMENTS.iter().find(|statement| line.take(statement.word));
+    statement.is_some_and(|statement| statement.syntax.take(&mut line).is_ok() && line.at_end())
+}
