@@ -6,6 +6,7 @@ mod cases;
 mod causes;
 mod faults;
 mod mixed;
+mod links;
 mod oracle;
 mod page;
 mod safety;

@@ -219,3 +219,42 @@ test("the case and its anonymity survive a change of language", () =>
     assert.doesNotMatch(page.page.url(), /acme|[?#&]s=/);
     page.assertNoComplaints();
   }));
+
+test("a report from a link shows the link's epoch, and a shared report shows no simulated one", () =>
+  withPage({}, async (page) => {
+    const mons = ["a", "b", "c"].map((name, rank) => ({ rank, name, addr: `10.1.0.${rank + 1}:6789/0` }));
+    const quorum = { quorum: [0, 1, 2], quorum_names: ["a", "b", "c"], quorum_leader_name: "a" };
+    // The second link finds the case of the first in session storage.
+    for (const epoch of [14, 20]) {
+      const status = { election_epoch: epoch, ...quorum, monmap: { epoch: 3, fsid: "f", mons } };
+      await page.page.goto("about:blank");
+      await page.open(`#s=${encodeURIComponent(JSON.stringify(status))}`);
+      await page.expectMonitor("a", `epoch ${epoch}.*observed`);
+    }
+    await page.share("Link");
+    const field = page.region.getByRole("textbox", { name: "Link to this moment" });
+    await page.until(async () => /\bs=eJ/.test(await field.inputValue()), "the link is compressed");
+    const link = await field.inputValue();
+    await page.page.goto("about:blank");
+    await page.page.goto(link);
+    await page.ready();
+    const back = page.button("Back to the report");
+    await back.or(reportOf(page)).first().waitFor();
+    if (await back.isVisible()) await back.click();
+    await page.expectMonitor("a", "observed");
+    assert.doesNotMatch(await page.monitor("a").getAttribute("aria-label"), /epoch \d/);
+  }));
+
+test("prose around a pasted scenario is named in a notice", () =>
+  withPage({}, async (page) => {
+    await page.open("?mode=sandbox");
+    // The page reads the first text itself, and the worker reads the second.
+    for (const [text, notice] of [
+      ["Hi,\n```\nmonitors 4\n```\nThanks a lot.", "Lines 1, 5 were skipped"],
+      ["monitors 6\nThanks a lot.", "Line 2 was skipped"],
+      ["monitors 3\nkill 0", "at 10s kill 0"],
+    ]) {
+      await page.drop(text, "mail.txt");
+      await page.region.getByText(notice).first().waitFor();
+    }
+  }));

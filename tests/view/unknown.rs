@@ -33,6 +33,16 @@ fn a_monitor_of_which_nothing_is_known_is_dotted_and_asks() {
 }
 
 #[test]
+fn an_unknown_epoch_is_not_announced_as_zero() {
+    let mut scene = scenes::scene("unknown", 5);
+    (scene.monitors[4].rank, scene.monitors[4].epoch) = (None, None);
+    let room = monscope_core::view::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };
+    let picture = StagePicture::new(&scene, &Layout::new(&room, &scene, Lang::En), Lang::En);
+    let name = picture.discs.iter().map(|disc| &disc.name).find(|name| name.contains("not in the monmap"));
+    assert!(name.is_some_and(|name| !name.contains("epoch")), "{name:?}");
+}
+
+#[test]
 fn a_link_that_loses_kinds_of_messages_says_so() {
     let scene = scenes::scene("unknown", 5);
     let room = monscope_core::view::Room { width: 864.0, height: 564.0, text: 0.9, clear: Vec::new() };

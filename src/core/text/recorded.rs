@@ -66,4 +66,7 @@ phrases! {
     ReasonEnter = "a monitor received `quorum enter`",
     ReasonMonmap = "the monmap changed",
     ReasonUnknown = "the log does not show the reason",
+
+    @internal
+    RecordedMonitorOutside = "mon.{mon}, not in the monmap, {state}",
 }

@@ -63,7 +63,9 @@ impl Page {
         let plays = asked.plays();
         ui.by_itself = story == Some(Story::Waits) && plays && !back;
         ui.presents = asked.options.presents;
-        let mut scenario = match asked.scenario(lang) {
+        let read = asked.scenario(lang);
+        let text = asked.options.text.as_deref().filter(|_| read.is_ok()).map(Rc::from);
+        let mut scenario = match read {
             Ok(scenario) => scenario,
             // Of a link, what can be shown is; who writes a document wants to know of a mistake.
             Err(_) if asked.standalone => {
@@ -80,7 +82,7 @@ impl Page {
             ui.notice = None;
         } else {
             let keeps_run = asked.wants_run();
-            ui.case.apply(CaseChange::DocumentLoaded { keeps_run });
+            ui.case.apply(CaseChange::DocumentLoaded { keeps_run, text });
             if !keeps_run && ui.parts.all() && opens_report(&scenario) {
                 ui.view = View::Troubleshoot;
             }
@@ -186,7 +188,8 @@ impl Page {
                     run.set_src(self.host.get_attribute("src").map(Into::into));
                     self.dispatch(Change::Loaded);
                     self.dispatch(Change::Say(notice));
-                    self.dispatch(Change::Case(CaseChange::DocumentLoaded { keeps_run: asked.wants_run() }));
+                    let text = asked.options.text.as_deref().map(Rc::from);
+                    self.dispatch(Change::Case(CaseChange::DocumentLoaded { keeps_run: asked.wants_run(), text }));
                 }
                 Err(error) => {
                     if !problems.contains(&error) {

@@ -123,6 +123,8 @@ pub struct CaseState {
     pub simulation: Option<(String, u32)>,
     /// A document was loaded and has not been examined yet. `true` if its run should stay in view.
     pub loaded_document: Option<bool>,
+    /// Its text, unless only a part of it could be read.
+    pub document_text: Option<Rc<str>>,
     /// The keys of scenarios made from evidence. They outlive their case, because the scenarios do.
     pub derived_keys: Vec<String>,
     /// Changes when the player gets the case's scenario, so that an open Share dialog renders its link again.
@@ -134,6 +136,7 @@ pub enum CaseChange {
     /// The player has a new document from a URL or from the element. `keeps_run`: a moment in it was asked for.
     DocumentLoaded {
         keeps_run: bool,
+        text: Option<Rc<str>>,
     },
     DocumentExamined,
     ScenarioLoaded,
@@ -158,8 +161,10 @@ pub enum CaseChange {
 impl CaseState {
     pub fn apply(&mut self, change: CaseChange) {
         match change {
-            CaseChange::DocumentLoaded { keeps_run } => self.loaded_document = Some(keeps_run),
-            CaseChange::DocumentExamined => self.loaded_document = None,
+            CaseChange::DocumentLoaded { keeps_run, text } => {
+                (self.loaded_document, self.document_text) = (Some(keeps_run), text);
+            }
+            CaseChange::DocumentExamined => (self.loaded_document, self.document_text) = (None, None),
             CaseChange::ScenarioLoaded => (self.scenario_loads, self.simulation) = (self.scenario_loads + 1, None),
             CaseChange::Downloading => self.is_downloading = true,
             CaseChange::Submit(submission) => {

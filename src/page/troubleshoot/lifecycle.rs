@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use monscope_core::mon::Time;
-use monscope_core::scenario::{Origin, Scenario, read};
+use monscope_core::scenario::{ENGINE, Origin, Scenario, read};
 use monscope_core::view::case::{Outcome, cluster_key};
 use monscope_core::view::job::{Job, Response};
 use monscope_core::view::wording::{Line, Phrase, Role, Run};
@@ -57,10 +57,8 @@ fn use_arrivals(page: &PageHandle, standalone: bool) {
         let key = page.run.look(|player| cluster_key(player.scenario()));
         let is_idle = page.case.open.is_none() && !page.case.is_busy();
         let saved = (standalone && is_idle && (is_first || *is_shown)).then(storage::load).flatten();
-        let saved = saved.filter(|saved| match keeps_run {
-            Some(_) => *is_shown && saved.keys.contains(&key),
-            None => *is_shown || saved.keys.contains(&key),
-        });
+        // A stored case of the same cluster can have values that the document does not.
+        let saved = saved.filter(|saved| keeps_run.is_none() && (*is_shown || saved.keys.contains(&key)));
         if let Some(saved) = saved {
             saved.restore(&page);
         } else if let Some(keeps_run) = keeps_run {
@@ -79,7 +77,9 @@ pub fn opens_report(scenario: &Scenario) -> bool {
 
 /// Opens a case for the imported cluster in the player.
 pub(super) fn diagnose_run(page: &PageHandle) {
-    let text = page.run.look(|player| player.scenario().to_text());
+    // The player's epochs are adjusted for the simulation. Marked as a saved run, they do not count as observed.
+    let saved_run = || page.run.look(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
+    let text = page.case.document_text.clone().unwrap_or_else(|| saved_run().into());
     let files = text_file(page.lang.say(Phrase::CaseDocument), &text).into_iter().collect();
     page.dispatch(Change::Case(Submission::new(Cause::Document, files).into()));
 }

@@ -5,7 +5,11 @@ use std::net::SocketAddr;
 use super::import::ClusterState;
 use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::{MonId, Rank};
-use crate::scenario::{Led, Origin, Scenario, Strategy, default_addr};
+use crate::scenario::{Led, MonSpec, Origin, Scenario, Strategy, default_addr};
+
+/// The commands whose output always has the whole monmap.
+const MONMAP_COMMANDS: [&str; 4] =
+    ["ceph mon dump", "ceph quorum_status", "ceph tell mon.X mon_status", "monmaptool --print"];
 
 pub(super) fn observed(fact: Fact, monitors: Vec<String>) -> Observation {
     Observation::new(fact, monitors, Source::default())
@@ -69,12 +73,17 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
     let is_invented = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
     let entry = |name: &str, address: &str| member(name, if is_invented(address) { "" } else { address });
     let ranked: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec(id).seat).collect();
+    // A saved run has the epochs from which its first election reaches the printed one: see `as_printed`.
+    let has_printed_epochs = scenario.engine.is_none() || *led == Led::Nobody;
+    let election_epoch = |mon: &MonSpec| mon.epoch.filter(|_| has_printed_epochs).map(u64::from);
+    // For other commands, the import may have assumed the ranks, the strategy and the default epoch.
+    let prints_monmap = MONMAP_COMMANDS.contains(command);
     let monmap = Monmap {
-        epoch: Some(scenario.monmap_epoch.into()),
+        epoch: Some(scenario.monmap_epoch.into()).filter(|epoch| prints_monmap || *epoch != 1),
         fsid: scenario.fsid.clone(),
         members: ranked.iter().map(|id| entry(&spec(id).name, &spec(id).addr)).collect(),
-        is_ranked: true,
-        is_classic: scenario.strategy == Strategy::Classic && !["ceph status", "Ceph's tools"].contains(command),
+        is_ranked: prints_monmap,
+        is_classic: prints_monmap && scenario.strategy == Strategy::Classic,
         min_release: scenario.min_release.map(|release| release.0),
         barred_leaders: barred_leaders(scenario, command),
     };
@@ -86,7 +95,7 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
         let quorum = Quorum {
             leader: if let Led::Mon(id) = led { Some(spec(id).name.clone()) } else { None },
             size: Some(ranked.len()),
-            epoch: members.first().and_then(|id| spec(id).epoch).map(u64::from),
+            epoch: members.first().and_then(|id| election_epoch(spec(id))),
             monmap: Some(monmap.clone()),
             ..Quorum::default()
         };
@@ -109,7 +118,7 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
         let unasked =
             heard.iter().map(spec).filter(|other| other.state.is_none() && *led == Led::Nobody && !down.is_empty());
         let reached = unasked.chain([mon]).map(|mon| mon.name.clone()).collect();
-        let answer = Answer { state, epoch: mon.epoch.map(u64::from), reached, monmap: own };
+        let answer = Answer { state, epoch: election_epoch(mon), reached, monmap: own };
         found.push(observed(Fact::Answer(answer), vec![mon.name.clone()]));
     }
     let source = Source { text: (*command).to_owned(), summary: command, ..Source::default() };

@@ -4,6 +4,7 @@ use super::commands::{Answer, Found};
 use super::opened::{Opened, View};
 use super::own_maps;
 use super::refusal::then_run;
+use crate::input::observation::{Fact, Observation};
 use crate::mon::{MonId, Release};
 use crate::scenario::format::keywords::OTHER_TOOLS;
 use crate::scenario::{DocError, Edition, Led, Origin, Place, Scenario, Starts};
@@ -41,6 +42,8 @@ struct Now {
     /// One that is alone in its own map knows nothing of the others.
     of_several: bool,
     has_quorum: bool,
+    /// Whether the output shows the quorum or its absence, even if the scenario does not record that.
+    is_quorum_known: bool,
     epoch: Option<u32>,
     up: Vec<String>,
     led: Led,
@@ -82,7 +85,7 @@ impl Merged {
     }
 
     fn add_cluster(&mut self, scenario: &Scenario, answer: &Answer) {
-        let now = answer.tells_who_is_up.then(|| Now::of(scenario));
+        let now = answer.tells_who_is_up.then(|| Now::of(scenario, &answer.facts));
         let of_quorum = now.as_ref().is_some_and(|now| now.of_several && now.has_quorum);
         let open = std::cmp::Reverse(scenario.import_remarks.len());
         let worth = (!answer.is_guessed, scenario.monmap_epoch, of_quorum, open);
@@ -135,7 +138,7 @@ impl Merged {
             scenario.import_remarks.push(newest);
         }
         let now = cluster.now.filter(|now| now.of_several || scenario.monitors.len() == 1);
-        say_what_is_open(&mut scenario.import_remarks, now.as_ref().is_some_and(|now| now.led != Led::Unsaid));
+        say_what_is_open(&mut scenario.import_remarks, now.as_ref().is_some_and(|now| now.is_quorum_known));
         if let Some(mut now) = now {
             if now.has_ended(&views) {
                 now = Now { has_quorum: false, led: Led::Nobody, leader: None, ..now };
@@ -168,7 +171,7 @@ fn say_what_is_open(remarks: &mut Vec<Said>, is_quorum_known: bool) {
 }
 
 impl Now {
-    fn of(scenario: &Scenario) -> Self {
+    fn of(scenario: &Scenario, facts: &[Observation]) -> Self {
         let name = |id: MonId| scenario.monitors.get(id.index()).map(|mon| mon.name.clone());
         let (command, led) = match &scenario.origin {
             Origin::Ceph { command, led, .. } => (*command, *led),
@@ -178,7 +181,17 @@ impl Now {
         let up = scenario.monitors.iter().filter(|mon| mon.starts == Starts::Up).map(|mon| mon.name.clone());
         let epoch = scenario.monitors.first().and_then(|mon| mon.epoch);
         let of_several = scenario.monitors.len() > 1;
-        Self { command, of_several, has_quorum: led != Led::Nobody, epoch, up: up.collect(), led, leader }
+        let is_quorum_known = led != Led::Unsaid || facts.iter().any(|it| matches!(it.fact, Fact::Quorum(_)));
+        Self {
+            command,
+            of_several,
+            has_quorum: led != Led::Nobody,
+            is_quorum_known,
+            epoch,
+            up: up.collect(),
+            led,
+            leader,
+        }
     }
 
     /// Whether a member of this quorum reported from a later epoch that it is out of quorum.

@@ -50,6 +50,10 @@ impl Settings {
             if let Led::Mon(mon) = *led {
                 *led = members.one(mon).map_or(Led::Unnamed, Led::Mon);
             }
+            // Ceph's output says nothing about the quorum of a cluster with other members.
+            if self.names().len() != before.seats() {
+                *led = Led::Unsaid;
+            }
         }
         self.elects_by(&mut scenario, &mut left);
         let span = |setting| self.stored(setting).map(Span);

@@ -8,6 +8,7 @@ use super::overlay_drawing::{footer, label_lines, link_score, score_text};
 use super::scene::{MonScene, Scene};
 use crate::mon::{Kind, MonId, Rank};
 use crate::scenario::StateName;
+use crate::text::Strings;
 use crate::view::draw::hand;
 use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type, glyph};
@@ -383,6 +384,7 @@ impl Draw<'_> {
         let mut parts = vec![match mon.rank {
             Some(_) if without_epoch => Phrase::PageMonitorDown,
             Some(_) => Phrase::PageMonitor,
+            None if mon.epoch.is_none() => Strings::RecordedMonitorOutside,
             None => Phrase::PageMonitorOutside,
         }];
         if mon.state == Some(StateName::Leader) && !mon.quorum.is_empty() {

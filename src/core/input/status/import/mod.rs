@@ -160,6 +160,8 @@ pub(crate) fn build(mut import: ClusterState) -> Result<Scenario, DocError> {
     scenario.marked_down.sort_by_cached_key(|mon| u64::from(mon.0));
     let led = match named(&import.leader).first() {
         _ if import.is_quorum_assumed => Led::Unsaid,
+        // The scenario does not record the monitors that were out of quorum, so it cannot record the quorum.
+        _ if !as_now && quorum.is_some_and(|quorum| quorum.len() < import.mons.len()) => Led::Unsaid,
         Some(leader) => Led::Mon(*leader),
         None if import.no_quorum => Led::Nobody,
         None if quorum.is_some() => Led::Unnamed,

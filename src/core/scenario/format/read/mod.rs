@@ -213,12 +213,14 @@ pub(super) fn refuse_loss(share: &Node<'_>, session: Session) -> Result<(), DocE
 
 /// Do those start down that were outside the quorum when Ceph printed it? In a scenario of one's own nobody was.
 fn as_now(is_so: bool, scenario: &mut Scenario) {
-    if let Origin::Ceph { down, .. } = &mut scenario.origin {
+    if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
         for id in &*down {
             scenario.monitors[id.index()].starts = if is_so { Starts::Down } else { Starts::Up };
         }
-        if !is_so {
+        if !is_so && !down.is_empty() {
             down.clear();
+            // Otherwise every monitor would count as a member of the quorum that Ceph printed.
+            *led = Led::Unsaid;
         }
     }
 }
