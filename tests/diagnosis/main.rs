@@ -5,8 +5,8 @@
 mod cases;
 mod causes;
 mod faults;
-mod mixed;
 mod links;
+mod mixed;
 mod oracle;
 mod page;
 mod safety;

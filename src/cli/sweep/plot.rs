@@ -1,7 +1,7 @@
 //! The distributions of a sweep as an SVG file: one row of histograms for each variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
-use monscope_core::internal::{Strings, cut_off_runs, marked_quantiles};
+use monscope_core::internal::{Strings, cut_off_runs, escape_xml, marked_quantiles};
 use monscope_core::mon::Time;
 use monscope_core::text::{Lang, Phrase};
 use monscope_core::view::draw::svg::tenths;
@@ -78,14 +78,14 @@ pub(super) fn svg(results: &Results<'_>, lang: Lang) -> String {
         description.extend([heading].into_iter().chain(COLUMNS.iter().map(summary)));
     }
     COLUMNS.iter().for_each(|column| plot.column(column, &results.tallies));
-    let description: Vec<_> = description.iter().filter(|line| !line.is_empty()).map(|line| escape(line)).collect();
+    let description: Vec<_> = description.iter().filter(|line| !line.is_empty()).map(|line| escape_xml(line)).collect();
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"monscope-plot\" role=\"img\" xml:lang=\"{}\" \
          width=\"{WIDTH}\" height=\"{height}\" viewBox=\"0 0 {WIDTH} {height}\" font-family=\"{}\" font-size=\"12\">\n\
          <title>{}</title>\n<desc>{}</desc>\n<style>\n{}</style>\n{}</svg>\n",
         lang.tag(),
-        escape(&theme::palette(false).font),
-        escape(results.title),
+        escape_xml(&theme::palette(false).font),
+        escape_xml(results.title),
         description.join("\n"),
         style(),
         plot.body,
@@ -119,11 +119,6 @@ fn style() -> String {
         fills(false),
         fills(true),
     )
-}
-
-fn escape(text: &str) -> String {
-    let text = text.replace(|c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}'), " ");
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 impl Column {
@@ -190,6 +185,6 @@ impl Plot {
 
     fn text(&mut self, class: &str, (x, y): (f32, f32), text: &str) {
         self.body +=
-            &format!("<text class=\"{class}\" x=\"{}\" y=\"{}\">{}</text>\n", tenths(x), tenths(y), escape(text));
+            &format!("<text class=\"{class}\" x=\"{}\" y=\"{}\">{}</text>\n", tenths(x), tenths(y), escape_xml(text));
     }
 }
