@@ -117,3 +117,14 @@ fn the_stored_copy_gives_the_same_report() {
     let case = case(&files);
     assert_eq!(report(masked_files(&case).expect("a masked copy")), report(&files));
 }
+
+#[test]
+fn an_error_in_a_scenario_does_not_quote_a_key() {
+    let key = "AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==";
+    for text in [format!("monitors 3\nseed {key}"), format!(r#"{{"monitors": "{key}"}}"#)] {
+        let errors = [monscope_core::parse_scenario(&text).err(), monscope_core::input::open_text(&text).err()];
+        for error in errors.map(|error| error.expect("an invalid scenario").to_string()) {
+            assert!(error.contains("KEY_REDACTED"), "{error}");
+        }
+    }
+}

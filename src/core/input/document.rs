@@ -1,6 +1,6 @@
 //! Opens one text: a scenario, or status output with anything around it.
 
-use super::decode::{encoding, signs, strip_colours};
+use super::decode::{encoding, keys, signs, strip_colours};
 use super::install;
 use super::status::import::{self, hint};
 use super::status::{self, FILE_MAX, Opened, Outputs, prose, refusal, surroundings};
@@ -15,6 +15,9 @@ use crate::text::Phrase;
 /// Fails if the document is empty, too large or invalid.
 pub fn read(document: &str) -> Result<Scenario, DocError> {
     scenario::parse(document).or_else(|error| {
+        // An error message may quote the text.
+        let masked = without_keys(document);
+        let error = masked.as_deref().and_then(|masked| scenario::parse(masked).err()).unwrap_or(error);
         if is_scenario(document) {
             return Err(error);
         }
@@ -23,6 +26,12 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
             if is_unrecognized { error } else { refusal }
         })
     })
+}
+
+/// `None` if masking changes nothing.
+fn without_keys(document: &str) -> Option<String> {
+    let masked = keys::mask(document.as_bytes());
+    (masked != document.as_bytes()).then(|| String::from_utf8_lossy(&masked).into_owned())
 }
 
 /// Whether a document is meant as a scenario, so that its mistakes are reported as such.
@@ -63,6 +72,8 @@ pub fn open(bytes: &[u8]) -> Result<Opened, DocError> {
 
 /// Like [`read`], but also accepts a scenario with typing variations such as `AT 12 S`.
 pub fn open_text(document: &str) -> Result<Opened, DocError> {
+    let masked = without_keys(document);
+    let document = masked.as_deref().unwrap_or(document);
     let mut install = Install::default();
     install::detect(document, &mut install);
     find(document).0.map(|opened| Opened { installed: install.method.into(), ..opened })
