@@ -9,6 +9,10 @@ use serde::{Deserialize, Serialize};
 
 const MSGR1_PORT: u16 = 6789;
 const MSGR2_PORT: u16 = 3300;
+/// While a monitor's deployment has this label, Rook's operator neither restarts nor replaces any monitor.
+const ROOK_PAUSE_LABEL: &str = "ceph.rook.io/do-not-reconcile";
+/// Selects the key from a keyring, whose other lines may differ between copies.
+const GREP_KEY: &str = "grep -o 'key = .*'";
 
 /// How Ceph was deployed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -63,14 +67,22 @@ pub(crate) enum Command {
     Versions,
     TimeSyncStatus,
     OkToStop,
+    QuorumKeyChecksum,
+    Scrub,
+    ClusterErrors,
     // These change the cluster.
     Start,
+    /// A temporary stop, which `Start` and `ResumeOperator` undo.
     Stop,
+    ResumeOperator,
+    Restart,
     QuorumEnter,
     RestoreKey,
     RestoreOwner,
     Rebuild,
     Compact,
+    JoinWithLocation,
+    SetTiebreaker,
 }
 
 /// The validated values that a command may contain.
@@ -131,6 +143,10 @@ impl<'a> Target<'a> {
         format!("deploy/rook-ceph-mon-{}", self.name)
     }
 
+    fn scale_to_zero(&self) -> String {
+        self.kubectl(&format!("scale {} --replicas=0", self.deployment()))
+    }
+
     /// A command on the admin socket. It needs no quorum, but hangs if the monitor does.
     fn daemon(&self, command: &str) -> String {
         let command = format!("ceph daemon mon.{} {command}", self.name);
@@ -160,7 +176,28 @@ impl<'a> Target<'a> {
 impl Command {
     pub(crate) const fn changes_cluster(self) -> bool {
         use Command::*;
-        matches!(self, Start | Stop | QuorumEnter | RestoreKey | RestoreOwner | Rebuild | Compact)
+        matches!(self, Start | Stop | ResumeOperator | Restart | QuorumEnter | Compact | SetTiebreaker)
+            || matches!(self, RestoreKey | RestoreOwner | Rebuild | JoinWithLocation)
+    }
+
+    /// Whether it connects to the cluster as `client.admin`, rather than only to a host or to Kubernetes.
+    pub(crate) const fn needs_admin_key(self, method: Method) -> bool {
+        use Command::*;
+        match self {
+            ClusterStatus | HealthDetail | MonDump | Versions | TimeSyncStatus | OkToStop | QuorumKeyChecksum => true,
+            Scrub | ClusterErrors | Compact | SetTiebreaker => true,
+            Rebuild | RestoreKey => !matches!(method, Method::Rook | Method::MicroCeph),
+            JoinWithLocation => matches!(method, Method::Cephadm),
+            _ => false,
+        }
+    }
+
+    /// Whether the deployment tool removes the monitor from the monmap, and adds a new one.
+    pub(crate) const fn replaces_monitor(self, method: Method) -> bool {
+        matches!(
+            (self, method),
+            (Self::Rebuild, Method::Proxmox) | (Self::Rebuild | Self::RestoreKey, Method::Cephadm | Method::Rook)
+        )
     }
 
     /// The lines to run, in order. There are none if the installation has no equivalent.
@@ -183,8 +220,12 @@ impl Command {
             (Self::QuorumEnter, _) => target.daemon("quorum enter"),
             (Self::Version, Packages | Proxmox) => "ceph-mon --version".into(),
             (Self::Version, _) => target.daemon("version"),
-            (Self::KeyChecksum, Packages | Proxmox) => "sha256sum /var/lib/ceph/mon/*/keyring".into(),
-            (Self::KeyChecksum, _) => format!("sha256sum {}/keyring", target.store("*")),
+            // Checksums keep the secret out of terminals and tickets.
+            (Self::QuorumKeyChecksum, _) => target.ceph(&format!("auth get mon. | {GREP_KEY} | sha256sum")),
+            (Self::KeyChecksum, Rook) => target.kubectl(&format!(
+                "exec {deployment} -c mon -- {GREP_KEY} /var/lib/ceph/mon/ceph-{name}/keyring | sha256sum"
+            )),
+            (Self::KeyChecksum, _) => format!("{GREP_KEY} {store}/keyring | sha256sum"),
             (Self::ListStore, _) => format!("ls -l {store} {store}/store.db"),
             (Self::DiskSpace, _) => format!("df -h {store}"),
             (Self::DiskLatency, _) => "iostat -x 1 5".into(),
@@ -194,6 +235,11 @@ impl Command {
             (Self::ListeningPorts, _) => "ss -ltnp".into(),
             (Self::TestPorts, _) => {
                 return target.ports().iter().map(|port| format!("nc -zv -w 5 {} {port}", target.host())).collect();
+            }
+            // The monmap usually has the address of a Service, which forwards only the monitor's TCP ports.
+            (Self::TestMtu, Rook) => {
+                let pod = target.kubectl(&format!("get pods -l mon={name} -o wide"));
+                return vec![pod, "ping -c 3 -M do -s SIZE POD_IP".into()];
             }
             (Self::TestMtu, _) => {
                 // The largest payloads for MTUs of 1500 and 9000.
@@ -207,6 +253,10 @@ impl Command {
             (Self::TimeSyncStatus, _) => target.ceph("time-sync-status"),
             // It succeeds for any unknown name, including `mon.a`.
             (Self::OkToStop, _) => target.ceph(&format!("mon ok-to-stop {name}")),
+            (Self::Scrub, _) => target.ceph("mon scrub"),
+            (Self::ClusterErrors, _) => target.ceph("log last 100 error"),
+            // Ceph's manual writes `mon.NAME` here, which the command rejects.
+            (Self::SetTiebreaker, _) => target.client("", &format!("mon set_new_tiebreaker {name}")),
             (Self::Compact, _) => target.client("", &format!("tell mon.{name} compact")),
             // A restart ends a pod's back-off, but does not start a deployment that is scaled to zero.
             (Self::Start, Rook) => {
@@ -216,9 +266,25 @@ impl Command {
             (Self::Start, MicroCeph) => "snap start microceph.mon".into(),
             // systemd refuses a sixth start within 30 minutes.
             (Self::Start, _) => format!("systemctl reset-failed {unit}; systemctl start {unit}"),
-            (Self::Stop, Rook) => target.kubectl(&format!("scale {deployment} --replicas=0")),
+            (Self::Stop, Rook) => {
+                let label = format!("label {deployment} {ROOK_PAUSE_LABEL}=true --overwrite");
+                return vec![target.kubectl(&label), target.scale_to_zero()];
+            }
             (Self::Stop, MicroCeph) => "snap stop microceph.mon".into(),
             (Self::Stop, _) => format!("systemctl stop {unit}"),
+            (Self::ResumeOperator, Rook) => target.kubectl(&format!("label {deployment} {ROOK_PAUSE_LABEL}-")),
+            (Self::ResumeOperator, _) => return Vec::new(),
+            (Self::Restart, Rook) => target.kubectl(&format!("rollout restart {deployment}")),
+            (Self::Restart, _) => return [Self::Stop.lines(target), Self::Start.lines(target)].concat(),
+            // The monmap keeps the location, so the service does not need the option. Without `--foreground`,
+            // `timeout` sends its signal twice, and the second one kills the monitor while it is shutting down.
+            (Self::JoinWithLocation, Packages | Proxmox) => {
+                let daemon = format!("ceph-mon -f -i {name} --setuser ceph --setgroup ceph");
+                let join = format!("timeout --foreground --preserve-status 30 {daemon} --set-crush-location LOCATION");
+                return [Self::Stop.lines(target), vec![join], Self::Start.lines(target)].concat();
+            }
+            (Self::JoinWithLocation, Cephadm) => target.client("", &format!("orch daemon redeploy mon.{name}")),
+            (Self::JoinWithLocation, _) => return Vec::new(),
             (Self::RestoreOwner, Packages | Proxmox) => format!("chown -R ceph:ceph {store}"),
             (Self::RestoreOwner, _) => return Vec::new(),
             (Self::RestoreKey, Packages | Proxmox) => {
@@ -238,22 +304,32 @@ impl Command {
 /// Replaces a monitor's store with an empty one, which it then fills from the quorum.
 fn rebuild(target: &Target<'_>) -> Vec<String> {
     let (name, store) = (target.name, target.store(target.name));
+    let back_up = format!(r#"[ ! -e {store} ] || mv {store} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#);
     match target.method {
         Method::Packages => {
             let steps = [
                 r#"D=$(mktemp -d) && ceph auth get mon. -o "$D/key" && ceph mon getmap -o "$D/map""#.to_owned(),
-                format!(r#"[ ! -e {store} ] || mv {store} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#),
+                back_up,
                 format!(r#"ceph-mon --mkfs -i {name} --monmap "$D/map" --keyring "$D/key""#),
                 r#"rm -r "$D""#.to_owned(),
                 format!("chown -R ceph:ceph {store} /var/log/ceph/ceph-mon.{name}.log"),
             ];
             [Command::Stop.lines(target), steps.into(), Command::Start.lines(target)].concat()
         }
-        Method::Proxmox => vec![format!("pveceph mon destroy {name}"), "pveceph mon create".into()],
+        // `destroy` deletes the directory without a backup, and refuses to run if there is none.
+        Method::Proxmox => {
+            let steps = [
+                back_up,
+                format!("mkdir -p {store}"),
+                format!("pveceph mon destroy {name}"),
+                format!("systemctl reset-failed {}; pveceph mon create --monid {name}", target.unit()),
+            ];
+            [Command::Stop.lines(target), steps.into()].concat()
+        }
         // cephadm redeploys it according to the placement.
         Method::Cephadm => vec![target.client("", &format!("orch daemon rm mon.{name} --force"))],
         // The operator replaces a monitor that has been out of quorum for ten minutes.
-        Method::Rook => Command::Stop.lines(target),
+        Method::Rook => vec![target.scale_to_zero()],
         Method::MicroCeph => Vec::new(),
     }
 }

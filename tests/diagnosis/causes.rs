@@ -22,7 +22,7 @@ const ABBREVIATIONS: [(&str, &str); 4] = [
 ];
 
 /// Each fixture's expected findings, and its files.
-fn fixtures() -> impl Iterator<Item = (Vec<&'static str>, Vec<File>)> {
+pub(super) fn fixtures() -> impl Iterator<Item = (Vec<&'static str>, Vec<File>)> {
     FIXTURES.split("\n=== ").skip(1).map(|fixture| {
         let (heading, body) = fixture.split_once('\n').expect("a body");
         let expand = |line: &str| {

@@ -12,6 +12,7 @@ mod page;
 mod safety;
 mod secrets;
 mod tolerance;
+mod tools;
 
 use std::fs;
 use std::path::{Path, PathBuf};

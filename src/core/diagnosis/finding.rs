@@ -10,7 +10,7 @@ use super::rules::{Applies, Confidence, Detection, Match, Role, Scope, Severity,
 use super::wording::{duration, names};
 use crate::input::logs::When;
 use crate::input::observation::{Fact, Message, Observation, Period};
-use crate::shell::{Command, Method, Target};
+use crate::shell::Target;
 use crate::text::{Lang, Phrase, Said};
 
 const MAX_QUOTES: usize = 3;
@@ -274,22 +274,7 @@ pub(super) fn next_step<'a>(
         [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
         _ => Phrase::ReportHost.with("mon", names(targets)),
     };
-    let text = step
-        .text
-        .with("host", host)
-        .with("mon", names(targets))
-        .with("first", names(&subjects[..subjects.len().min(1)]));
-    let replaces_monitor =
-        step.commands.iter().any(|command| matches!(command, Command::Rebuild | Command::RestoreKey));
-    let remark = match options.install.method {
-        _ if commands.is_empty() && !step.commands.is_empty() => Some(Phrase::StepNoCommand),
-        Method::Cephadm if replaces_monitor => Some(Phrase::StepThenCephadm),
-        Method::Rook if replaces_monitor => Some(Phrase::StepThenRook),
-        _ => None,
-    };
-    let text = remark
-        .into_iter()
-        .fold(text, |text, remark| Phrase::ReportSentences.with("first", remark).with("second", text));
+    let text = step.describe(options.install.method, host, names(targets), names(&subjects[..subjects.len().min(1)]));
     let changes_cluster = step.commands.iter().any(|command| command.changes_cluster());
     NextStep { text: text.text(options.lang), commands, changes_cluster }
 }

@@ -15,6 +15,7 @@ pub(crate) mod report;
 mod rules;
 mod timeline;
 pub(crate) mod tolerance;
+mod untested;
 mod verdict;
 pub(crate) mod wording;
 

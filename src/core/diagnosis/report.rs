@@ -88,7 +88,7 @@ pub fn diagnose(evidence: &Evidence, options: &Options) -> Report {
     let unasked: Vec<&str> = named().filter(|it| it.answer().is_none()).map(|it| it.name).collect();
     let has_faults = findings.iter().any(|finding| finding.severity < Severity::Note);
     let is_inconclusive = quorum.is_none() && (!has_faults || !cluster.verdict.conflicts.is_empty());
-    Report {
+    let mut report = Report {
         quorum: verdict::summarize(&writer, tolerance),
         install: options.install.method,
         monitors: named().map(|monitor| status(monitor, &writer)).collect(),
@@ -98,7 +98,9 @@ pub fn diagnose(evidence: &Evidence, options: &Options) -> Report {
         notes: notes(&cluster, evidence, is_inconclusive, options).iter().map(|note| note.text(options.lang)).collect(),
         checks: (quorum.is_some() && !has_faults).then(|| checks(&cluster, options.lang)),
         findings,
-    }
+    };
+    report.note_untested_commands(options.lang);
+    report
 }
 
 /// What a report without faults has checked, and what it has not.

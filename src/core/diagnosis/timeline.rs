@@ -137,7 +137,7 @@ pub fn add_next_steps(run: &mut Run, install: &crate::shell::Install) {
         let target = Target::new(install, &subject.name, None, subject.address.as_deref());
         let name = super::wording::name;
         let host = Phrase::ReportHost.with("mon", name(&subject.name));
-        let text = step.text.with("host", host).with("mon", name(&subject.name)).with("first", name(&first.name));
+        let text = step.describe(install.method, host, name(&subject.name), name(&first.name));
         let command = step.commands.iter().flat_map(|command| command.lines(&target)).next();
         finding.next =
             command.map(|command| Phrase::verbatim("{text} `{command}`").with("text", text).with("command", command));

@@ -186,6 +186,7 @@ pub(crate) enum Message {
     StoreLocked,
     StoreForbidden,
     StoreUnreadable,
+    ScrubMismatch,
     // The address.
     AddressMissing,
     AddressInUse,
@@ -200,6 +201,7 @@ pub(crate) enum Message {
     AuthFailed,
     Removed,
     Joining,
+    NoLocation,
     TooOld,
     UpgradeTooFar,
     QuorumExit,

@@ -118,15 +118,17 @@ phrases! {
         monitor see a separate cluster, which is usually empty.",
     WrongKey = "{mons} is running but cannot authenticate with the other monitors",
     WrongKeySuspected = "{mons} is out of quorum, and may be unable to authenticate with the other monitors",
-    WrongKeyLikely = "This monitor's `mon.` key differs from that of the other monitors. A less common cause is that \
-        the monitors are running incompatible Ceph releases.",
+    WrongKeyLikely = "This monitor's `mon.` key differs from that of the other monitors, for example because the key \
+        was rotated while the monitor was out of quorum. A less common cause is that the monitors are running \
+        incompatible Ceph releases.",
     Loopback = "{mons} is listening on a loopback address such as 127.0.0.1, which other hosts cannot reach",
     AddressChanged = "{mons} is listening on {own}, but the other monitors expect it at {expected}",
     AddressMismatch = "the address of {mons} in `ceph.conf` differs from its address in the monmap",
     NotInMonmap = "{mons} is running, but is no longer in the monmap",
     Joining = "{mons} has not been added to the monmap yet",
     JoiningLikely = "A new monitor joins automatically once it can reach the quorum. If it has not joined within a \
-        minute, check its network, fsid and `mon.` key.",
+        minute, check its network, fsid and `mon.` key. In stretch mode, it also needs a CRUSH location: look for \
+        `lacks a crush_location` in the leader's log.",
     Synchronizing = "{mons} is synchronizing its store from another monitor",
     SynchronizingLikely = "The monitor will join the quorum when synchronization is complete. For a large store, this \
         takes several minutes.",
@@ -192,4 +194,16 @@ phrases! {
     Unrecognized = "{mons} logged errors that monscope does not recognize",
     Maintenance = "{mons} was stopped cleanly and has rejoined; this is not a fault",
     MaintenancePlural = "{mons} were stopped cleanly and have rejoined; this is not a fault",
+
+    @internal
+    StoreMismatch = "a scrub found that the stores of {mons} differ",
+    StoreMismatchOne = "a scrub found that the store of {mons} differs from another monitor's",
+    StoreMismatchUnnamed = "a scrub found that the monitors' stores differ",
+    StoreMismatchLikely = "A store is damaged, although the monitors can stay in the quorum and Ceph raises no health \
+        warning. The leader compares its store with each peon's. After each `scrub mismatch`, it logs its own rank and \
+        then the peon's. If only one of several peons differs, suspect that peon. If all of them differ, suspect the \
+        leader.",
+    NoLocation = "{mons} cannot join because it has no CRUSH location, which stretch mode requires",
+    NoLocationLikely = "The monitor was started without `--set-crush-location`, so the leader is ignoring its requests \
+        to join.",
 }

@@ -35,7 +35,10 @@ phrases! {
     StepMonmap = "List the monitors in the monmap:",
     StepFsid = "Make sure that this monitor does not belong to another active cluster. Then, on {host}, compare the \
         monitor's fsid with the cluster's, and correct `ceph.conf`:",
-    StepKeys = "On each monitor's host, compare the keyrings and the Ceph versions:",
+    StepKeys = "Rotating the `mon.` key does not update the keyring files, so matching files do not prove that a key \
+        is right. Compare the files with each other only if there is no quorum and the first command times out. \
+        Otherwise, compare the checksum of the quorum's key with that of the key on {host}, and check the Ceph \
+        version:",
     StepKeyErrors = "If the ports are open, look for authentication errors in the log on {host}:",
     StepVersions = "On {host}, compare the monitor's Ceph version with that of the rest of the cluster:",
     StepPorts = "From another monitor's host, test this monitor's ports. Then repeat the test in the other direction:",
@@ -50,9 +53,9 @@ phrases! {
     StepNotParticipating = "On {host}, look for `not participating` in the log, which confirms that the monitor \
         received `quorum exit`:",
     StepWait = "Wait a while. Then, on {host}, check that the monitor's state has changed:",
-    StepOkToStop = "Do not stop the monitor if the following command reports that doing so is unsafe. Its approval is \
-        not enough, because it only counts monitors: the others must also reach each other, and one of them must be \
-        allowed to lead. Without a quorum, the command times out:",
+    StepOkToStop = "Do not stop any monitor if the following command reports that doing so is unsafe. Its approval is \
+        not sufficient, because it ignores broken links and disallowed leaders. Without a quorum, the command times \
+        out. Check that enough monitors would remain:",
     StepConfirmQuorum = "Confirm that the other monitors still have a quorum:",
     StepKeepStore = "Do not delete anything unless the other monitors have a quorum. If they have a quorum, add the \
         output of the following command to the input and rerun the diagnosis. The report will then explain how to \
@@ -66,21 +69,25 @@ phrases! {
     StepRestoreAddress = "If you want to keep the new address, see the troubleshooting guide \"A monitor is out of \
         quorum\". Otherwise, restore the original address, then start the monitor:",
     StepRestoreOwner = "Change the store's owner back to the daemon's user, and start the monitor:",
-    StepRestoreKey = "If this is the only monitor whose key differs, replace its key on {host}. Run the commands in \
-        order, and stop if any of them fails:",
-    StepRebuild = "On {host}, stop the monitor and recreate it so that it synchronizes from the quorum. Run the \
-        commands in order, and stop if any of them fails:",
-    StepAddAgain = "If you still need this monitor, recreate it on {host}. Run the commands in order, and stop if any \
+    StepRestoreKey = "If the monitor's key differs from the quorum's, replace it. If elections repeat afterwards, \
+        restart each monitor that still logs `handle_auth_bad_method`, one at a time. To replace the key, run the \
+        commands in order on {host}, and stop if any of them fails:",
+    StepRebuild = "Stop the monitor and recreate it so that it synchronizes from the quorum. Run the commands in order \
+        on {host}, and stop if any of them fails:",
+    StepAddAgain = "If you still need this monitor, recreate it. Run the commands in order on {host}, and stop if any \
         of them fails:",
     StepQuorumEnter = "On {host}, tell the monitor to rejoin the quorum:",
-    StepStopOneEnd = "If you cannot fix the link now and the remaining monitors form a majority, stop {mon} until the \
-        link is fixed:",
+    StepStopOneEnd = "If you cannot fix the link now, stop {mon} until the link is fixed, but only if the remaining \
+        monitors form a majority, can all reach each other, and include one that is allowed to lead:",
     StepCompact = "When all placement groups are clean, compact one store at a time:",
 
     // These precede a step whose commands need an explanation.
-    StepThenCephadm = "cephadm redeploys the monitor if the placement specification includes the monitor's host.",
-    StepThenRook = "Rook's operator replaces a monitor that has been out of quorum for 10 minutes.",
-    StepNoCommand = "monscope has no tested command for this installation method; follow your deployment tool's \
+    StepThenCephadm = "cephadm needs an active manager, and redeploys the monitor only if the placement specification \
+        includes the monitor's host.",
+    StepThenRook = "Rook's operator replaces a monitor that has been out of quorum for 10 minutes, and deletes its \
+        deployment and volume claim. It does not do so while any monitor has the label \
+        `ceph.rook.io/do-not-reconcile`.",
+    StepNoCommand = "monscope has no command for this installation method; follow your deployment tool's \
         documentation.",
 
     // The restart plan.
@@ -94,4 +101,46 @@ phrases! {
     StepCollectLog = "On {host}, save the end of the monitor's log:",
     StepCollectHealth = "On any host with an admin key, save the cluster's status. The command times out if there is \
         no quorum:",
+
+    @internal
+    StepKeyWithoutQuorum = "A monitor that missed a key rotation can cause repeated elections. If its key differs from \
+        the quorum's, see the troubleshooting guide \"A monitor is out of quorum\".",
+    StepScrub = "Compare the stores again. When the scrub has finished, list the errors in the cluster log, and check \
+        their times:",
+    StepDiskErrors = "On {host}, look for disk and memory errors:",
+    StepRebuildMinority = "Rebuild only the store that differs from the majority, and keep the old one as a backup; \
+        see the troubleshooting guide \"A monitor is out of quorum\". If no majority of the stores agrees, do not \
+        rebuild any of them.",
+    StepMtuRook = "Unless the cluster uses host networking, the monmap lists a Service, which does not forward pings. \
+        Find the address of the monitor's pod (POD_IP), and ping it with large packets from another monitor's node. \
+        SIZE is the MTU of the pod network minus 28, or minus 48 for IPv6:",
+    StepLocations = "List the locations of the other monitors, and the tiebreaker:",
+    StepLocation = "On {host}, run the monitor once with its location so that it joins, then start its service. \
+        Replace LOCATION with a single value such as `datacenter=site1`:",
+    StepLocationCephadm = "Add the monitor's host to `crush_locations` in the specification of the `mon` service, and \
+        apply the specification. Then redeploy the monitor, so that it starts with `--set-crush-location`:",
+    StepLocationOtherTool = "Follow your deployment tool's documentation to start the monitor with \
+        `--set-crush-location`.",
+    StepTiebreaker = "Ceph refuses to remove the current tiebreaker. Only if {mon} is meant to replace that monitor, \
+        wait until it has joined, then make it the tiebreaker:",
+    StepStartAfterFix = "If you stopped {mon}, start it again after you have fixed the link:",
+
+    // Where commands can run, and what they need.
+    StepAdminHost = "a host with the `_admin` label",
+    StepKubectlHost = "a host with `kubectl` access",
+    StepNeedsKeyring = "The host needs the admin keyring.",
+    StepNeedsAdminHost = "Run `cephadm shell` on a host with the `_admin` label; other hosts have no admin key.",
+    StepNeedsToolbox = "This step needs Rook's toolbox, which is not deployed by default.",
+    StepRookPath = "The path assumes the default `dataDirHostPath` and no volume claim.",
+    StepRookStop = "Rook's operator can restart a stopped monitor. After 10 minutes, it replaces the monitor and \
+        deletes its deployment and volume claim. The label prevents both, but suspends failover for all monitors.",
+    StepRookResume = "The last command removes the label; run it only after the monitor has rejoined the quorum.",
+    StepProxmoxMonHost = "If the monitor is no longer in the monmap, first remove its address from `mon_host` in \
+        `/etc/pve/ceph.conf`, or `pveceph mon create` will reject the address as in use.",
+    StepStretchAdd = "In stretch mode, the monitor also needs `--set-crush-location` to join; see the troubleshooting \
+        guide \"Restart, upgrade, add or remove a monitor\".",
+    StepStretchReplace = "In stretch mode, the new monitor needs a CRUSH location, and the tiebreaker cannot be \
+        removed; first see the troubleshooting guide \"Restart, upgrade, add or remove a monitor\".",
+    StepsUntested = "The commands for {tool} come from its documentation and source code, and have not been run by \
+        monscope's developers. Check them before you run them.",
 }

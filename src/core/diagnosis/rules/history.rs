@@ -1,17 +1,18 @@
-//! Delays, faults that are over, maintenance, and errors that no rule understands.
+//! Diverged stores, delays, faults that are over, maintenance, and errors that no rule understands.
 
 use super::Confidence::{Inferred, Observed};
 use super::Role::Remark;
 use super::Severity::{Note, Warning};
 use super::process::loop_evidence;
-use super::steps::{LINK, LOAD, MEMORY, READ_LOG};
+use super::steps::{LINK, LOAD, MEMORY, READ_LOG, step};
 use super::{Context, Detect, Detection, Rule, clocks};
 use crate::diagnosis::monitor::{Monitor, is_cleared};
 use crate::diagnosis::quorum::QuorumState;
 use crate::diagnosis::wording::duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
-use crate::text::Phrase;
+use crate::shell::Command::{ClusterErrors, KernelLog, Scrub};
+use crate::text::{Phrase, Strings};
 
 /// A monitor logs slow operations and rejected peers every few seconds.
 const MAX_ONGOING_AGE_US: i64 = 5 * 60 * 1_000_000;
@@ -41,6 +42,18 @@ const fn past(cause: &'static str, title: Phrase, detect: Detect, steps: &'stati
 }
 
 pub(super) const RULES: &[Rule] = &[
+    Rule::new(
+        "store_mismatch",
+        Strings::StoreMismatch,
+        Detect::Cluster(store_mismatch),
+        &[
+            step(Strings::StepScrub, &[Scrub, ClusterErrors]),
+            step(Strings::StepDiskErrors, &[KernelLog]),
+            step(Strings::StepRebuildMinority, &[]),
+        ],
+    )
+    .likely(Strings::StoreMismatchLikely)
+    .role(Remark),
     past("slow", Phrase::Slow, Detect::Monitor(slow), &[LOAD]).plural(Phrase::SlowPlural).likely(Phrase::SlowLikely),
     past("earlier_out_of_memory", Phrase::OutOfMemory, Detect::Monitor(earlier_out_of_memory), &[MEMORY]),
     past("earlier_crash", Phrase::Crashed, Detect::Monitor(earlier_crash), &[READ_LOG]),
@@ -57,6 +70,22 @@ pub(super) const RULES: &[Rule] = &[
 fn incidents<'a>(monitor: &Monitor<'a>, kinds: &[Kind]) -> Vec<&'a Observation> {
     let is_wanted = |it: &&Observation| matches!(it.fact, Fact::Incident(kind) if kinds.contains(&kind));
     monitor.observations.iter().copied().filter(is_wanted).collect()
+}
+
+/// No later line shows that this is over: it is not a health check, and `scrub ok` covers only one batch of keys.
+fn store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let cluster = context.cluster;
+    let is_named = |it: &&Monitor<'a>| !it.messages(&[Message::ScrubMismatch]).is_empty();
+    let monitors: Vec<&str> = cluster.monitors.iter().filter(is_named).map(|it| it.name).collect();
+    let mut evidence: Vec<_> = cluster.all.iter().filter(|it| it.is(Message::ScrubMismatch)).collect();
+    evidence.sort_by_key(|it| (it.source.file, !it.monitors.is_empty(), it.source.line));
+    let title = match monitors.len() {
+        _ if evidence.is_empty() => return Vec::new(),
+        0 => Strings::StoreMismatchUnnamed,
+        1 => Strings::StoreMismatchOne,
+        _ => Strings::StoreMismatch,
+    };
+    vec![Detection::about(monitors, Observed, evidence).titled(title)]
 }
 
 fn slow<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

@@ -13,9 +13,10 @@ use crate::input::logs::Instant;
 use crate::input::observation::{Fact, Message, Monmap, Observation};
 use crate::mon::State;
 use crate::shell::Command::{
-    Addresses, KeyChecksum, MonDump, MonStatus, QuorumEnter, RestoreKey, TestMtu, TestPorts, Version,
+    Addresses, JoinWithLocation, KeyChecksum, MonDump, MonStatus, QuorumEnter, QuorumKeyChecksum, RestoreKey,
+    SetTiebreaker, TestMtu, TestPorts, Version,
 };
-use crate::text::Phrase;
+use crate::text::{Phrase, Strings};
 
 /// A monitor that is rejected retries at least this often.
 const MAX_RETRY_US: i64 = 5 * 60 * 1_000_000;
@@ -23,6 +24,17 @@ const MAX_RETRY_US: i64 = 5 * 60 * 1_000_000;
 const MAX_SYNC_US: i64 = 10 * 60 * 1_000_000;
 
 pub(super) const RULES: &[Rule] = &[
+    Rule::new(
+        "no_location",
+        Strings::NoLocation,
+        Detect::Monitor(no_location),
+        &[
+            step(Strings::StepLocations, &[MonDump]),
+            step(Strings::StepLocation, &[JoinWithLocation]),
+            step(Strings::StepTiebreaker, &[SetTiebreaker]),
+        ],
+    )
+    .likely(Strings::NoLocationLikely),
     Rule::new(
         "wrong_fsid",
         Phrase::WrongFsid,
@@ -42,7 +54,8 @@ pub(super) const RULES: &[Rule] = &[
         Phrase::WrongKey,
         Detect::Monitor(wrong_key),
         &[
-            step(Phrase::StepKeys, &[KeyChecksum, Version]),
+            step(Phrase::StepKeys, &[QuorumKeyChecksum, KeyChecksum, Version]),
+            step(Strings::StepKeyWithoutQuorum, &[]).only(Applies::WithoutQuorum),
             step(Phrase::StepRestoreKey, &[RestoreKey]).only(Applies::WithQuorum),
         ],
     )
@@ -128,6 +141,14 @@ fn rejected<'a>(
         && monitor.log_end().is_none()
         && cluster.is_member(monitor.name) != Some(false);
     Some(Detection::of(monitor, Possible, theirs).filter(|_| is_suspect)?.titled(suspected))
+}
+
+/// The leader logs each attempt to join, so this monitor's network, fsid and key are known to work.
+fn no_location<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let mut evidence = monitor.current(&[Message::NoLocation]);
+    evidence.retain(|it| cluster.is_recent(it, MAX_RETRY_US) && cluster.is_member(monitor.name) != Some(true));
+    Detection::of(monitor, Observed, evidence)
 }
 
 fn wrong_fsid<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

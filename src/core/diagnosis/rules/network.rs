@@ -9,8 +9,8 @@ use crate::diagnosis::quorum::QuorumState;
 use crate::input::logs::Kind;
 use crate::input::observation::{Election, Fact, Message, Observation};
 use crate::mon::State;
-use crate::shell::Command::{QuorumEnter, Stop};
-use crate::text::Phrase;
+use crate::shell::Command::{QuorumEnter, ResumeOperator, Start, Stop};
+use crate::text::{Phrase, Strings};
 
 /// A monitor that starts normally joins its first election within this time.
 const MAX_JOIN_US: i64 = 60_000_000;
@@ -22,7 +22,13 @@ pub(super) const RULES: &[Rule] = &[
         "broken_link",
         Phrase::BrokenLink,
         Detect::Cluster(broken_link),
-        &[LINK, SCORES, OK_TO_STOP, step(Phrase::StepStopOneEnd, &[Stop]).on(Scope::Last)],
+        &[
+            LINK,
+            SCORES,
+            OK_TO_STOP,
+            step(Phrase::StepStopOneEnd, &[Stop]).on(Scope::Last),
+            step(Strings::StepStartAfterFix, &[Start, ResumeOperator]).on(Scope::Last),
+        ],
     )
     .likely(Phrase::BrokenLinkLikely),
     Rule::new("mtu", Phrase::Mtu, Detect::Monitor(mtu), &[MTU, PORTS]).likely(Phrase::MtuLikely),

@@ -9,7 +9,7 @@ use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::wording::names;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
-use crate::shell::Command::{ClusterStatus, MonStatus, ProcessState, ServiceStatus, Start, Stop, TestPorts};
+use crate::shell::Command::{ClusterStatus, MonStatus, ProcessState, Restart, ServiceStatus, Start, TestPorts};
 use crate::text::Phrase;
 
 /// So many crashes or unrequested starts are a loop, if they are on average at most `MAX_LOOP_PERIOD_US` apart.
@@ -33,7 +33,7 @@ pub(super) const DOWN: &[Rule] = &[
             step(Phrase::StepHung, &[ProcessState]),
             LOAD,
             OK_TO_STOP.on(Scope::Monitors),
-            step(Phrase::StepRestartHung, &[Stop, Start]),
+            step(Phrase::StepRestartHung, &[Restart]),
         ],
     )
     .plural(Phrase::HungPlural)

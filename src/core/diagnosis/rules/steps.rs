@@ -2,7 +2,8 @@
 
 use crate::input::logs::Kind;
 use crate::shell::Command::{self, *};
-use crate::text::Phrase;
+use crate::shell::Method;
+use crate::text::{Phrase, Said, Strings};
 
 #[derive(Clone, Copy)]
 pub(in crate::diagnosis) struct Step {
@@ -41,6 +42,55 @@ impl Step {
     pub(super) const fn only(self, applies: Applies) -> Self {
         Self { applies, ..self }
     }
+
+    /// The step's sentence, after whatever the reader must know to run its commands on this installation.
+    /// `host` is where the monitors in `mon` are running, and `first` is the first monitor of the finding.
+    pub(in crate::diagnosis) fn describe(&self, method: Method, host: Said, mon: Said, first: Said) -> Said {
+        let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
+        let host = match method {
+            Method::Cephadm if replaces_monitor => Strings::StepAdminHost.into(),
+            Method::Rook if replaces_monitor => Strings::StepKubectlHost.into(),
+            _ => host,
+        };
+        let text = match (self.commands, method) {
+            ([TestMtu], Method::Rook) => Strings::StepMtuRook,
+            ([JoinWithLocation], Method::Cephadm) => Strings::StepLocationCephadm,
+            ([JoinWithLocation], Method::Rook | Method::MicroCeph) => Strings::StepLocationOtherTool,
+            _ => self.text,
+        };
+        let text = text.with("host", host).with("mon", mon).with("first", first);
+        let remarks = self.remarks(method).into_iter().rev();
+        remarks.fold(text, |text, remark| Phrase::ReportSentences.with("first", remark).with("second", text))
+    }
+
+    fn remarks(&self, method: Method) -> Vec<Phrase> {
+        let has = |wanted: &[Command]| self.commands.iter().any(|command| wanted.contains(command));
+        let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
+        let needs_key = self.commands.iter().any(|command| command.needs_admin_key(method));
+        let remarks: &[(bool, Phrase)] = match method {
+            Method::Packages => &[
+                (has(&[Rebuild, RestoreKey, QuorumKeyChecksum]), Strings::StepNeedsKeyring),
+                (self.text == Phrase::StepAddAgain, Strings::StepStretchAdd),
+            ],
+            Method::Cephadm => &[
+                (needs_key && !replaces_monitor, Strings::StepNeedsAdminHost),
+                (replaces_monitor, Phrase::StepThenCephadm),
+                (replaces_monitor, Strings::StepStretchReplace),
+            ],
+            Method::Rook => &[
+                (needs_key, Strings::StepNeedsToolbox),
+                (has(&[ListStore, DiskSpace]), Strings::StepRookPath),
+                (has(&[Stop]), Strings::StepRookStop),
+                (has(&[ResumeOperator]), Strings::StepRookResume),
+                (replaces_monitor, Phrase::StepThenRook),
+            ],
+            Method::Proxmox => {
+                &[(replaces_monitor, Strings::StepProxmoxMonHost), (replaces_monitor, Strings::StepStretchReplace)]
+            }
+            Method::MicroCeph => &[(has(&[Rebuild, RestoreKey]), Phrase::StepNoCommand)],
+        };
+        remarks.iter().filter(|(applies, _)| *applies).map(|(_, remark)| *remark).collect()
+    }
 }
 
 pub(super) const SERVICE: Step = step(Phrase::StepService, &[ServiceStatus, ReadLog]);
@@ -65,7 +115,7 @@ pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]
 /// For a healthy cluster.
 pub(in crate::diagnosis) const RESTART_PLAN: &[Step] = &[
     step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).on(Scope::Last),
-    step(Phrase::StepPlanRestart, &[Stop, Start]).on(Scope::Last),
+    step(Phrase::StepPlanRestart, &[Restart]).on(Scope::Last),
 ];
 
 /// What to collect for a diagnosis.

@@ -47,6 +47,10 @@ fn first_word(text: &str) -> &str {
     text.split_whitespace().next().unwrap_or_default()
 }
 
+fn last_word(text: &str) -> &str {
+    text.split_whitespace().next_back().unwrap_or_default()
+}
+
 /// The decimal number at the start of `text`.
 fn number(text: &str) -> Option<&str> {
     let text = text.trim_start();
@@ -148,6 +152,27 @@ pub(super) fn store_path(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
         return None;
     };
     Some(plain(message, writer()))
+}
+
+/// The words alone, outside a log, may be prose.
+pub(super) fn scrub_mismatch(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let is_alone = hit.before.trim().is_empty() && hit.after.trim().is_empty();
+    cluster(hit, message).filter(|_| hit.is_logged || is_alone || hit.before.contains("[ERR]"))
+}
+
+/// `mon.2 ScrubResult(keys {…} crc {…})`, which follows `scrub mismatch` once for the leader's rank and once for the
+/// peon's. `scrub ok on 0,1,2: ScrubResult(…)` names no monitor.
+pub(super) fn scrub_result(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let rank: u8 = last_word(hit.before).strip_prefix("mon.")?.parse().ok()?;
+    Some(plain(message, About::Monitors(vec![unnamed(rank)])))
+}
+
+/// `d attempted to join from d ADDRESSES; but lacks a crush_location for stretch mode`, which the leader logs.
+pub(super) fn rejected_join(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let name = last_word(hit.before);
+    let is_rejection = name == first_word(hit.after) || hit.after.contains("lacks a crush_location");
+    let monitors = names::list(name);
+    (is_rejection && monitors.len() == 1).then(|| plain(message, About::Monitors(monitors)))
 }
 
 /// `unable to bind to v2:10.0.0.3:3300/0: (99) Cannot assign requested address`

@@ -179,6 +179,7 @@ impl Parts {
             options.install.method = method;
             let mut report = diagnosis::diagnose(&evidence, &options);
             (report.predictions, report.notes) = (complete.predictions.clone(), complete.notes.clone());
+            report.note_untested_commands(lang);
             CaseReport::new(&report, &context, &options)
         });
         let of_status = imported.iter().flat_map(|scenario| simulations::of_status(scenario, &evidence, lang));

@@ -112,7 +112,11 @@ fn checks(evidence: &Evidence, lang: Lang) -> Vec<Check> {
     };
     let rows = steps(Method::Packages).into_iter().zip(steps(Method::Cephadm)).zip(steps(Method::Rook));
     let checks = rows.map(|((packages, cephadm), rook)| Check {
-        text: packages.text,
+        text: match evidence.install.method {
+            Method::Cephadm => cephadm.text,
+            Method::Rook => rook.text,
+            _ => packages.text,
+        },
         packages: packages.commands.join("\n"),
         cephadm: cephadm.commands.join("\n"),
         rook: rook.commands.join("\n"),

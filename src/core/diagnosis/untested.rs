@@ -1,0 +1,29 @@
+//! Tells the reader which commands have never been run. `tests/ceph` runs only those for a package installation.
+
+use super::report::Report;
+use crate::shell::Method;
+use crate::text::{Lang, Strings};
+
+impl Report {
+    /// Adds the note for this report's commands, and removes the note for any other installation method.
+    pub(crate) fn note_untested_commands(&mut self, lang: Lang) {
+        let all = Method::ALL.map(|method| note(method, lang));
+        self.notes.retain(|note| !all.iter().flatten().any(|known| known == note));
+        let plan = self.restart_plan.iter().flat_map(|plan| &plan.steps);
+        let mut steps = self.findings.iter().flat_map(|finding| &finding.next).chain(&self.next).chain(plan);
+        if steps.any(|step| !step.commands.is_empty()) {
+            self.notes.extend(note(self.install, lang));
+        }
+    }
+}
+
+fn note(method: Method, lang: Lang) -> Option<String> {
+    let tool = match method {
+        Method::Packages => return None,
+        Method::Cephadm => "cephadm",
+        Method::Rook => "Rook",
+        Method::MicroCeph => "MicroCeph",
+        Method::Proxmox => "Proxmox",
+    };
+    Some(Strings::StepsUntested.with("tool", tool).text(lang))
+}
