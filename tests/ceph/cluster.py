@@ -52,6 +52,12 @@ def wait_for_log(name: str, text: str) -> None:
     wait_until(lambda: text in log(name).read_text(errors="replace"), f"mon.{name} to log `{text}`")
 
 
+def wait_for_leader_log(text: str) -> None:
+    """With the `connectivity` strategy, the leader need not be mon.a."""
+    logs = [log(name) for name in MONITORS]
+    wait_until(lambda: any(text in path.read_text(errors="replace") for path in logs), f"the leader to log `{text}`")
+
+
 def wait_for_exit(name: str) -> None:
     wait_until(lambda: not is_running(name), f"mon.{name} to exit")
 
@@ -190,6 +196,19 @@ def create_cluster() -> None:
         start(name)
     # After its first election, a new cluster adds the monitors' features to the monmap and holds another election.
     wait_until(lambda: all(map(has_features, MONITORS)), "the first monmap update")
+    wait_for_quorum(MONITORS)
+
+
+def enable_stretch_mode() -> None:
+    """mon.a and mon.b are at the data sites, and mon.c is the tiebreaker."""
+    run("ceph mon set election_strategy connectivity")
+    for number, name in enumerate(MONITORS, start=1):
+        run(f"ceph mon set_location {name} datacenter=site{number}")
+    for site in ("site1", "site2"):
+        run(f"ceph osd crush add-bucket {site} datacenter root=default")
+    run("ceph osd crush rule create-replicated stretch default datacenter")
+    run("ceph mon enable_stretch_mode c stretch datacenter")
+    wait_until(lambda: mon_status("a").get("monmap", {}).get("stretch_mode"), "stretch mode")
     wait_for_quorum(MONITORS)
 
 

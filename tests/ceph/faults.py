@@ -58,6 +58,27 @@ def give_store_to_root() -> None:
     wait_for_failed_start("error opening mon data directory")
 
 
+def diverge_store() -> None:
+    """mon.c's store gets a key that the others lack, and a scrub finds it."""
+    database = cluster.store("c") / "store.db"
+    cluster.stop("c")
+    run(f"ceph-kvstore-tool rocksdb {database} set auth stray ver 1 && chown -R ceph:ceph {database}")
+    cluster.start("c")
+    cluster.wait_for_quorum("abc")
+    run("ceph mon scrub")
+    cluster.wait_for_log("a", "mon.2 ScrubResult")
+
+
+def add_without_location() -> None:
+    """mon.d tries to join a cluster in stretch mode."""
+    cluster.enable_stretch_mode()
+    cluster.add_address(cluster.ADDRESSES["d"])
+    run(f"ceph mon getmap -o {cluster.MONMAP}")
+    run(f"ceph-mon --mkfs -i d --monmap {cluster.MONMAP} --keyring {cluster.KEYRING} --setuser ceph --setgroup ceph")
+    cluster.start("d")
+    cluster.wait_for_leader_log("lacks a crush_location")
+
+
 def remove_from_monmap() -> None:
     run("ceph mon remove c")
     cluster.wait_for_exit("c")

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -14,6 +15,13 @@ from shell import Shell, run
 
 # The exit statuses with which the systemctl stand-in and the shell reject a command.
 REJECTED = (64, 126, 127)
+# Messages whose findings have commands that no other test runs.
+OTHER_FAULTS = {
+    "store_large": "[WRN] MON_DISK_BIG: mon c is using a lot of disk space",
+    "clock_skew": "mon.c clock skew 0.3s > max 0.05s (latency 0.001s)",
+    "too_old": "mon.c@2(electing).elector(9) Shutting down because I am release 16 < min_mon_release 17",
+    "address_in_use": "mon.c@-1(???) e1 unable to bind to v2:10.0.0.3:3300/0: (98) Address already in use",
+}
 
 
 def collect_evidence(folder: Path) -> None:
@@ -55,7 +63,7 @@ class Diagnosis(cluster.ClusterTest):
                 commands = [(step, command) for step in finding["next"] for command in step["commands"]]
                 with Shell() as shell:
                     for step, command in commands:
-                        result = shell.run(command, check=False)
+                        result = shell.run(command.replace("LOCATION", "datacenter=site3"), check=False)
                         print(result, file=transcript)
                         if step["changes_cluster"]:
                             self.assertEqual(result.status, 0, f"\n{result}")
@@ -97,6 +105,30 @@ class Diagnosis(cluster.ClusterTest):
     def test_wrong_key(self) -> None:
         faults.change_key()
         self.check({"c": "wrong_key"}, quorum="ab")
+        checksums = re.findall(r"^[0-9a-f]{64}", self.folder.with_suffix(".commands.txt").read_text(), re.MULTILINE)
+        self.assertEqual(len(set(checksums)), 2)
+
+    def test_store_mismatch(self) -> None:
+        faults.diverge_store()
+        self.check({"a": "store_mismatch", "c": "store_mismatch"}, quorum="abc")
+
+    def test_no_location(self) -> None:
+        faults.add_without_location()
+        findings = self.diagnose(quorum="abc")
+        self.assert_causes(findings, {"d": "no_location"})
+        self.apply_fixes(findings)
+        cluster.wait_for_quorum("abcd")
+        self.assertIn("tiebreaker_mon d", run("ceph mon dump").output)
+
+    def test_commands_for_other_faults(self) -> None:
+        """These faults are not injected, so this shows only that their commands are valid."""
+        self.folder = Path(os.environ["EVIDENCE"]) / "other_faults"
+        for cause, message in OTHER_FAULTS.items():
+            command = [os.environ["MONSCOPE"], "why", "--format", "json"]
+            why = subprocess.run(command, input=message, capture_output=True, text=True, timeout=60, check=False)
+            findings = json.loads(why.stdout)["findings"]
+            self.assert_causes(findings, {"c": cause})
+            self.apply_fixes(findings)
 
     def test_store_missing(self) -> None:
         faults.delete_store()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import cluster
 import faults
 from guide import Guide, rename
@@ -17,7 +19,7 @@ FLAPPING = Guide("A monitor is flapping")
 CLOCK_SKEW = Guide("Clock skew")
 LOST = Guide("Most monitors are permanently lost")
 MAINTENANCE = Guide("Restart, upgrade, add or remove a monitor")
-RESTART, ADD, REMOVE = 1, 2, 3
+RESTART, ADD, REMOVE, STRETCH = 1, 2, 3, 4
 
 
 class GuideTest(cluster.ClusterTest):
@@ -68,6 +70,11 @@ class OneMonitorOutside(GuideTest):
     def inspect(self, expect: dict[str, int] | None = None) -> str:
         return self.follow(OUTSIDE.block("but mon.c is not in it"), expect)
 
+    def key_checksums(self) -> set[str]:
+        checksums = re.findall(r"[0-9a-f]{64}", self.follow(OUTSIDE.block("If the checksums differ")))
+        self.assertEqual(len(checksums), 2)
+        return set(checksums)
+
     def rebuild_store(self) -> None:
         for step in range(1, 7):
             self.follow(OUTSIDE.step(step))
@@ -97,7 +104,18 @@ class OneMonitorOutside(GuideTest):
     def test_rebuild_store_with_wrong_key(self) -> None:
         faults.change_key()
         self.assertIn("could not decrypt ticket", self.inspect())
+        self.assertEqual(len(self.key_checksums()), 2)
         self.rebuild_store()
+        self.assertEqual(len(self.key_checksums()), 1)
+
+    def test_rebuild_diverged_store(self) -> None:
+        faults.diverge_store()
+        self.assertIn("mon.2 ScrubResult", self.follow(OUTSIDE.block("To repeat the comparison")))
+        self.rebuild_store()
+        start = len(cluster.log("a").read_bytes())
+        run("ceph mon scrub")
+        cluster.wait_until(lambda: b"ScrubResult" in cluster.log("a").read_bytes()[start:], "the scrub")
+        self.assertNotIn(b"scrub mismatch", cluster.log("a").read_bytes()[start:])
 
     def test_rebuild_store_after_removal(self) -> None:
         faults.remove_from_monmap()
@@ -181,6 +199,27 @@ class Maintenance(GuideTest):
             self.follow(MAINTENANCE.step(step, ADD))
         self.assert_quorum("abcd")
         self.assertIn("quorum a,b,c,d", self.follow(MAINTENANCE.step(5, ADD)))
+
+        self.follow(MAINTENANCE.step(1, REMOVE))
+        self.follow(MAINTENANCE.step(2, REMOVE))
+        self.assert_quorum("abd")
+        self.follow(MAINTENANCE.step(3, REMOVE))
+        self.assert_quorum("abd")
+        self.assertEqual(cluster.monmap_names("a"), "abd")
+
+    def test_replace_tiebreaker(self) -> None:
+        cluster.enable_stretch_mode()
+        cluster.add_address(cluster.ADDRESSES["d"])
+        for step in (1, 2, 3, 4):
+            self.follow(MAINTENANCE.step(step, ADD))
+        cluster.wait_for_leader_log("lacks a crush_location for stretch mode")
+        self.assertIn("cannot remove", run("ceph mon remove c", check=False).output)
+
+        self.assertIn("tiebreaker_mon c", self.follow(MAINTENANCE.step(1, STRETCH)))
+        self.follow(MAINTENANCE.step(2, STRETCH))
+        self.assert_quorum("abcd")
+        self.follow(MAINTENANCE.step(3, STRETCH))
+        self.assert_quorum("abcd")
 
         self.follow(MAINTENANCE.step(1, REMOVE))
         self.follow(MAINTENANCE.step(2, REMOVE))

@@ -30,3 +30,53 @@ fn both_languages_give_the_same_code() {
         code(include_str!("../../docs/troubleshooting.zh.md"))
     );
 }
+
+/// The page shows each guide on its own, without the introduction.
+fn guide(lang: Lang, title: Phrase) -> &'static str {
+    let text = match lang {
+        Lang::En => include_str!("../../docs/troubleshooting.md"),
+        _ => include_str!("../../docs/troubleshooting.zh.md"),
+    };
+    text.split("\n## ").find(|section| section.starts_with(lang.say(title))).expect("a guide")
+}
+
+#[test]
+fn guides_that_stop_or_ping_a_monitor_warn_about_rook() {
+    for lang in Lang::ALL {
+        assert!(guide(*lang, Phrase::ClinicRestart).contains("ceph.rook.io/do-not-reconcile=true"));
+        for title in [Phrase::ClinicTooFew, Phrase::ClinicOutside, Phrase::ClinicAgain, Phrase::ClinicComesAndGoes] {
+            let text = guide(*lang, title);
+            assert!(text.contains("operator") && text.contains(lang.say(Phrase::ClinicRestart)), "{text}");
+            assert_eq!(text.contains("`ping "), text.contains("Service"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn the_exceptions_to_monmap_surgery_precede_its_first_step() {
+    for lang in Lang::ALL {
+        let (before, _) = guide(*lang, Phrase::ClinicLost).split_once("\n1. ").expect("steps");
+        for words in
+            ["`ceph-FSID@mon.b`", "`/var/lib/ceph/FSID/mon.b`", "toolbox", "#recovery-using-osds", "#monitor-backup"]
+        {
+            assert!(before.contains(words), "{words}");
+        }
+    }
+}
+
+#[test]
+fn guides_cover_stretch_mode_key_rotation_and_proxmox() {
+    for lang in Lang::ALL {
+        for (title, words) in [
+            (Phrase::ClinicRestart, "--set-crush-location"),
+            (Phrase::ClinicRestart, "`ceph mon set_new_tiebreaker d`"),
+            (Phrase::ClinicOutside, "lacks a crush_location"),
+            (Phrase::ClinicOutside, "ceph auth get mon. |"),
+            (Phrase::ClinicOutside, "`mkdir -p /var/lib/ceph/mon/ceph-c`"),
+            (Phrase::ClinicOutside, "`/etc/pve/ceph.conf`"),
+            (Phrase::ClinicOutside, "`_admin`"),
+        ] {
+            assert!(guide(*lang, title).contains(words), "{words}");
+        }
+    }
+}
