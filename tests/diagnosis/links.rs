@@ -68,6 +68,11 @@ fn a_link_adds_nothing_to_the_output_that_it_was_made_from() {
     for files in files.chain(variants.map(pasted)).chain(faults.into_iter().map(status_of)) {
         let input = read(&files);
         let Some(opened) = input.status() else { continue };
+        // The page derives no scenario from conflicting files, so it offers no link.
+        if super::report(&files).quorum.text.contains("the files conflict") {
+            assert_eq!(super::page::case(&files).named.scenario, None);
+            continue;
+        }
         let printed = facts(&input.evidence);
         for link in [opened.scenario.to_text(), shared(opened.scenario.clone())] {
             let new: Vec<String> = facts_of_link(&link).into_iter().filter(|fact| !printed.contains(fact)).collect();

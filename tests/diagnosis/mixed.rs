@@ -48,18 +48,36 @@ fn assert_conflict(older: &[File], newer: &[File]) {
 
 #[test]
 fn healthy_output_beside_a_failure_is_a_conflict() {
-    for healthy in ["mon_status", "ceph-s", "quorum_status", ".txt"].map(|part| recorded("healthy", part)) {
+    for healthy in
+        ["mon_status", "mon_status.a", "ceph-s", "quorum_status", ".txt"].map(|part| recorded("healthy", part))
+    {
         for text in [REFUSED, MISSING, ""] {
             let failures = ["a", "b", "c"].map(|name| file(&format!("now/mon_status.{name}.txt"), text));
             assert_conflict(&healthy, &failures);
             assert_conflict(&healthy, &failures[2..]);
             assert_conflict(&healthy, &[file("mon_status.b.txt.old", text)]);
         }
+        assert_conflict(&healthy, &["x", "y"].map(|host| file(&format!("mon_status.host-{host}.txt"), "")));
+        assert_conflict(&healthy, &[file("ceph-s.new.txt", "")]);
         assert_conflict(&healthy, &[file("host2/mon_status.txt", REFUSED)]);
         assert_conflict(&healthy, &later("majority-killed", "mon_status"));
         assert_conflict(&healthy, &later("majority-killed", "ceph-s"));
         assert_conflict(&healthy, &later("partition", "ceph-s"));
     }
+}
+
+#[test]
+fn other_outputs_that_cannot_both_be_current_are_a_conflict() {
+    assert_conflict(&recorded("healthy", "health-detail"), &later("majority-killed", "mon_status.a"));
+    assert_conflict(&recorded("healthy", "ceph-s"), &later("link-cut", ".log"));
+    let other_leader = file("now.txt", "mon: 3 daemons, quorum a,b,c (age 18s) [leader: c]");
+    assert_conflict(&recorded("healthy", "quorum_status"), &[other_leader]);
+}
+
+#[test]
+fn an_empty_standard_error_is_no_failure() {
+    let empty = vec![file("mon_status.a.err", ""), file("ceph-s.stderr.txt", "")];
+    assert!(report(&[recorded("healthy", ".txt"), empty].concat()).restart_plan.is_some());
 }
 
 #[test]
@@ -115,7 +133,13 @@ fn two_clusters_are_refused_with_a_file_of_each() {
         assert!(warnings.contains("different clusters") && names.iter().all(|it| warnings.contains(it)), "{warnings}");
     }
     let recreated = [file("ceph-mon.a.log.1", &log('7')), file("ceph-mon.a.log", &log('8').replace("T10", "T11"))];
-    assert!(!read(&recreated).evidence.is_empty());
+    let in_pod = |(mon, uid): (&str, char)| {
+        let folder = "pods/11111111-2222-3333-4444-555555555555".replace('1', &uid.to_string());
+        file(&format!("{folder}/0.log"), &log('7').replace("mon.a", mon))
+    };
+    for files in [recreated, [("mon.a", '8'), ("mon.b", '9')].map(in_pod)] {
+        assert!(!read(&files).evidence.is_empty(), "{}", files[0].0);
+    }
 }
 
 #[test]
@@ -132,6 +156,9 @@ fn saved_reports_add_nothing() {
             }
         }
     }
+    let saved = report(&recorded("disk-critical", ".")).to_markdown(Lang::En);
+    reports.push(file("excerpt.md", saved.split_once('\n').expect("a headline").1));
+    reports.push(file("session.txt", &("\n".repeat(2_000) + &saved)));
     for saved in reports {
         let files = [&healthy[..], &[saved]].concat();
         assert_eq!(report(&files), report(&healthy), "{}", String::from_utf8_lossy(&files[1].1));
@@ -142,8 +169,10 @@ fn saved_reports_add_nothing() {
 #[test]
 fn output_after_a_saved_report_is_read() {
     let saved = report(&recorded("disk-critical", ".")).to_markdown(Lang::En);
-    let text = format!("{saved}\n$ ceph -s\nmon: 3 daemons, quorum a,b (age 5s), out of quorum: c\n");
-    assert_eq!(faults_in(&report(&[file("paste", &text)])), ["absent c"]);
+    for prompt in ["$ ceph -s", "bash-4.4$ ceph -s", "host:~ # ceph -s", "[ceph: root@oak /]# ceph -s", "  cluster:"] {
+        let text = format!("{saved}\n{prompt}\nmon: 3 daemons, quorum a,b (age 5s), out of quorum: c\n");
+        assert_eq!(faults_in(&report(&[file("paste", &text)])), ["absent c"], "{prompt}");
+    }
 }
 
 #[test]

@@ -94,7 +94,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(45), ..Default::default() })]
 
     #[test]
-    fn a_whole_or_truncated_key_is_masked(key in key(), line in 0..LINES.len(), form in 0..6_u8, length in 22..80_usize) {
+    fn a_whole_or_cut_key_is_masked(key in key(), line in 0..LINES.len(), form in 0..6_u8, length in 22..80_usize) {
         let key = &key[..length.min(key.len())];
         let template = format!("{STAMP} {}", LINES[line]);
         let at = template.find('#').expect("a place for the key");
@@ -121,7 +121,7 @@ fn the_stored_copy_gives_the_same_report() {
 #[test]
 fn an_error_in_a_scenario_does_not_quote_a_key() {
     let key = "AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==";
-    for text in [format!("monitors 3\nseed {key}"), format!(r#"{{"monitors": "{key}"}}"#)] {
+    for text in [format!("monitors 3\nseed {key}"), format!(r#"{{"monscope": 1, "monitors": "{key}"}}"#)] {
         let errors = [monscope_core::parse_scenario(&text).err(), monscope_core::input::open_text(&text).err()];
         for error in errors.map(|error| error.expect("an invalid scenario").to_string()) {
             assert!(error.contains("KEY_REDACTED"), "{error}");

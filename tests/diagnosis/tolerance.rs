@@ -39,6 +39,12 @@ fn no_single_file_promises_more_than_it_shows() {
 }
 
 #[test]
+fn a_muted_netsplit_still_counts() {
+    let report = report(&pasted("health: HEALTH_OK\n  (muted: MON_NETSPLIT)\nmon: 3 daemons, quorum a,b,c (age 5m)"));
+    assert!(report.quorum.text.contains("may not tolerate") && report.restart_plan.is_none(), "{report:#?}");
+}
+
+#[test]
 fn the_restart_plan_does_not_rely_on_ok_to_stop() {
     let report = report(&load("faults/healthy/ceph-s.txt.gz"));
     assert!(commands(&report).contains(&"timeout 20 ceph mon dump"));

@@ -11,7 +11,7 @@ test("a healthy cluster is told what it can lose, and what a restart costs", () 
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     const diagnosis = await diagnose(page, monStat("0,1,2,3,4 a,b,c,d,e"));
     await diagnosis.getByRole("heading", { name: /^Quorum: 5 of 5 \(mon\.a/ }).waitFor();
-    await diagnosis.getByText("The cluster can tolerate the loss of 2 monitors if one of the others is allowed").waitFor();
+    await diagnosis.getByText("can tolerate the loss of 2 monitors if one of the others is allowed").waitFor();
     const costs = diagnosis.getByRole("listitem").filter({ hasText: /a restart blocks map updates for \d+ to \d+ s/ });
     assert.equal(await costs.count(), 5);
     assert.match(await costs.last().textContent(), /^Stop mon\.a/, "the leader last");

@@ -110,19 +110,19 @@ fn a_call_stamped_just_after_its_victory_is_no_new_election() {
 }
 
 #[test]
-fn maintenance_is_normal_however_many_elections_it_takes() {
+fn maintenance_explains_its_elections_however_many_it_takes() {
     let run = input("orderly-stop.log");
     assert_eq!(run.elections[0].reason, Reason::PeonLost);
-    assert!(sentences(&run).contains("This is normal"), "{}", sentences(&run));
+    assert!(sentences(&run).contains("Each election followed"), "{}", sentences(&run));
 
     let restarts = |end: &'static str, count: u32| {
         let restart = |at: u32| [(at, end), (at + 3, START), (at + 4, CALL), (at + 5, VICTORY)];
         log_of_a(&(0..count).flat_map(|index| restart(index * 610)).collect::<Vec<_>>())
     };
     let orderly = restarts("mon.a@0(leader) e1 *** Got Signal Terminated ***", 6);
-    assert!(sentences(&orderly).contains("This is normal"), "{}", sentences(&orderly));
+    assert!(sentences(&orderly).contains("Each election followed"), "{}", sentences(&orderly));
     let crashes = restarts("*** Caught signal (Aborted) **", 2);
-    assert!(!sentences(&crashes).contains("is normal"), "{}", sentences(&crashes));
+    assert!(!sentences(&crashes).contains("Each election followed"), "{}", sentences(&crashes));
 }
 
 #[test]

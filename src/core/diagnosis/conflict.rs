@@ -29,9 +29,19 @@ impl<'a> Conflict<'a> {
         Self::new(Strings::ConflictClusters, "", [ours, other])
     }
 
-    /// Whether a member of a quorum fails to respond.
+    /// Whether the failure may only mean that the command ran in the wrong place.
+    pub fn is_missing_socket(&self) -> bool {
+        self.sides[1].is(Message::SocketMissing)
+    }
+
+    /// Whether a named member of a quorum appears to have stopped.
     pub fn is_member_failure(&self) -> bool {
-        self.text == Strings::ConflictMemberFailed
+        self.text == Strings::ConflictMemberFailed && !self.subject.is_empty() && !self.is_missing_socket()
+    }
+
+    /// `election` is the last of a storm that lasts until the logs end.
+    pub fn of_storm(stable: &'a Observation, election: &'a Observation) -> Option<Self> {
+        Self::new(Strings::ConflictStorm, "", [stable, election])
     }
 
     pub fn describe(&self, files: &[String]) -> Said {
@@ -102,23 +112,20 @@ pub(super) fn of_quorum<'a>(
     let reported = quorum.observation;
     let is_last_in_file = |it: &Observation| !claims.iter().any(|claim| supersedes(claim.observation, it));
     let is_unordered = |epoch: Option<u64>| epoch.zip(quorum.epoch).is_none();
-    // Output that lists no members is contradicted only by the failure of a majority.
-    let failures = monitors.iter().filter(|it| last_replies(it).into_iter().any(is_failure)).count();
+    let failures = monitors.iter().filter(|it| last_replies(it).into_iter().any(is_negative)).count();
     let is_member = |monitor: &&Monitor<'a>| match quorum.size {
-        _ if quorum.members.is_empty() => 2 * failures >= monitors.len(),
+        // Output that lists no members implies all of them only if it is healthy.
+        _ if quorum.members.is_empty() => is_healthy(quorum, all) || 2 * failures >= monitors.len(),
         size if monitor.name.is_empty() => size == Some(quorum.members.len()),
         _ => quorum.contains(monitor.name),
     };
-    // A command that asks every monitor on one host finds only that host's socket.
-    let is_wrong_host = |reply: &Observation| {
-        reply.is(Message::SocketMissing) && monitors.iter().any(|monitor| monitor.answer().is_some())
-    };
-    let of_members = monitors.iter().filter(is_member).filter_map(|monitor| {
+    let members: Vec<&Monitor<'a>> = monitors.iter().filter(is_member).collect();
+    let of_members = members.iter().filter_map(|monitor| {
         last_replies(monitor).into_iter().filter(|it| is_last_in_file(it)).find_map(|reply| {
             let text = match answer(reply) {
-                None if !is_wrong_host(reply) => Strings::ConflictMemberFailed,
+                None => Strings::ConflictMemberFailed,
                 Some(own) if !own.state.in_quorum() && is_unordered(own.epoch) => Strings::ConflictLeft,
-                _ => return None,
+                Some(_) => return None,
             };
             let disputed = is_failure(reply).then_some(monitor.name);
             Some(Conflict { disputed, ..Conflict::new(text, monitor.name, [reported, reply])? })
@@ -126,40 +133,53 @@ pub(super) fn of_quorum<'a>(
     });
     let mut rivals = claims.iter().filter(|other| {
         !other.members.is_empty()
-            && !other.has_same_members(quorum)
+            && (!other.has_same_members(quorum) || leader(other).zip(leader(quorum)).is_some_and(|(a, b)| a != b))
             && (is_unordered(other.epoch) || other.epoch == quorum.epoch)
             && is_last_in_file(other.observation)
     });
     let rival = rivals.find_map(|other| Conflict::new(Strings::ConflictQuorums, "", [reported, other.observation]));
     // The `ceph` command puts a timestamp on its own error. Other timeouts with a timestamp are past entries of a log.
     let is_timeout = |it: &&Observation| {
-        it.is(Message::ClientTimeout)
-            && (it.period.is_none() || it.source.summary == "timed out")
-            && is_last_in_file(it)
+        let is_error = it.is(Message::ClientTimeout) && (it.period.is_none() || it.source.summary == "timed out");
+        (is_error || it.fact == Fact::NoAnswer && it.monitors.is_empty()) && is_last_in_file(it)
     };
     let timeout =
         all.iter().filter(is_timeout).find_map(|it| Conflict::new(Strings::ConflictTimeout, "", [reported, it]));
-    of_members.chain(rival).chain(timeout).chain(of_logs(quorum, monitors, all)).collect()
+    of_members.chain(rival).chain(timeout).chain(of_logs(quorum, &members, all)).collect()
+}
+
+fn is_negative(reply: &Observation) -> bool {
+    answer(reply).is_none_or(|answer| !answer.state.in_quorum())
+}
+
+fn is_healthy(quorum: &Claim<'_>, all: &[Observation]) -> bool {
+    let file = quorum.observation.source.file;
+    all.iter().any(|it| it.source.file == file && it.is_health_output() && it.source.text.contains("HEALTH_OK"))
+}
+
+fn leader<'a>(claim: &Claim<'a>) -> Option<&'a str> {
+    let is_classic = claim.observation.monmap().is_some_and(|monmap| monmap.is_classic);
+    claim.leader.or(claim.members.first().filter(|_| is_classic).map(String::as_str))
 }
 
 /// Status output is assumed to be newer than the logs. That is false if the logs show its quorum ending, and unsafe if
 /// they end without one.
-fn of_logs<'a>(quorum: &Claim<'a>, monitors: &[Monitor<'a>], all: &'a [Observation]) -> Option<Conflict<'a>> {
+fn of_logs<'a>(quorum: &Claim<'a>, members: &[&Monitor<'a>], all: &'a [Observation]) -> Option<Conflict<'a>> {
     let elections = all.iter().filter(|it| it.period.is_some()).filter_map(Claim::of);
     let last = elections.filter(|it| matches!(it.observation.fact, Fact::Election(_))).next_back();
     let epochs = quorum.epoch.zip(last.as_ref().and_then(|election| election.epoch));
     if epochs.is_some_and(|(status, logged)| status > logged) {
         return None;
     }
-    let departure = |monitor: &Monitor<'a>| {
+    let departure = |monitor: &&Monitor<'a>| {
         let logged = monitor.as_logged();
         let stuck = logged.stuck_state().map(|(seen, _)| seen);
         let left = logged.stop_evidence().first().copied().or(stuck)?;
         let is_last = last.as_ref().is_none_or(|election| left.is_after(election.observation));
         is_last.then_some((monitor.name, left, stuck.is_some()))
     };
-    let departures: Vec<_> = monitors.iter().filter(|it| quorum.contains(it.name)).filter_map(departure).collect();
-    let lacks_majority = 2 * departures.len() >= quorum.members.len();
+    let departures: Vec<_> = members.iter().filter_map(departure).collect();
+    let lacks_majority = 2 * departures.len() >= quorum.members.len().max(members.len()).max(2);
     let (name, left, _) = departures.iter().find(|(.., is_stuck)| epochs.is_some() || lacks_majority || *is_stuck)?;
     Conflict::new(Strings::ConflictLog, name, [quorum.observation, left])
 }

@@ -101,7 +101,10 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     };
     let status = inputs.status_claim().filter(|status| !is_outdated(status));
     let mut storm = inputs.storm();
-    if status.as_ref().is_some_and(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
+    if let Some(stable) = status.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
+        // Without an epoch, the quorum may as well be the one before the storm.
+        let election = storm.last().filter(|_| stable.epoch.is_none());
+        conflicts.extend(election.and_then(|election| Conflict::of_storm(stable.observation, election)));
         storm.clear();
     }
     // Outputs differ during a storm because the quorum keeps changing.

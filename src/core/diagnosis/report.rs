@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::cluster::Cluster;
+use super::conflict::Conflict;
 use super::finding::{Finding, NextStep, Quote, Writer, next_step};
 use super::monitor::Monitor;
 use super::prediction::{self, Prediction};
@@ -231,6 +232,9 @@ fn notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, opti
     if let [_, others @ ..] = &cluster.verdict.conflicts[..] {
         notes.extend(others.iter().map(|conflict| conflict.describe(&evidence.files)));
         notes.push(Strings::NoteConflict.into());
+        if cluster.verdict.conflicts.iter().any(Conflict::is_missing_socket) {
+            notes.push(Strings::NoteMissingSocket.into());
+        }
     }
     if evidence.is_outside_window {
         notes.push(Strings::NoteOutsideWindow.into());

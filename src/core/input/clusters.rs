@@ -21,12 +21,18 @@ pub(super) fn find_mixed(evidence: &Evidence) -> Option<[usize; 2]> {
     by_folder(evidence).or_else(|| by_fsid(evidence))
 }
 
-/// cephadm keeps each cluster's logs in `/var/log/ceph/FSID`.
+/// cephadm keeps each cluster's logs in `/var/log/ceph/FSID`. Elsewhere, a UUID can name a pod or an attachment, so two
+/// such folders count only if both have the same monitor.
 fn by_folder(evidence: &Evidence) -> Option<[usize; 2]> {
-    let folder = |file: usize| evidence.files[file].split(['/', '\\']).rev().skip(1).find(|part| is_uuid(part));
-    let mut files = evidence.observations.iter().filter_map(|it| Some((it.source.file, folder(it.source.file)?)));
-    let (first, fsid) = files.next()?;
-    files.find(|(_, other)| *other != fsid).map(|(second, _)| [first, second])
+    let mut first_seen: BTreeMap<&[String], (&str, usize)> = BTreeMap::new();
+    evidence.observations.iter().find_map(|observation| {
+        let file = observation.source.file;
+        let mut folders = evidence.files[file].split(['/', '\\']).rev().skip(1).skip_while(|part| !is_uuid(part));
+        let (fsid, is_cephadm) = (folders.next()?, folders.next() == Some("ceph"));
+        let key = if is_cephadm { &[] } else { Some(&observation.monitors[..]).filter(|it| !it.is_empty())? };
+        let (known, first) = *first_seen.entry(key).or_insert((fsid, file));
+        (known != fsid).then_some([first, file])
+    })
 }
 
 /// Status output is kept apart by its fsid, unless the names are the same. Logs are always merged.

@@ -47,7 +47,7 @@ pub(super) fn rename(observations: &mut Vec<Observation>, file: usize, guess: &s
     // The timeline combines the files, so its source can be another one.
     let is_affected =
         |it: &Observation| it.source.file == file || matches!(it.fact, Fact::Election(_) | Fact::Incident(_));
-    let needs_name = |it: &Observation| matches!(it.fact, Fact::NoAnswer | Fact::Log | Fact::Incident(_));
+    let needs_name = |it: &Observation| matches!(it.fact, Fact::Log | Fact::Incident(_));
     observations.retain(|it| name.is_some() || !(is_affected(it) && it.is_about(guess) && needs_name(it)));
     for observation in observations.iter_mut().filter(|it| is_affected(it)) {
         observation.rename(&mut |known| {
@@ -56,6 +56,25 @@ pub(super) fn rename(observations: &mut Vec<Observation>, file: usize, guess: &s
             }
         });
     }
+}
+
+/// A command that succeeds leaves such a file empty.
+pub(super) fn is_standard_error(path: &str) -> bool {
+    base_name(path).split(SEPARATORS).skip(1).any(|part| ["err", "stderr"].contains(&part))
+}
+
+/// Whether the file is named after a command that only a quorum answers.
+pub(super) fn is_of_cluster_command(path: &str) -> bool {
+    const COMMANDS: [&str; 6] =
+        ["ceph-s", "ceph-status", "ceph-health", "health-detail", "quorum-status", "ceph-quorum"];
+    let name = base_name(path).replace('_', "-");
+    COMMANDS
+        .iter()
+        .any(|command| name.strip_prefix(command).is_some_and(|rest| rest.is_empty() || rest.starts_with(SEPARATORS)))
+}
+
+fn base_name(path: &str) -> &str {
+    path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
 
 /// Whether `text` is `word`, possibly with more parts before or after it. `node-1` is not a part of `node-1-2`.

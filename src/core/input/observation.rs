@@ -95,7 +95,7 @@ pub(crate) enum Fact {
     Listed,
     /// A process list or service manager says whether the monitor is running.
     Process { is_running: bool },
-    /// The monitor was asked for its status, and the output is empty.
+    /// The monitor, or the cluster if none is listed, was asked for its status, and the output is empty.
     NoAnswer,
     /// The reporter's connection tracker says whether the monitor answers its pings.
     Ping { is_alive: bool, is_firsthand: bool },

@@ -4,8 +4,10 @@ use std::sync::LazyLock;
 
 use crate::text::{Lang, Phrase, Piece, Said, Strings};
 
-/// The fixed parts of each sentence with which a report can begin, in each language.
-static HEADLINES: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
+const MAX_EXAMINED_BYTES: usize = 1_000;
+
+/// The fixed parts of each line with which a report or one of its findings can begin, in each language.
+static OPENINGS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let fixed = [
         Phrase::SummaryLogged,
         Phrase::SummaryClusterLog,
@@ -19,23 +21,46 @@ static HEADLINES: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     ];
     // `Quorum:` alone is too common.
     let quorum = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);
-    let headlines: Vec<Said> = fixed.into_iter().map(Said::from).chain([quorum]).collect();
+    let evidence = Phrase::verbatim("{label}  {file}:{line}").with("label", Phrase::ReportEvidence);
+    let heading = |severity: Phrase| Phrase::verbatim("### {label}: ").with("label", severity);
+    let others = [quorum, evidence, heading(Phrase::ReportError), heading(Phrase::ReportWarning)];
+    let headlines: Vec<Said> = fixed.into_iter().map(Said::from).chain(others).collect();
     Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| fixed_parts(headline, *lang))).collect()
 });
 
 fn fixed_parts(headline: &Said, lang: Lang) -> Vec<String> {
-    let mut parts = Vec::new();
-    headline.render(lang, &mut |piece| {
-        if let Piece::Text(text) = piece {
-            parts.push(text.to_owned());
-        }
+    let mut parts = vec![String::new()];
+    headline.render(lang, &mut |piece| match (piece, parts.last_mut()) {
+        (Piece::Text(text), Some(part)) => part.push_str(text),
+        _ => parts.push(String::new()),
     });
     parts
 }
 
-/// Whether a report in text, Markdown or JSON begins at this line.
-pub(super) fn begins(line: &str) -> bool {
-    let line = line.trim_start_matches(['>', '*', ' ']).trim_end();
+/// Follows the lines of one file.
+#[derive(Default)]
+pub(super) struct ReportFilter {
+    is_in_report: bool,
+    /// Where the first report begins.
+    pub first_line: Option<u64>,
+}
+
+impl ReportFilter {
+    /// Whether this line belongs to a report.
+    pub fn skips(&mut self, number: u64, line: &[u8]) -> bool {
+        // Most lines of a large file are log entries, and no report begins with a digit.
+        if !self.is_in_report && line.first().is_none_or(u8::is_ascii_digit) {
+            return false;
+        }
+        let line = String::from_utf8_lossy(&line[..line.len().min(MAX_EXAMINED_BYTES)]);
+        self.is_in_report = self.is_in_report && !begins_other_output(&line) || begins_report(&line);
+        self.first_line = self.first_line.or(self.is_in_report.then_some(number));
+        self.is_in_report
+    }
+}
+
+fn begins_report(line: &str) -> bool {
+    let line = line.trim_start_matches(['>', '*', ' ', '\t']).trim_end();
     let matches = |parts: &Vec<String>| {
         let rest = line.strip_prefix(parts[0].as_str());
         rest.and_then(|rest| parts[1..].iter().try_fold(rest, |rest, part| Some(rest.split_once(part.as_str())?.1)))
@@ -44,13 +69,16 @@ pub(super) fn begins(line: &str) -> bool {
     // In Ceph's JSON, `quorum` is a list. `jq --sort-keys` puts the findings first.
     ["\"quorum\": {", "\"findings\": ["].contains(&line)
         || ["{\"quorum\":{\"state\":", "{\"findings\":["].iter().any(|start| line.starts_with(start))
-        || HEADLINES.iter().any(matches)
+        || OPENINGS.iter().any(matches)
 }
 
-/// Whether this line is a shell prompt or a heading of `tail`. A report has neither, so other output follows.
-pub(super) fn ends(line: &str) -> bool {
-    let first = line.split(' ').next().unwrap_or_default();
-    ["$", "#", "==>"].contains(&first)
-        || first.contains('@') && first.ends_with(['#', '$'])
-        || line.starts_with('[') && (line.contains("]# ") || line.contains("]$ "))
+/// Whether this is a shell prompt, or the start of Ceph's own output. No line of a report is.
+fn begins_other_output(line: &str) -> bool {
+    const STARTS: [&str; 9] =
+        ["{", "}", "==> ", "+ ", "  cluster:", "HEALTH_", "admin_socket:", "[errno ", "timed out"];
+    let is_prompt = |word: &str| word.ends_with(['#', '$']) && !word.starts_with("##");
+    let is_timestamp = matches!(line.as_bytes(), [b'2', _, _, _, b'-', _, _, b'-', _, _, b'T' | b' ', ..]);
+    is_timestamp
+        || STARTS.iter().any(|start| line.starts_with(start))
+        || !line.starts_with(' ') && line.split(' ').take(3).any(is_prompt)
 }

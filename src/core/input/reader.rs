@@ -8,10 +8,11 @@ use super::logs::{Assumed, LogReader, Run, Trouble, Window};
 use super::masked_copy::{Files, MaskedCopy};
 use super::messages::{Scanner, is_other_daemons_log, parse_file_name, restore_at_sign};
 use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
+use super::own_report::ReportFilter;
 use super::status::refusal::then_run;
 use super::status::{Opened, Outputs, facts};
 use super::status_text::StatusText;
-use super::{clusters, document, install, own_report, timeline};
+use super::{clusters, document, install, timeline};
 use crate::scenario::{DocError, Place};
 use crate::shell::Method;
 use crate::text::{Arg, Phrase, Said, Strings};
@@ -148,6 +149,8 @@ struct Collector {
     tentative: Vec<Observation>,
     /// The files whose monitor is known only from their name, in order, each with that name.
     guesses: Vec<(usize, String)>,
+    /// Empty files that are named after a `ceph` command. `timeout` leaves one if there is no quorum.
+    empty_outputs: Vec<usize>,
     problems: Vec<(usize, DocError)>,
     /// Why a file is of no use, unless it turns out to have observations.
     unusable: Vec<(usize, DocError)>,
@@ -169,22 +172,7 @@ struct OpenFile {
     is_in_entry: bool,
     /// The lines that are not entries of a Ceph log.
     status: StatusText,
-    is_in_report: bool,
-    /// Where the first report by monscope begins.
-    report_line: Option<u64>,
-}
-
-impl OpenFile {
-    /// Whether this line belongs to a report by monscope.
-    fn is_in_report(&mut self, line: &[u8]) -> bool {
-        if self.is_in_report {
-            self.is_in_report = !own_report::ends(&String::from_utf8_lossy(line));
-        } else if self.lines <= HEAD_LINES && own_report::begins(&String::from_utf8_lossy(line)) {
-            self.is_in_report = true;
-            self.report_line.get_or_insert(self.lines);
-        }
-        self.is_in_report
-    }
+    reports: ReportFilter,
 }
 
 impl Sink for Collector {
@@ -210,7 +198,7 @@ impl Sink for Collector {
         file.lines += 1;
         file.has_text = file.has_text || !line.trim_ascii().is_empty();
         // An empty line keeps the numbering.
-        let line = if file.is_in_report(line) { &[] } else { line };
+        let line = if file.reports.skips(file.lines, line) { &[] } else { line };
         let mut restored = None;
         if file.lines <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
             let text = String::from_utf8_lossy(line);
@@ -301,9 +289,10 @@ impl Sink for Collector {
             self.tentative.extend(unattributed.map(|it| Observation { monitors: vec![host.clone()], ..it.clone() }));
         }
         let is_log = file_name.as_ref().is_some_and(|it| it.is_log) || file.has_ceph_log;
+        let is_silent = !file.has_text && !is_log && problem.is_none() && !file_names::is_standard_error(&name);
         if let Some(file_name) = file_name.filter(|_| !is_log && problem.is_none()) {
             let monitors = vec![file_name.monitor.to_owned()];
-            if !file.has_text {
+            if is_silent {
                 let source = Source { file: index, ..Source::default() };
                 let list = if file_name.is_certain { &mut found } else { &mut self.tentative };
                 list.push(Observation::new(Fact::NoAnswer, monitors.clone(), source));
@@ -311,6 +300,7 @@ impl Sink for Collector {
             let unattributed = found.iter().filter(|it| it.monitors == [""] && !file_name.is_certain);
             self.tentative.extend(unattributed.map(|it| Observation { monitors: monitors.clone(), ..it.clone() }));
         }
+        self.empty_outputs.extend((is_silent && file_names::is_of_cluster_command(&name)).then_some(index));
         let problem = problem.map(|problem| match problem {
             Problem::Unsupported(message) => message,
             Problem::Truncated => Phrase::InputTruncated.into(),
@@ -318,7 +308,7 @@ impl Sink for Collector {
         });
         // Log rotation leaves empty logs.
         let error = if file.has_text || is_log { error } else { Some(refusal(Phrase::GivenEmpty)) };
-        match problem.or(file.report_line.map(|line| Strings::InputOwnReport.with("line", line))) {
+        match problem.or(file.reports.first_line.map(|line| Strings::InputOwnReport.with("line", line))) {
             Some(message) => self.problems.push((index, DocError::new(Place::NOWHERE, message))),
             None => self.unusable.extend(error.filter(|_| !file.has_ceph_log).map(|error| (index, error))),
         }
@@ -343,6 +333,7 @@ impl Collector {
             mut ranks,
             tentative,
             guesses,
+            empty_outputs,
             mut problems,
             unusable,
             ..
@@ -370,6 +361,15 @@ impl Collector {
             for monitor in run.monitors.iter_mut().filter(|monitor| monitor.name == *guess) {
                 name.unwrap_or("?").clone_into(&mut monitor.name);
             }
+        }
+        // One empty file with an unknown name may be a leftover, but several are probably named after hosts.
+        let is_unnamed_silence = |it: &Observation| it.fact == Fact::NoAnswer && it.monitors == [""];
+        if observations.iter().filter(|it| is_unnamed_silence(it)).count() == 1 {
+            observations.retain(|it| !is_unnamed_silence(it));
+        }
+        if observations.iter().any(Observation::is_status) {
+            let silence = |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
+            observations.extend(empty_outputs.into_iter().map(silence));
         }
         for mut observation in tentative {
             let name = known.resolve(&observation.monitors[0]).unwrap_or(&observation.monitors[0]).to_owned();

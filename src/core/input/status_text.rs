@@ -17,6 +17,8 @@ const LARGE_OUTPUT_FIELDS: [&str; 2] = ["\"monmap\"", "\"daemon_type\""];
 pub(super) struct StatusText {
     text: Vec<u8>,
     lines: u64,
+    /// Including the windows that were dropped.
+    total_bytes: usize,
     /// Pairs of a line in `text` and the same line in the file, after each gap.
     line_map: Vec<(u64, u64)>,
     /// The bytes and lines before the current window.
@@ -29,10 +31,11 @@ pub(super) struct StatusText {
 
 impl StatusText {
     pub fn push(&mut self, line: &[u8], file_line: u64, is_log: bool) {
-        if self.text.len() + line.len() > if is_log { MAX_FOREIGN_LOG_BYTES } else { FILE_MAX } {
+        if self.total_bytes + line.len() > if is_log { MAX_FOREIGN_LOG_BYTES } else { FILE_MAX } {
             self.is_too_long |= !is_log;
             return;
         }
+        self.total_bytes += line.len() + 1;
         let window = self.text.len() - self.window_start.0;
         // An indented line continues the output before it.
         let is_continuation = line.first().is_none_or(|byte| b" \t}]".contains(byte));

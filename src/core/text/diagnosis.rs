@@ -174,4 +174,7 @@ phrases! {
         `ceph mon dump`.",
     ToleranceUnknownRules = "The leader does not have the lowest rank, so the other monitors may not be allowed to \
         lead. Before you stop a monitor, add the output of `ceph mon dump`.",
+    ConflictStorm = "{first} shows a stable quorum, but {second} ends during repeated elections.",
+    NoteMissingSocket = "A missing admin socket can also mean that the command did not run on the monitor's host or in \
+        its container.",
 }

@@ -38,35 +38,43 @@ pub(in crate::input) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
 
 fn find(text: &[u8], from: usize) -> Option<Range<usize>> {
     memchr3_iter(b'A', b'y', b'=', &text[from..]).map(|at| from + at).find_map(|at| match text[at] {
-        b'A' => by_header(text, at),
+        b'A' => by_prefix(text, at).or_else(|| by_length_field(text, at)),
         b'y' => by_label(text, at + 1),
         _ => by_padding(text, at),
     })
 }
 
-fn by_header(text: &[u8], start: usize) -> Option<Range<usize>> {
+fn by_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let (before, rest) = text.split_at(start);
     let is_exact = matches!(rest, [_, b'Q' | b'g', b'A'..=b'D', ..]);
-    if !is_exact && !rest.starts_with(b"AQ") {
+    if !is_exact && !rest.starts_with(b"AQ") || before.last().is_some_and(u8::is_ascii_alphanumeric) {
         return None;
     }
-    let length = encoded_length(rest);
+    let length = rest.iter().take(MAX_CHARS).take_while(|byte| is_base64(**byte)).count();
     let letters = rest[..length].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
-    let context = before[start.saturating_sub(12)..].to_ascii_lowercase();
-    let is_labelled = ["key", "secret"].iter().any(|word| memchr::memmem::find(&context, word.as_bytes()).is_some());
-    // Host names and paths can begin like a key, so a short one needs more than its first letters.
-    let is_key = match before.last() {
-        Some(byte) if byte.is_ascii_alphanumeric() => is_exact && rest[..length].get(14..HEADER_CHARS) == Some(b"AA"),
-        _ => is_labelled && length > 3 || is_exact && length >= 12 || letters >= HEADER_CHARS || length >= 32,
-    };
-    let padding = rest[length..].iter().take_while(|byte| **byte == b'=').count();
-    is_key.then_some(start..start + length + padding)
+    let mut words = before[start.saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
+    let is_labelled = words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
+    // Host names and paths can begin like a key, so a short one needs a label. It has no part of the secret.
+    let is_long = if is_exact { length } else { letters } >= HEADER_CHARS || length >= 2 * HEADER_CHARS;
+    (is_long || is_labelled && length > 3).then(|| start..end_of_key(text, start))
 }
 
-/// The length of the base64 at the start of `text`, including characters that JSON or a URL has escaped.
-fn encoded_length(text: &[u8]) -> usize {
-    let is_escape = |at: usize| matches!(text[at..], [b'%', ..] | [b'\\', b'/' | b'u', ..]);
-    (0..text.len().min(MAX_CHARS)).take_while(|at| is_base64(text[*at]) || is_escape(*at)).count()
+/// The header ends with the length of the secret, 16 or 32, which is there even if the start is damaged.
+fn by_length_field(text: &[u8], at: usize) -> Option<Range<usize>> {
+    if !text[at..].starts_with(b"AA") || !b"BRhxCSiy".contains(text[..at].last()?) {
+        return None;
+    }
+    let secret = text[at + 2..].iter().take_while(|byte| is_base64(**byte)).take(HEADER_CHARS).count();
+    let header = text[..at].iter().rev().take(HEADER_CHARS - 2).take_while(|byte| is_base64(**byte)).count();
+    (secret > 0 && header + secret >= HEADER_CHARS - 1).then(|| at - header..end_of_key(text, at))
+}
+
+/// Includes the padding, the letters of URL-safe base64, and characters that JSON or a URL has escaped.
+fn end_of_key(text: &[u8], from: usize) -> usize {
+    let is_part =
+        |at: &usize| is_base64(text[*at]) || matches!(text[*at..], [b'%' | b'-' | b'_', ..] | [b'\\', b'/' | b'u', ..]);
+    let end = from + (from..text.len()).take(MAX_CHARS).take_while(is_part).count();
+    end + text[end..].iter().take_while(|byte| **byte == b'=').count()
 }
 
 fn by_label(text: &[u8], at: usize) -> Option<Range<usize>> {
@@ -115,6 +123,7 @@ mod tests {
             ("failed to decode key 'QBvaBFZ'", "failed to decode key '#'"),
             ("ceph --key=x --id admin", "ceph --key=# --id admin"),
             ("> L01A==: Malformed input", "> #: Malformed input"),
+            ("got QBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A=, AQBvaBFZAAAAABAA9VHg-Cg3r_n8", "got #, #"),
             ("secret=AQBva", "secret=#"),
         ] {
             let masked = mask(text.as_bytes());
@@ -128,6 +137,7 @@ mod tests {
         for text in [
             "mon.AQUA-01@0(leader) e3 /var/lib/ceph/mon/ceph-AQUA/store.db",
             "<== mon.1 v2:10.0.0.2:3300/0 7 ==== election(propose 9) ==== 33+0+0",
+            "quorum monkey,AQUA,AQCEPHMON001,AgBackupMon01",
             "==> mon_status.a.txt <==",
             "FAILED ceph_assert(result==0), FAILED ceph_assert(r == 0)",
             r#"[{"key": "datacenter", "val": "dc1"}] --keyring /etc/ceph/keyring cmd= args=[]"#,

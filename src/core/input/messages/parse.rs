@@ -321,7 +321,8 @@ pub(super) fn check_code(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
     const KNOWN: [&str; 5] = ["DOWN", "CLOCK_SKEW", "DISK_LOW", "DISK_CRIT", "DISK_BIG"];
     let code = code(hit.after);
     let is_check = hit.before.ends_with("] ") && hit.after[code.len()..].starts_with(':')
-        || hit.before.contains("Health check") && hit.before.ends_with('(');
+        || hit.before.contains("Health check") && hit.before.ends_with('(')
+        || code == "NETSPLIT" && hit.before.contains("(muted: ");
     check(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN.contains(&code.as_str()))
 }
 
