@@ -56,7 +56,7 @@ pub fn SimulationBanner() -> Html {
     let back = page.on(|page, _: MouseEvent| {
         let is_imported = page.run.look(|player| player.scenario().origin != Origin::Written);
         if is_imported && !belongs_to_case(page) && !page.case.is_busy() {
-            diagnose_run(page);
+            diagnose_run(page, None);
         }
         page.dispatch(Change::View(View::Troubleshoot));
     });

@@ -46,6 +46,8 @@ fn use_arrivals(page: &PageHandle, standalone: bool) {
     let page = page.clone();
     use_effect_with((page.view == View::Troubleshoot, page.case.loaded_document), move |(is_shown, document)| {
         let is_first = is_first.replace(false);
+        // The next change clears it at once.
+        let text = page.case.document_text.clone();
         if document.is_some() {
             page.dispatch(Change::Case(CaseChange::DocumentExamined));
         }
@@ -62,7 +64,7 @@ fn use_arrivals(page: &PageHandle, standalone: bool) {
         if let Some(saved) = saved {
             saved.restore(&page);
         } else if let Some(keeps_run) = keeps_run {
-            diagnose_run(&page);
+            diagnose_run(&page, text);
             if !keeps_run && page.parts.all() && page.run.look(|player| opens_report(player.scenario())) {
                 page.dispatch(Change::View(View::Troubleshoot));
             }
@@ -75,11 +77,11 @@ pub fn opens_report(scenario: &Scenario) -> bool {
     scenario.origin != Origin::Written && scenario.script.is_empty() && scenario.notes.is_empty()
 }
 
-/// Opens a case for the imported cluster in the player.
-pub(super) fn diagnose_run(page: &PageHandle) {
+/// Opens a case for the imported cluster in the player. `text` is the document that it was read from, if known.
+pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
     // The player's epochs are adjusted for the simulation. Marked as a saved run, they do not count as observed.
     let saved_run = || page.run.look(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
-    let text = page.case.document_text.clone().unwrap_or_else(|| saved_run().into());
+    let text = text.unwrap_or_else(|| saved_run().into());
     let files = text_file(page.lang.say(Phrase::CaseDocument), &text).into_iter().collect();
     page.dispatch(Change::Case(Submission::new(Cause::Document, files).into()));
 }

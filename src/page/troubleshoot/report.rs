@@ -192,9 +192,15 @@ fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
     let field = root.clone();
     let add = move |_| focus(field.cast::<Element>().and_then(|root| root.query_selector("textarea").ok()?));
     // A notice is neither copied nor printed with the report.
-    let show_names = page.on(|page, _: MouseEvent| {
+    let report_root = root.clone();
+    let show_names = page.on(move |page, _: MouseEvent| {
         let names = page.case.open.as_ref().map_or("", |open| real_names(&open.case));
         page.notify(false, Strings::RealNames.with("names", names).line(page.lang));
+        // On a phone, notices are above the report. This one exists after the next render.
+        let app = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
+        spawn_local(
+            async move { app.and_then(|app| app.query_selector(".notices").ok()?).iter().for_each(into_sight) },
+        );
     });
     let has_names = page.case.open.as_ref().is_some_and(|open| !real_names(&open.case).is_empty());
     let print = |_| window().iter().for_each(|window| _ = window.print());
