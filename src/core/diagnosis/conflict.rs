@@ -165,8 +165,8 @@ fn leader<'a>(claim: &Claim<'a>) -> Option<&'a str> {
 /// Status output is assumed to be newer than the logs. That is false if the logs show its quorum ending, and unsafe if
 /// they end without one.
 fn of_logs<'a>(quorum: &Claim<'a>, members: &[&Monitor<'a>], all: &'a [Observation]) -> Option<Conflict<'a>> {
-    let elections = all.iter().filter(|it| it.period.is_some()).filter_map(Claim::of);
-    let last = elections.filter(|it| matches!(it.observation.fact, Fact::Election(_))).next_back();
+    let mut elections = all.iter().filter(|it| it.period.is_some()).filter_map(Claim::of);
+    let last = elections.rfind(|it| matches!(it.observation.fact, Fact::Election(_)));
     let epochs = quorum.epoch.zip(last.as_ref().and_then(|election| election.epoch));
     if epochs.is_some_and(|(status, logged)| status > logged) {
         return None;
