@@ -189,13 +189,16 @@ fn command(place: &str, line: &str) {
             assert!(source("src/core/Cargo.toml").contains(&format!("name = \"{package}\"")), "{place}: {line}");
         }
         ["npm", "install", folder] => assert_eq!(folder, concat!("./monscope-", env!("CARGO_PKG_VERSION")), "{place}"),
+        ["cargo", "install", "--locked", "trunk"] | ["trunk", "serve"] | ["trunk", "serve", "--open"] => {
+            assert!(is_there("Trunk.toml"), "{place}");
+        }
+        ["rustup", "target", "add", target] => assert!(source("Makefile").contains(target), "{place}: {line}"),
         ["cargo", "install", .., package] => {
             let manifest = source("src/app/Cargo.toml");
             assert!(manifest.contains(&format!("name = \"{package}\"")), "{place}: {line}");
         }
         ["monscope", ref own @ ..] => program(place, own),
         ["timeout", seconds, ref rest @ ..] if seconds.parse::<u32>().is_ok() => command(place, &rest.join(" ")),
-        ["trunk", "serve"] => assert!(is_there("Trunk.toml"), "{place}"),
         ["ceph", ..] => {
             // `ceph daemon` and `ceph tell` print the same output.
             let known = line.split(" -f ").next().unwrap_or_default().replace("ceph daemon", "ceph tell");
