@@ -42,20 +42,30 @@ fn the_folders_of_two_clusters_are_named() {
 }
 
 #[test]
-#[cfg(target_os = "linux")]
-fn an_unreadable_subfolder_does_not_discard_the_others() {
-    let folder = tempdir().expect("a folder");
-    write(folder.path(), "ceph-s.txt", HEALTHY);
-    // Permissions do not stop root, but nobody can open a path that is longer than the system allows.
-    let name = "x".repeat(200);
-    write(folder.path(), "deep/empty.log", "");
-    for _ in 0..25 {
-        let [deep, outer] = ["deep", "outer"].map(|name| folder.path().join(name));
-        fs::create_dir(&outer).and_then(|()| fs::rename(&deep, outer.join(&name))).expect("a deeper folder");
-        fs::rename(outer, deep).expect("the same name");
+#[cfg(unix)]
+fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
+    use std::os::unix::{fs::PermissionsExt, process::CommandExt};
+    use std::process::Command;
+    const NOBODY: u32 = 65_534;
+
+    let folder = tempdir()?;
+    write(folder.path(), "logs/ceph-s.txt", HEALTHY);
+    let locked = folder.path().join("logs/lost+found");
+    fs::create_dir(&locked)?;
+    // Another user may not be able to reach the build folder. `cp` leaves no open handle that a parallel test inherits.
+    let program = folder.path().join("monscope");
+    assert!(Command::new("cp").arg(monscope("").get_program()).arg(&program).status()?.success());
+    assert!(Command::new("chmod").args(["-R", "a+rX"]).arg(folder.path()).status()?.success());
+    fs::set_permissions(&locked, fs::Permissions::from_mode(0o000))?;
+    let mut command = Command::new(program);
+    // Permissions do not stop root.
+    if fs::read_dir(&locked).is_ok() {
+        command.uid(NOBODY).gid(NOBODY);
     }
-    let Output { stdout, stderr, .. } = why(".", folder.path());
-    assert!(stdout.starts_with("Quorum: 3 of 3") && stderr.contains("xxx"), "{stderr}");
+    let Output { status, stdout, stderr } = capture(command.args(["why", "logs"]).current_dir(folder.path()));
+    fs::remove_dir(locked)?;
+    assert!(status == 2 && stdout.starts_with("Quorum: 3 of 3") && stderr.contains("lost+found"), "{stderr}");
+    Ok(())
 }
 
 #[test]
