@@ -8,8 +8,9 @@ use crate::scenario::limits::DOCUMENT_MAX;
 
 /// Other tools' logs may quote status output. Only so much of their text is searched for it.
 const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
-/// Only JSON with one of these fields can describe monitors and be longer than a scenario.
-const LARGE_OUTPUT_FIELDS: [&str; 2] = ["\"monmap\"", "\"daemon_type\""];
+/// A document that must be read whole and can be longer than a window has one of these: it is Ceph's JSON about
+/// monitors, or a saved run.
+const LARGE_OUTPUT_FIELDS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengine ", "\"engine\""];
 
 /// Parsing takes many times the memory of the text, so a long file is searched in windows, and only the windows that
 /// have status output are kept.
