@@ -67,7 +67,7 @@ test("a link can go into a public ticket: one press takes all names out", () =>
     await page.share("Link");
     const dialog = page.region.getByRole("dialog");
     await dialog.getByRole("button", { name: "Replace all names, addresses and sites" }).click();
-    await page.monitor("e").waitFor();
+    await page.monitor("MON_5").waitFor();
     await page.until(async () => !(await page.region.getByText("acme").count()), "no name is left");
     const link = dialog.getByRole("textbox", { name: "Link to this moment" });
     await page.until(async () => (await link.inputValue()).length < 400, "it is compressed");
