@@ -110,7 +110,10 @@ class OneMonitorOutside(GuideTest):
 
     def test_rebuild_diverged_store(self) -> None:
         faults.diverge_store()
-        self.assertIn("mon.2 ScrubResult", self.follow(OUTSIDE.block("To repeat the comparison")))
+        scrub, list_errors = OUTSIDE.block("To repeat the comparison")
+        self.follow([scrub])
+        # The results reach the cluster log after the command returns. The first one is from `diverge_store`.
+        cluster.wait_until(lambda: self.follow([list_errors]).count("mon.2 ScrubResult") > 1, "the second result")
         self.rebuild_store()
         start = len(cluster.log("a").read_bytes())
         run("ceph mon scrub")
