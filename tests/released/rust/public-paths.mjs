@@ -41,6 +41,7 @@ function children(index, { id, inner, attrs }) {
   const fields = shape?.plain ?? shape?.struct ?? { fields: shape?.tuple ?? [] };
   const impls = ((struct ?? inner.enum)?.impls ?? []).map((it) => index[it].inner.impl).filter((it) => !it.trait);
   const ids = [module?.items, trait?.items, inner.enum?.variants, fields.fields, ...impls.map((it) => it.items)];
+  /** @type {any[]} */
   const found = ids.flat().flatMap((child) => {
     const reexport = index[child]?.inner.use;
     if (reexport?.is_glob) return children(index, index[reexport.id]);
