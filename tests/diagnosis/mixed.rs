@@ -209,3 +209,18 @@ fn many_unrelated_files_get_few_warnings() {
     let warnings = file_warnings(&read(&files).problems, Lang::En);
     assert!(warnings.len() <= 11 && warnings.concat().contains("more files"), "{warnings:#?}");
 }
+
+/// During an election storm, even output that is collected in one go conflicts.
+#[test]
+fn a_conflict_does_not_hide_a_majority_without_a_leader() {
+    let electing = later("healthy", "mon_status").into_iter().map(|(name, bytes)| {
+        let mut status: Value = serde_json::from_slice(&bytes).expect("JSON");
+        status["state"] = "electing".into();
+        status["quorum"] = Value::Array(Vec::new());
+        file(&name, &status.to_string())
+    });
+    let report = report(&[recorded("healthy", "ceph-s"), electing.collect()].concat());
+    let findings: Vec<_> = report.findings.iter().map(|it| (it.cause, it.monitors.join(" "))).collect();
+    assert_eq!(report.quorum.state, QuorumState::Unknown);
+    assert_eq!(findings, [("no_leader", "a b c".to_owned())]);
+}

@@ -135,7 +135,8 @@ phrases! {
     ConflictLog = "{mon} is in quorum in {first}, but stopped or out of quorum at the end of {second}.",
     ConflictClusters = "{first} and {second} are from different clusters.",
     NoteConflict = "Status output has no timestamp, so any of these files may be out of date. Remove the files that \
-        are older or from another cluster, or collect all the output again, and repeat the diagnosis.",
+        are older or from another cluster, or collect all the output again, and repeat the diagnosis. If new output \
+        conflicts too, the monitors may be holding repeated elections; their logs would show that.",
     StatusConflict = "unknown (the files conflict)",
     ToleranceCounted = "The cluster can tolerate the loss of {spare} monitors if one of the others is allowed to lead; \
         check with `ceph mon dump`.",

@@ -196,6 +196,7 @@ phrases! {
     MaintenancePlural = "{mons} were stopped cleanly and have rejoined; this is not a fault",
 
     @internal
+    NoLeaderDisputed = "{mons} were running without a leader, according to some of the files",
     StoreMismatch = "a scrub found that the stores of {mons} differ",
     StoreMismatchOne = "a scrub found that the store of {mons} differs from another monitor's",
     StoreMismatchUnnamed = "a scrub found that the monitors' stores differ",

@@ -213,23 +213,26 @@ fn unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<D
     Some(cut_off(context, monitor, State::Probing)?.with("causes", causes).because(likely))
 }
 
-/// Enough monitors are running for a quorum, and there is none.
+/// Enough monitors are running for a quorum, and there is none, or the files disagree about it.
 fn no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let open = cluster.monitors.iter().filter(|it| !context.is_explained(it.name));
     let running: Vec<_> = open.filter_map(|it| Some((it.name, it.outside_state()?))).collect();
     let is_majority = cluster.size().is_some_and(|size| running.len() > size / 2 && running.len() > 1);
-    if !is_majority || cluster.verdict.state != QuorumState::Lost || context.has_found(&["mtu", "broken_link"]) {
+    let is_disputed = !cluster.verdict.conflicts.is_empty();
+    let lacks_quorum = is_disputed || cluster.verdict.state == QuorumState::Lost;
+    if !is_majority || !lacks_quorum || context.has_found(&["mtu", "broken_link"]) {
         return Vec::new();
     }
     let is_probing = running.iter().all(|(_, (_, state))| *state == State::Probing);
     let (names, evidence) = running.into_iter().map(|(name, (observation, _))| (name, observation)).unzip();
     let detection = Detection::about(names, Possible, evidence);
-    vec![if is_probing {
+    let detection = if is_probing {
         detection.titled(Phrase::NoLeaderProbing).because(Phrase::UnreachableOrKey)
     } else {
         detection.because(Phrase::NoLeaderLikely)
-    }]
+    };
+    vec![if is_disputed { detection.titled(Strings::NoLeaderDisputed) } else { detection }]
 }
 
 fn repeated_elections<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
