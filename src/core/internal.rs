@@ -9,6 +9,7 @@ pub use crate::input::anonymize::name_mapping;
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::reader::is_file_refused;
 pub use crate::input::warnings::{file_warnings, log_warnings};
+pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
 pub use crate::text::strings::Strings;
 pub use crate::view::case::private::{masked_files, real_names};
 pub use crate::view::comparison_bounds::{blocked_text, stopped_at};

@@ -4,6 +4,7 @@
 //! * [`script`]: the author's script and what people did, in one order.
 //! * [`history`]: going to any instant, and the keyframes that make it quick; `rerun`: the same with other settings.
 //! * [`clock`]: how virtual time follows the viewer's.
+//! * `phases`: the run divided into the phases of its elections.
 //! * [`expectations`] are met or not; [`leadership`] is who led when; [`breakpoints`] stop the clock.
 //! * [`api`]: what programs call; `link_position`: how a link names an instant.
 //! * `story`: the notes as steps, at which time waits for its reader.
@@ -15,6 +16,7 @@ pub mod expectations;
 pub mod history;
 pub mod leadership;
 mod link_position;
+pub(crate) mod phases;
 mod rerun;
 pub mod script;
 mod story;

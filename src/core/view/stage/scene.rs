@@ -3,6 +3,7 @@
 
 use super::overlay::{ClusterOverlay, MonitorOverlay};
 use crate::mon::{Kind, MonId, Rank, RankSet, Span, Time, Timer};
+use crate::player::phases::Focus;
 use crate::scenario::{Action, By, StateName};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,6 +28,8 @@ pub struct Scene {
     pub splits: Vec<(MonId, MonId)>,
     pub last_deed: Option<DeedScene>,
     pub overlay: ClusterOverlay,
+    /// The current phase and its leading candidate. [`gather`](crate::view::gather) leaves it empty.
+    pub focus: Focus,
 }
 
 impl Scene {

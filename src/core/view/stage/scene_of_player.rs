@@ -5,6 +5,7 @@ use super::scene::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScen
 use crate::mon::paxos::Phase;
 use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Timer};
 use crate::player::Player;
+use crate::player::phases::Focus;
 use crate::scenario::Scripted;
 use crate::sim::EventKind;
 use crate::sim::network::{Flight, Wire};
@@ -36,6 +37,7 @@ pub fn gather(player: &Player) -> Scene {
         splits: splits(player),
         last_deed: player.last_deed().map(deed),
         overlay: ClusterOverlay::of(player),
+        focus: Focus::default(),
     }
 }
 

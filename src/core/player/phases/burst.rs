@@ -1,0 +1,132 @@
+//! A burst is a period in which messages of an election or an update are in flight.
+
+use super::{Phase, PhaseKind};
+use crate::mon::{Kind, MonId, RankSet, Time};
+
+/// One step of the simulation: its time, and the id of its first event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Step {
+    pub event: u32,
+    pub at: Time,
+}
+
+impl Step {
+    /// A phase that starts at this step.
+    pub const fn phase(self, kind: PhaseKind) -> Phase {
+        let Self { event: first_event, at: start } = self;
+        Phase { kind, start, end: None, first_event, round: 0, candidate: None, epoch: 0, timeout: None }
+    }
+}
+
+/// Whether a message of this kind keeps a burst going. Leases and pings never stop, so they do not.
+pub(super) const fn is_notable(kind: Kind) -> bool {
+    !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
+}
+
+/// One monitor's candidacy in one epoch.
+#[derive(Clone, Copy, Debug)]
+struct Candidacy {
+    monitor: MonId,
+    rank: u8,
+    epoch: u32,
+    /// One bit for each monitor that sent an ack.
+    voters: RankSet,
+    first_ack: Option<Step>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Victory {
+    pub step: Step,
+    pub winner: MonId,
+    pub epoch: u32,
+    /// The arrival of the last victory message.
+    pub announced: Option<Step>,
+}
+
+/// What a burst contains, up to and including its victory.
+#[derive(Clone, Debug)]
+pub(super) struct Burst {
+    pub start: Step,
+    first_probe: Option<Step>,
+    first_proposal: Option<Step>,
+    first_update: Option<Step>,
+    candidacies: Vec<Candidacy>,
+    pub victory: Option<Victory>,
+}
+
+impl Burst {
+    pub const fn new(start: Step) -> Self {
+        Self {
+            start,
+            first_probe: None,
+            first_proposal: None,
+            first_update: None,
+            candidacies: Vec::new(),
+            victory: None,
+        }
+    }
+
+    /// Records that a message of this kind is on its way.
+    pub fn note_message(&mut self, kind: Kind, step: Step) {
+        let first = match kind {
+            Kind::Probe | Kind::ProbeReply | Kind::Sync => &mut self.first_probe,
+            Kind::Propose | Kind::Nak => &mut self.first_proposal,
+            Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join => &mut self.first_update,
+            _ => return,
+        };
+        first.get_or_insert(step);
+    }
+
+    /// Records a proposal by `monitor`, or an ack that `voter` sent to it.
+    pub fn note_candidate(&mut self, monitor: MonId, rank: u8, epoch: u32, voter: Option<MonId>, step: Step) {
+        let known = self.candidacies.iter().rposition(|it| (it.monitor, it.epoch) == (monitor, epoch));
+        let index = known.unwrap_or_else(|| {
+            self.candidacies.push(Candidacy { monitor, rank, epoch, voters: RankSet::EMPTY, first_ack: None });
+            self.candidacies.len() - 1
+        });
+        if let Some(voter) = voter {
+            let candidacy = &mut self.candidacies[index];
+            candidacy.voters.0 |= 1 << voter.0;
+            candidacy.first_ack.get_or_insert(step);
+        }
+    }
+
+    /// The winner if it was acked here. Otherwise, the candidate with the most acks in the highest acked epoch.
+    fn top_candidate(&self) -> Option<&Candidacy> {
+        self.candidacies.iter().max_by_key(|it| {
+            let is_acked = it.first_ack.is_some();
+            let wins = self.victory.is_some_and(|victory| victory.winner == it.monitor);
+            (is_acked && wins, is_acked, it.epoch, it.voters.0.count_ones(), std::cmp::Reverse(it.rank))
+        })
+    }
+
+    /// The phases of the burst, in order. There are none if it only delivered leftover messages.
+    pub fn phases(&self) -> Vec<Phase> {
+        let top = self.top_candidate();
+        let vote = top.and_then(|it| it.first_ack);
+        let propose = self.first_proposal.filter(|step| vote.is_none_or(|vote| *step < vote));
+        let probe = self.first_probe.filter(|step| propose.or(vote).is_none_or(|next| *step < next));
+        let election = probe.or(propose).or(vote).or(self.victory.map(|victory| victory.step));
+        let commit = self.first_update.filter(|step| election.is_none_or(|next| *step < next));
+        let contested = |step: Option<Step>, kind| {
+            Some(Phase {
+                candidate: top.map(|it| it.monitor),
+                epoch: top.map_or(0, |it| it.epoch),
+                ..step?.phase(kind)
+            })
+        };
+        let decided = |step: Option<Step>, kind| {
+            let victory = self.victory?;
+            Some(Phase { candidate: Some(victory.winner), epoch: victory.epoch, ..step?.phase(kind) })
+        };
+        let phases = [
+            commit.map(|step| step.phase(PhaseKind::Commit)),
+            probe.map(|step| step.phase(PhaseKind::Probe)),
+            contested(propose, PhaseKind::Propose),
+            contested(vote, PhaseKind::Vote),
+            decided(self.victory.map(|victory| victory.step), PhaseKind::Victory),
+            decided(self.victory.and_then(|victory| victory.announced), PhaseKind::Recover),
+        ];
+        phases.into_iter().flatten().collect()
+    }
+}

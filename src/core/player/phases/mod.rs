@@ -1,0 +1,188 @@
+//! Divides a run into phases: Detect, Probe, Propose, Vote, Wait, Victory and Recover.
+//!
+//! Phases are monscope's summary of a run, not states of Ceph. Where a phase begins can depend on what happens later,
+//! so [`Phases`] runs a copy of the simulation ahead of the player, and [`reader`] classifies the copy's events.
+
+mod burst;
+mod reader;
+
+use std::ops::Range;
+
+use super::Player;
+use crate::mon::{MonId, Span, Time, Timer};
+use crate::sim::{Trace, World};
+use reader::Reader;
+
+/// How far the copy runs ahead of the player. The first limit that is reached applies.
+const LOOKAHEAD: Span = Span::from_secs(120);
+const LOOKAHEAD_EVENTS: u32 = 60_000;
+const LOOKAHEAD_PHASES: usize = 24;
+
+/// After a long seek or an action, phases are derived from at least this many earlier events.
+const HISTORY_EVENTS: u32 = 40_000;
+
+/// The kinds of an election are in the order in which they occur within a round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PhaseKind {
+    /// A leader is serving, and there is no election.
+    Quorum,
+    /// No leader is serving, and there is no election.
+    Blocked,
+    Detect,
+    Probe,
+    Propose,
+    Vote,
+    Wait,
+    Victory,
+    Recover,
+    /// An update is being replicated, outside an election.
+    Commit,
+}
+
+impl PhaseKind {
+    /// Whether the phase lies between rounds.
+    pub const fn is_steady(self) -> bool {
+        matches!(self, Self::Quorum | Self::Blocked)
+    }
+}
+
+/// A part of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Phase {
+    pub kind: PhaseKind,
+    pub start: Time,
+    /// The start of the next phase, if that is known.
+    pub end: Option<Time>,
+    /// The phase is current once this event has happened. Events tell apart phases that start at the same time.
+    pub first_event: u32,
+    /// Equal for the phases of one round. A steady phase is a round of its own.
+    pub round: u32,
+    /// The leading candidate or, from the victory on, the winner.
+    pub candidate: Option<MonId>,
+    /// The epoch of that candidate's proposal or victory.
+    pub epoch: u32,
+    /// The timeout that ends a Detect phase.
+    pub timeout: Option<(MonId, Timer)>,
+}
+
+/// What deserves attention at one instant. The default singles out nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Focus {
+    pub phase: Option<PhaseKind>,
+    pub candidate: Option<MonId>,
+    pub epoch: u32,
+    /// The side of a partition that the phases describe. Empty if there is no partition.
+    pub side: Vec<MonId>,
+}
+
+/// The phases of a run around the player's position, including those that are still to come.
+#[derive(Clone, Debug)]
+pub struct Phases {
+    /// The copy that runs ahead.
+    scout: Player,
+    reader: Reader,
+    phases: Vec<Phase>,
+    /// Before this event, the player is too close to the start of what was read.
+    valid_from: u32,
+    followed: Option<MonId>,
+}
+
+impl Phases {
+    pub fn of(player: &Player) -> Self {
+        Self::following(player, None)
+    }
+
+    fn following(player: &Player, followed: Option<MonId>) -> Self {
+        let now = player.world.last_event();
+        let keyframe = player.history.latest(|frame| frame.world.last_event().saturating_add(HISTORY_EVENTS) <= now);
+        let scout = player.replay(keyframe, Trace::default());
+        let first = scout.world.last_event();
+        let mut phases = Self {
+            reader: Reader::new(&scout.world, followed),
+            scout,
+            phases: Vec::new(),
+            valid_from: if first == 0 { 0 } else { first + HISTORY_EVENTS / 2 },
+            followed,
+        };
+        phases.read_ahead(player);
+        phases.phases = phases.reader.phases();
+        phases
+    }
+
+    /// Keeps up with `player`, which must play the same scenario as before. Returns whether the phases have changed.
+    pub fn update(&mut self, player: &Player) -> bool {
+        let now = player.world.last_event();
+        // The script is shared with the copy until either changes it.
+        let is_same_run = std::ptr::eq(self.scout.script(), player.script());
+        let in_reach = self.valid_from..=self.scout.world.last_event().saturating_add(HISTORY_EVENTS);
+        if !is_same_run || !in_reach.contains(&now) {
+            *self = Self::following(player, self.followed);
+            return true;
+        }
+        if !self.read_ahead(player) {
+            return false;
+        }
+        if let Some(first_kept) = self.reader.forget_old_phases() {
+            self.valid_from = first_kept;
+        }
+        let phases = self.reader.phases();
+        std::mem::replace(&mut self.phases, phases) != self.phases
+    }
+
+    /// In a partition, describes the side of `monitor` instead of the largest one, from the next update on.
+    pub fn follow(&mut self, monitor: Option<MonId>) {
+        if std::mem::replace(&mut self.followed, monitor) != monitor {
+            self.valid_from = u32::MAX;
+        }
+    }
+
+    /// Returns whether the copy has moved.
+    fn read_ahead(&mut self, player: &Player) -> bool {
+        let (now, horizon) = (player.world.last_event(), player.now() + LOOKAHEAD);
+        let mut has_moved = false;
+        while self.scout.next_at().is_some_and(|at| at <= horizon) {
+            let before = self.scout.world.last_event();
+            if before >= now.saturating_add(LOOKAHEAD_EVENTS) || self.reader.has_phases_after(now, LOOKAHEAD_PHASES) {
+                break;
+            }
+            self.scout.go_on();
+            let after = self.scout.world.last_event();
+            self.reader.read(self.scout.trace.between(before, after), &self.scout.world);
+            self.scout.trace = Trace::default();
+            has_moved = true;
+        }
+        has_moved
+    }
+
+    /// The known phases, in order and without gaps. There is at least one.
+    pub fn all(&self) -> &[Phase] {
+        &self.phases
+    }
+
+    /// The index of the phase that `player` is in.
+    pub fn current(&self, player: &Player) -> usize {
+        let now = player.world.last_event();
+        self.phases.partition_point(|phase| phase.first_event <= now).saturating_sub(1)
+    }
+
+    /// The indices of the round that contains the phase at `index`.
+    pub fn round_at(&self, index: usize) -> Range<usize> {
+        let Some(round) = self.phases.get(index).map(|phase| phase.round) else { return index..index };
+        self.phases.partition_point(|phase| phase.round < round)
+            ..self.phases.partition_point(|phase| phase.round <= round)
+    }
+
+    pub fn focus(&self, player: &Player) -> Focus {
+        let Phase { kind, candidate, epoch, .. } = self.phases[self.current(player)];
+        Focus { phase: Some(kind), candidate, epoch, side: followed_side(&player.world, self.followed).to_vec() }
+    }
+}
+
+/// The side of the partition that holds `followed`, or else the most running monitors. Empty without a partition.
+fn followed_side(world: &World, followed: Option<MonId>) -> &[MonId] {
+    let running = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
+    let is_followed = |side: &[MonId]| followed.is_some_and(|mon| side.contains(&mon));
+    // Of equal sides, `max_by_key` picks the last.
+    let sides = world.partition().iter().rev();
+    sides.max_by_key(|side| (is_followed(side), running(side))).map_or(&[], Vec::as_slice)
+}

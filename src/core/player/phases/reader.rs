@@ -1,0 +1,220 @@
+//! Turns the events of a run into phases, one simulation step at a time.
+
+use super::burst::{Burst, Step, Victory, is_notable};
+use super::{Phase, PhaseKind, followed_side};
+use crate::mon::{Kind, MonId, Span, State, Timer};
+use crate::sim::network::Flight;
+use crate::sim::{Event, EventKind, World};
+
+/// A burst that goes on for longer is split, so that it cannot grow without limit.
+const LONGEST_BURST: Span = Span::from_secs(30);
+
+/// When there are this many phases, the older half is dropped.
+const MAX_PHASES: usize = 2_048;
+
+/// The monitors whose events count: one side of a partition, or all.
+#[derive(Clone, Copy)]
+struct Side<'a> {
+    world: &'a World,
+    members: &'a [MonId],
+}
+
+impl<'a> Side<'a> {
+    fn of(world: &'a World, followed: Option<MonId>) -> Self {
+        Self { world, members: followed_side(world, followed) }
+    }
+
+    fn has(self, monitor: MonId) -> bool {
+        self.members.is_empty() || self.members.contains(&monitor)
+    }
+
+    /// Messages that are queued behind a cut link are not in flight.
+    fn flights(self) -> impl Iterator<Item = &'a Flight> {
+        let counts = move |flight: &&Flight| is_notable(flight.message.body.kind()) && self.has(flight.message.from);
+        self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(counts)
+    }
+
+    fn is_serving(self) -> bool {
+        self.world.serving().is_some_and(|leader| self.has(leader))
+    }
+
+    /// Whether a running monitor is waiting for a timer before it tries again to join a quorum.
+    fn is_waiting(self) -> bool {
+        self.world.monitors().iter().any(|monitor| {
+            matches!(monitor.state, State::Probing | State::Synchronizing | State::Electing)
+                && self.has(monitor.id)
+                && monitor.elector.participating()
+                && self.world.process(monitor.id).paused_by.is_none()
+        })
+    }
+
+    fn steady_kind(self) -> PhaseKind {
+        if self.is_serving() { PhaseKind::Quorum } else { PhaseKind::Blocked }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Reader {
+    /// The phases before the open burst.
+    phases: Vec<Phase>,
+    burst: Option<Burst>,
+    /// The latest action since the last burst.
+    last_action: Option<Step>,
+    followed: Option<MonId>,
+}
+
+impl Reader {
+    pub fn new(world: &World, followed: Option<MonId>) -> Self {
+        let start = Step { event: world.last_event(), at: world.now() };
+        let first = start.phase(Side::of(world, followed).steady_kind());
+        Self { phases: vec![first], burst: None, last_action: None, followed }
+    }
+
+    /// The phases so far. Those of an open burst can still change.
+    pub fn phases(&self) -> Vec<Phase> {
+        let mut phases = self.phases.clone();
+        self.burst.iter().flat_map(Burst::phases).for_each(|phase| append(&mut phases, phase));
+        phases
+    }
+
+    pub fn has_phases_after(&self, event: u32, count: usize) -> bool {
+        self.phases.len().checked_sub(count).is_some_and(|index| self.phases[index].first_event > event)
+    }
+
+    /// Returns an event before which too little is now known, if phases were dropped.
+    pub fn forget_old_phases(&mut self) -> Option<u32> {
+        (self.phases.len() >= MAX_PHASES).then(|| {
+            self.phases.drain(..MAX_PHASES / 2);
+            self.phases[MAX_PHASES / 16].first_event
+        })
+    }
+
+    /// Reads the events of one step. `world` is the state after them.
+    pub fn read(&mut self, events: &[Event], world: &World) {
+        let Some(first) = events.first() else { return };
+        let step = Step { event: first.id.get(), at: first.at };
+        let side = Side::of(world, self.followed);
+        if self.burst.as_ref().is_some_and(|burst| step.at.since(burst.start.at) > LONGEST_BURST) {
+            self.close_burst();
+        }
+        let is_busy = side.flights().next().is_some();
+        let own = || events.iter().filter(|event| event.mon.is_some_and(|monitor| side.has(monitor)));
+        if self.burst.is_none() {
+            if !is_busy && !own().any(|event| event.kind == EventKind::Victory || starts_round(event)) {
+                return self.read_calm(first, step, side);
+            }
+            self.open_burst(first, step, side);
+        }
+        own().for_each(|event| self.read_event(event, step, world));
+        if !is_busy {
+            self.close_burst();
+            self.rest(step, side);
+        } else if let Some(victory) = self.burst.as_mut().and_then(|burst| burst.victory.as_mut())
+            && victory.announced.is_none()
+            && side.flights().all(|flight| flight.message.body.kind() != Kind::Victory)
+        {
+            victory.announced = Some(step).filter(|step| *step > victory.step);
+        }
+    }
+
+    fn read_event(&mut self, event: &Event, step: Step, world: &World) {
+        let is_decided = self.burst.as_ref().is_some_and(|burst| burst.victory.is_some());
+        if is_decided && (event.kind == EventKind::Victory || starts_round(event)) {
+            self.close_burst();
+        }
+        let burst = self.burst.get_or_insert_with(|| Burst::new(step));
+        let Some(monitor) = event.mon else { return };
+        let rank = |monitor| world.monitor(monitor).rank.map_or(u8::MAX, |rank| rank.0);
+        match (event.kind, event.message, event.peer) {
+            (EventKind::Victory, ..) => {
+                burst.victory = Some(Victory { step, winner: monitor, epoch: event.epoch, announced: None });
+            }
+            (EventKind::Send, Some(Kind::Ack), Some(candidate)) => {
+                burst.note_candidate(candidate, rank(candidate), event.message_epoch, Some(monitor), step);
+            }
+            (EventKind::Send, Some(kind), _) if burst.victory.is_none() => {
+                burst.note_message(kind, step);
+                if kind == Kind::Propose {
+                    burst.note_candidate(monitor, rank(monitor), event.message_epoch, None, step);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn open_burst(&mut self, trigger: &Event, step: Step, side: Side<'_>) {
+        if let (EventKind::Timer, Some(monitor), Some(timer)) = (trigger.kind, trigger.mon, trigger.timer)
+            && matches!(timer, Timer::LeaseTimeout | Timer::LeaseAck | Timer::Collect | Timer::Accept | Timer::Ping)
+            && trigger.state != trigger.state_before
+        {
+            self.mark_detection(monitor, timer);
+        }
+        self.last_action = None;
+        let burst = self.burst.insert(Burst::new(step));
+        // A heal releases queued messages, which have no send event in this step.
+        side.flights().for_each(|flight| burst.note_message(flight.message.body.kind(), step));
+    }
+
+    /// A timeout has fired, so the time since the fault was spent on detecting it.
+    fn mark_detection(&mut self, monitor: MonId, timer: Timer) {
+        let fault = match self.phases.last() {
+            Some(last) if last.kind == PhaseKind::Blocked => Some(Step { event: last.first_event, at: last.start }),
+            // Some faults, such as packet loss, do not block map updates by themselves.
+            Some(last) if last.kind == PhaseKind::Quorum => self.last_action,
+            _ => None,
+        };
+        if let Some(fault) = fault {
+            append(&mut self.phases, Phase { timeout: Some((monitor, timer)), ..fault.phase(PhaseKind::Detect) });
+        }
+    }
+
+    fn close_burst(&mut self) {
+        let phases = self.burst.take().map(|burst| burst.phases());
+        phases.into_iter().flatten().for_each(|phase| append(&mut self.phases, phase));
+    }
+
+    /// A step without notable messages.
+    fn read_calm(&mut self, trigger: &Event, step: Step, side: Side<'_>) {
+        if trigger.kind == EventKind::User {
+            self.last_action = Some(step);
+        }
+        self.rest(step, side);
+    }
+
+    /// Starts the phase that fits a cluster without notable messages in flight, unless that phase is current.
+    fn rest(&mut self, step: Step, side: Side<'_>) {
+        let Some(&last) = self.phases.last() else { return };
+        let is_contested =
+            matches!(last.kind, PhaseKind::Probe | PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
+        // After a victory, a monitor that was left out does not keep the new quorum waiting.
+        let phase = if side.is_waiting() && (is_contested || !side.is_serving() && !last.kind.is_steady()) {
+            let (candidate, epoch) = if is_contested { (last.candidate, last.epoch) } else { (None, 0) };
+            Phase { candidate, epoch, ..step.phase(PhaseKind::Wait) }
+        } else {
+            step.phase(side.steady_kind())
+        };
+        if phase.kind != last.kind {
+            append(&mut self.phases, phase);
+        }
+    }
+}
+
+/// Whether the event sends a message that belongs to the start of an election.
+fn starts_round(event: &Event) -> bool {
+    event.kind == EventKind::Send && matches!(event.message, Some(Kind::Probe | Kind::Propose | Kind::Ack))
+}
+
+/// Adds a phase, ends the previous one, and numbers the round.
+fn append(phases: &mut Vec<Phase>, mut phase: Phase) {
+    // A phase that ends in the step in which it starts could never be shown.
+    while phases.last().is_some_and(|last| last.first_event >= phase.first_event) {
+        phases.pop();
+    }
+    if let Some(last) = phases.last_mut() {
+        let is_alone = |kind: PhaseKind| kind.is_steady() || kind == PhaseKind::Commit;
+        let starts_round = phase.kind <= last.kind || is_alone(phase.kind) || is_alone(last.kind);
+        phase.round = last.round + u32::from(starts_round);
+        last.end = Some(phase.start);
+    }
+    phases.push(phase);
+}
