@@ -3,11 +3,10 @@
 mod focus;
 mod transfer;
 
-use std::cell::{Cell, OnceCell};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use monscope_core::mon::{MonId, Time};
-use monscope_core::player::Player;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::stage::legend::counts;
 use monscope_core::view::wording::Phrase;
@@ -33,7 +32,7 @@ use super::stage::announcements::AloudLine;
 use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, legend, verdict};
 
-use super::state::{Change, Dialog, Menu, PageHandle, Revision, RunHandle, Tool, Ui, View};
+use super::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, Ui, View, use_run};
 use super::story::{self, Course, Story, TimelineCover};
 use super::timeline::Timeline;
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
@@ -105,10 +104,10 @@ impl Column {
         }
     }
 
-    fn view(self, shown: u32, standalone: bool) -> Html {
+    fn view(self, standalone: bool) -> Html {
         match self {
             Self::Sandbox => Html::default(),
-            Self::Story => html! { <Story {shown} /> },
+            Self::Story => html! { <Story /> },
             Self::Simulation => html! { <SimulationBanner /> },
             Self::Lessons => html! { <div key="lessons" class="column"><Course /></div> },
             Self::Stories => html! { <div key="stories" class="column"><Gallery {standalone} /></div> },
@@ -124,16 +123,18 @@ pub fn App(props: &AppProps) -> Html {
     let ui = use_reducer(|| opening.ui.clone());
     opening.dispatch.get_or_init(|| ui.dispatcher());
     let page = PageHandle::new(&opening.run, &ui);
-    let (run, parts) = (&page.run, &page.parts);
+    let (run, story, parts) = (&page.run, page.run.story(), &page.parts);
     let (root, clock) = (use_node_ref(), use_node_ref());
-    let Revision { loads, done, shown, .. } = run.revision();
+    let (revision, _) = use_run(run, |run| (run.revision(), run.export_progress()));
+    let loads = revision.loads;
     let column = Column::of(&page);
-    let (is_run, quiet, asks) = (page.view == View::Run, column == Column::Story, run.question_open());
+    let (is_run, quiet, asks) = (page.view == View::Run, column == Column::Story, story.question_open());
     let has_panels = is_run && panels::there(&page).next().is_some();
+    let has_duration = run.recording().is_none_or(|recording| recording.has_duration());
     let has_time =
-        (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && column != Column::Symptoms && run.has_duration();
+        (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && column != Column::Symptoms && has_duration;
 
-    let tick = use_tick(opening, &root);
+    use_playback(opening, &root);
     let (second, inspected) = (page.second(), page.inspected());
     let second_ring = comparison::use_second_ring(second.as_ref(), &opening.ring);
     comparison::use_room_for_two(&root, &page);
@@ -158,7 +159,7 @@ pub fn App(props: &AppProps) -> Html {
     });
     let verdict = verdict::current(&page);
     let headline = [verdict.headline.text(), verdict.count.text()].concat();
-    let has_notes = is_run && !quiet && run.look(|player| !player.scenario().notes.is_empty());
+    let has_notes = is_run && !quiet && run.with_player(|player| !player.scenario().notes.is_empty());
 
     let layout = match (parts.has(Panel::Stage), has_panels || !is_run) {
         (true, true) => "both",
@@ -172,8 +173,8 @@ pub fn App(props: &AppProps) -> Html {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
             ref={root} data-theme={page.theme_name()} data-layout={layout} data-column={column.name()}
             data-view={mode_of(page.view).unwrap_or("run")}
-            data-story={quiet.then(|| if run.tells_story() || run.task_open() { "told" } else { "left" })}
-            data-compares={flag(second.is_some())} data-course={flag(run.asks())} data-asks={flag(asks)}
+            data-story={quiet.then(|| if story.is_followed() || story.task_open() { "told" } else { "left" })}
+            data-compares={flag(second.is_some())} data-course={flag(story.has_questions())} data-asks={flag(asks)}
             data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
             data-tab={if panels::shows_tools(&page) { "tools" } else { "panel" }}
             data-over={page.sheet()} data-stops={flag(page.stops)}
@@ -184,9 +185,9 @@ pub fn App(props: &AppProps) -> Html {
             ondragover={page.on(transfer::on_drag_over)} ondragleave={page.on(transfer::on_drag_leave)}
             ondrop={page.on(transfer::on_drop)}>
             if parts.bar() {
-                <Bar {standalone} {quiet} {last_run} {done} />
+                <Bar {standalone} {quiet} {last_run} />
             }
-            <>{ column.view(shown, standalone) }</>
+            <>{ column.view(standalone) }</>
             if parts.has(Panel::Stage) {
                 <div class={classes!("stage", (!parts.all()).then_some("beside"))} part="stage">
                     if let Some(second) = &second {
@@ -198,10 +199,10 @@ pub fn App(props: &AppProps) -> Html {
                             { legend::view(counts(&run.scene()), &page.ui) }
                         }
                     }
-                    { stage(&page, &opening.ring, tick) }
+                    { stage(&page, &opening.ring) }
                     if let Some((second, ring)) = second.as_ref().zip(second_ring.as_ref()) {
                         { comparison::heading(second) }
-                        { within(second, stage(second, ring, tick)) }
+                        { within(second, stage(second, ring)) }
                     }
                     if column == Column::Sandbox && !run.playing() && run.now() == Time::ZERO {
                         { start_button(&page) }
@@ -210,17 +211,17 @@ pub fn App(props: &AppProps) -> Html {
                 </div>
             }
             { notifications::view(&page) }
-            <AloudLine {tick} unasked={opening.plays && !standalone} />
+            <AloudLine unasked={opening.plays && !standalone} />
             if parts.all() && is_run {
-                <Toolbar {done} {quiet} />
+                <Toolbar {quiet} />
             }
             if has_panels {
-                { within(&inspected, html! { <Panels {shown} {quiet} /> }) }
+                { within(&inspected, html! { <Panels {quiet} /> }) }
             }
             if has_time {
                 <div class={classes!("time", is_folded.then_some("folded"))} part="time">
                     if parts.has(Panel::Transport) {
-                        <Transport quiet={quiet_time} {done} {clock}
+                        <Transport quiet={quiet_time} {clock}
                             state={clock_state(run, page.lang)} />
                     }
                     if page.stops && is_run {
@@ -229,14 +230,14 @@ pub fn App(props: &AppProps) -> Html {
                     if parts.has(Panel::Transport) && !is_folded && !asks {
                         { timeline_options::overlay(&page) }
                     }
-                    <Timeline {tick} verdict={headline} cover={html! { <TimelineCover {shown} /> }} />
+                    <Timeline verdict={headline} cover={html! { <TimelineCover /> }} />
                     if let Some(second) = &second {
-                        { within(second, second_timeline(second, tick)) }
+                        { within(second, second_timeline(second)) }
                     }
                 </div>
             }
             if parts.bar() {
-                <SettingsView {loads} by_hand={run.look(Player::by_hand)} />
+                <SettingsView />
             }
             <Experiments />
             if page.presents {
@@ -258,20 +259,20 @@ fn within(page: &PageHandle, content: Html) -> Html {
     html! { <ContextProvider<PageHandle> context={page.clone()}>{ content }</ContextProvider<PageHandle>> }
 }
 
-fn stage(page: &PageHandle, ring: &Ring, tick: u32) -> Html {
-    html! { <Stage ring={ring.clone()} {tick} on_monitor={page.on(on_monitor)} on_link={page.on(on_link)} /> }
+fn stage(page: &PageHandle, ring: &Ring) -> Html {
+    html! { <Stage ring={ring.clone()} on_monitor={page.on(on_monitor)} on_link={page.on(on_link)} /> }
 }
 
-fn second_timeline(page: &PageHandle, tick: u32) -> Html {
+fn second_timeline(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
-    html! { <Timeline {tick} verdict={[verdict.headline.text(), verdict.count.text()].concat()} cover={html! {}} /> }
+    html! { <Timeline verdict={[verdict.headline.text(), verdict.count.text()].concat()} cover={html! {}} /> }
 }
 
 fn on_monitor(page: &PageHandle, id: MonId) {
     match page.view {
         View::Troubleshoot => page.dispatch(Change::Select(Some(id))),
         View::Lessons | View::Stories => page.dispatch(Change::View(View::Run)),
-        View::Run if page.run.question_open() && page.tool == Tool::Select => {
+        View::Run if page.run.story().question_open() && page.tool == Tool::Select => {
             story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), id);
         }
         View::Run if page.apply_to_monitor(page.tool, id) => {}
@@ -282,7 +283,7 @@ fn on_monitor(page: &PageHandle, id: MonId) {
 fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
     match page.tool {
         Tool::Cut => page.cut_or_heal(a, b),
-        Tool::Select if page.view == View::Run && !page.run.question_open() => {
+        Tool::Select if page.view == View::Run && !page.run.story().question_open() => {
             page.dispatch(Change::Open(Menu::Link(a, b, Some((x, y)))));
         }
         _ => {}
@@ -306,24 +307,12 @@ fn use_reveal(root: &NodeRef, selector: &'static str, is_open: bool) {
     });
 }
 
-/// Counts pictures; begins to play, and stops while nobody can see it.
+/// Starts playback, and suspends it while the page is off screen.
 #[hook]
-fn use_tick(opening: &Opening, root: &NodeRef) -> u32 {
-    let tick = use_state(|| 0_u32);
+fn use_playback(opening: &Opening, root: &NodeRef) {
     let (run, root) = (opening.run.clone(), root.clone());
     let (plays, standalone) = (opening.plays, opening.standalone);
-    let setter = tick.setter();
-    let drawn = run.revision();
     use_effect_with((), move |()| {
-        let count = Cell::new(0_u32);
-        let draw = move || {
-            count.set(count.get().wrapping_add(1));
-            setter.set(count.get());
-        };
-        if run.revision() != drawn {
-            draw();
-        }
-        run.on_change(draw);
         if standalone && let Some(root) = root.cast::<HtmlElement>() {
             // The page has the window to itself: its keys work at once.
             let _can_always_be_focused = root.focus();
@@ -334,14 +323,12 @@ fn use_tick(opening: &Opening, root: &NodeRef) -> u32 {
         let watched = run.clone();
         let sight = root
             .cast::<Element>()
-            .and_then(|root| SightWatch::new(&root, move |in_sight| watched.set_in_sight(in_sight)));
+            .and_then(|root| SightWatch::new(&root, move |in_sight| watched.set_visible(in_sight)));
         move || {
             run.set_playing(false);
-            run.on_change(|| {});
             drop(sight);
         }
     });
-    *tick
 }
 
 fn dialog(page: &PageHandle, standalone: bool) -> Html {

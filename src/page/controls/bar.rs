@@ -13,13 +13,13 @@ use crate::page::browser::{Icon, icon};
 use crate::page::dialogs::share;
 use crate::page::navigation::{self, Mode, SavedRun};
 use crate::page::panels::settings;
-use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page};
+use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
 use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_key};
 
 /// The facts as one quiet button that opens the settings of the run, and another run at one press.
 fn about_run(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let (facts, seed) = page.run.look(|player| {
+    let (facts, seed) = page.run.with_player(|player| {
         let scenario = player.scenario();
         (facts(scenario, lang), scenario.seed.wrapping_add(1))
     });
@@ -48,13 +48,12 @@ pub struct BarProps {
     pub quiet: bool,
     /// The run to offer to a returning visitor.
     pub last_run: Option<Rc<SavedRun>>,
-    /// Changes when the user acts. The bar does not render again while time merely passes.
-    pub done: u32,
 }
 
 #[component]
 pub fn Bar(props: &BarProps) -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
     let has_settings = page.view == View::Run && (!props.quiet || page.all_tools);
     let has_overlays = page.view == View::Run && !page.run.is_recorded();
@@ -76,7 +75,7 @@ pub fn Bar(props: &BarProps) -> Html {
             <span class="brand">{ link(share::page_url(props.standalone, ""), None, home, brand) }</span>
             { modes(page, props.standalone) }
             if page.view == View::Run && !props.quiet {
-                <b class="title">{ page.run.look(|player| title(player.scenario(), lang).to_owned()) }</b>
+                <b class="title">{ page.run.with_player(|player| title(player.scenario(), lang).to_owned()) }</b>
             }
             if has_settings {
                 <span class="wide">{ about_run(page) }</span>
@@ -125,7 +124,7 @@ fn modes(page: &PageHandle, standalone: bool) -> Html {
     let item = |mode: Mode| {
         let url = share::page_url(standalone, &format!("mode={}", mode.name()));
         // Bundlers leave out the standalone page, and the course with it.
-        if mode == Mode::Learn && url.is_none() && !page.run.asks() {
+        if mode == Mode::Learn && url.is_none() && !page.run.story().has_questions() {
             return Html::default();
         }
         let open = page.on(move |page, ()| mode.open(page));

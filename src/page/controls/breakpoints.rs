@@ -1,5 +1,6 @@
 //! Break points: what stops the run, and where to say so.
 
+use monscope_core::mon::Time;
 use monscope_core::view::wording::{Lang, Line, Phrase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -29,7 +30,7 @@ const EXAMPLES: [&str; 6] = [
 ];
 
 pub fn button(page: &PageHandle) -> Html {
-    let count = page.run.look(|player| player.stops().len());
+    let count = page.run.with_player(|player| player.stops().len());
     html! {
         <button type="button" class={classes!("chip", (count > 0).then_some("act"))}
             aria-expanded={page.stops.to_string()} onclick={page.press(Change::Stops(!page.stops))}>
@@ -44,7 +45,7 @@ pub fn in_words(run: &RunHandle, lang: Lang, line: &str) -> String {
     if let Some((phrase, _)) = CHOICES.iter().find(|(_, known)| *known == line) {
         return lang.owned(*phrase);
     }
-    let name = run.look(|player| {
+    let name = run.with_player(|player| {
         let rank = line.strip_prefix(DECIDES)?;
         let mut all = player.world().monitors().iter();
         let mon = all.find(|m| player.starting_rank(m.id).to_string() == rank)?;
@@ -59,7 +60,7 @@ pub fn in_words(run: &RunHandle, lang: Lang, line: &str) -> String {
 /// The lines that have a button.
 fn offered(page: &PageHandle) -> Vec<String> {
     let selected = page.selected_monitor().unwrap_or_default();
-    let rank = page.run.look(|player| player.starting_rank(selected));
+    let rank = page.run.with_player(|player| player.starting_rank(selected));
     let lines = CHOICES.iter().map(|(_, line)| (*line).to_owned());
     lines.chain([format!("{DECIDES}{rank}")]).collect()
 }
@@ -68,10 +69,10 @@ fn offered(page: &PageHandle) -> Vec<String> {
 fn choices(page: &PageHandle, offered: &[String]) -> Html {
     let choice = |line: &String| {
         let line = line.clone();
-        let place = page.run.look(|player| player.stops().iter().position(|one| one.words == line));
+        let place = page.run.with_player(|player| player.stops().iter().position(|one| one.words == line));
         let words = in_words(&page.run, page.lang, &line);
         let onclick = page.on(move |page, _: MouseEvent| match place {
-            Some(place) => page.run.remove_stop(place),
+            Some(place) => page.run.remove_breakpoint(place),
             None => {
                 add(page, &line);
             }
@@ -104,12 +105,12 @@ pub fn view(page: &PageHandle) -> Html {
     });
     let stop = |place: usize, words: &str| {
         let name = [lang.say(Phrase::StopRemove), " ", words].concat();
-        let remove = page.on(move |page, _| page.run.remove_stop(place));
+        let remove = page.on(move |page, _| page.run.remove_breakpoint(place));
         let said = in_words(&page.run, lang, words);
         html! { <li class="chip"><code>{ said }</code>{ icon_button(icon::CROSS, &name, remove) }</li> }
     };
     let offered = offered(page);
-    let stops = page.run.look(|player| {
+    let stops = page.run.with_player(|player| {
         let stops = player.stops().iter().enumerate();
         stops
             .filter(|(_, one)| !offered.contains(&one.words))
@@ -120,7 +121,7 @@ pub fn view(page: &PageHandle) -> Html {
     let bound = |words: Phrase, what: Phrase, key: &'static str, begins: bool| {
         html! {
             <button type="button" aria-keyshortcuts={key} title={with_key(lang, lang.say(what), key)}
-                onclick={page.on(move |page, _| page.run.bound_section(begins))}>{ lang.say(words) }</button>
+                onclick={page.on(move |page, _| set_loop_bound(&page.run, begins))}>{ lang.say(words) }</button>
         }
     };
     html! {
@@ -146,7 +147,7 @@ pub fn view(page: &PageHandle) -> Html {
 
 /// Adds a break point, or says why it is none; true: it is one.
 fn add(page: &PageHandle, text: &str) -> bool {
-    match page.run.stop_when(text) {
+    match page.run.add_breakpoint(text) {
         Ok(()) => page.dispatch(Change::Say(None)),
         Err(error) => {
             page.notify(true, Line::plain(error.text(page.lang)));
@@ -154,4 +155,15 @@ fn add(page: &PageHandle, text: &str) -> bool {
         }
     }
     true
+}
+
+/// Moves the start or the end of the loop to the playhead. The other bound is kept if it is still valid.
+pub fn set_loop_bound(run: &RunHandle, is_start: bool) {
+    let (now, end) = run.with_source(|source| (source.now(), source.end()));
+    let (from, to) = run.section().unwrap_or((Time::ZERO, end));
+    run.set_section(Some(if is_start {
+        (now, if to > now { to } else { end })
+    } else {
+        (if from < now { from } else { Time::ZERO }, now)
+    }));
 }

@@ -42,7 +42,7 @@ fn content(page: &PageHandle, open: Menu) -> Option<menu::Menu> {
     let lang = page.lang;
     let monitors = page.run.scene().monitors.len();
     let is_gone = |mons: &[MonId]| mons.iter().any(|mon| mon.index() >= monitors);
-    page.run.look(|player| match open {
+    page.run.with_player(|player| match open {
         // A comparison can end while a menu of its second run is open.
         Menu::Link(a, b, _) if is_gone(&[a, b]) => None,
         Menu::Several(..) if is_gone(&page.picked) => None,
@@ -102,7 +102,7 @@ pub fn Card(props: &CardProps) -> Html {
     }
     let (name, head, items) = if open == Menu::Flights {
         let name = lang.say(Phrase::MenuFlights);
-        let (next, more) = page.run.look(|player| flight::coming(player, LISTED, lang));
+        let (next, more) = page.run.with_player(|player| flight::coming(player, LISTED, lang));
         let head = html! {
             <>
                 <h2><span><b>{ name }</b></span></h2>

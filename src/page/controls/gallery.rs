@@ -46,7 +46,7 @@ pub fn Gallery(props: &GalleryProps) -> Html {
         event.prevent_default();
         first.into_iter().for_each(|entry| page.tell(entry));
     });
-    let current = page.run.look(|player| player.built_in().map(|entry| entry.slug));
+    let current = page.run.with_player(|player| player.built_in().map(|entry| entry.slug));
     let item = |&(index, entry): &(usize, &'static Entry)| {
         let url = page_url(props.standalone, &format!("scenario={}&notes=wait", entry.slug));
         let content = html! {

@@ -1,9 +1,11 @@
 //! What a key does, while the focus is somewhere inside the element.
 
 use monscope_core::scenario::Action;
+use monscope_core::view::{Direction, Stride};
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
+use super::breakpoints;
 use super::toolbar::{HEAL_KEY, TOOLS, UNDO_KEY};
 use super::transport::{SPEEDS, toggle};
 use crate::page::dialogs::help::{PASTE_KEY, PRESENT_KEY};
@@ -38,7 +40,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     if types && key != "Escape" || in_window || is_of_timeline(&target, &key) {
         return;
     }
-    let steps = page.view == View::Run && page.run.waits_at_notes();
+    let steps = page.view == View::Run && page.run.story().pauses_at_notes();
     // Where the cluster is hidden or beside the point, keys scroll the text.
     if matches!(page.view, View::Lessons | View::Stories) || page.view == View::Troubleshoot && !page.case.has_cluster()
     {
@@ -50,7 +52,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         return;
     }
     // Any other key could reveal the answer.
-    if page.run.question_open()
+    if page.run.story().question_open()
         && !matches!(key.as_str(), "PageDown" | "PageUp" | "Escape" | "?" | "v" | "V" | "o" | "O")
     {
         return;
@@ -60,13 +62,13 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
         " " if matches!(tag.as_str(), "BUTTON" | "INPUT" | "SUMMARY") => return,
         " " => toggle(&page.run),
         "Home" if tag != "INPUT" => page.run.restart(),
-        "." => page.run.step(),
-        "," => page.run.step_back(),
+        "." => page.run.skip(Stride::Event, Direction::Forward),
+        "," => page.run.skip(Stride::Event, Direction::Back),
         "PageDown" if steps => story::next_step(page),
         "PageUp" if steps => story::previous_step(page),
         "b" | "B" if page.presents => page.dispatch(Change::Blank(!page.blank)),
-        "[" => page.run.bound_section(true),
-        "]" => page.run.bound_section(false),
+        "[" => breakpoints::set_loop_bound(&page.run, true),
+        "]" => breakpoints::set_loop_bound(&page.run, false),
         // With nothing to close, the key is left to a dialog around the element.
         "Escape" if !page.handles_escape() => return,
         "Escape" => page.dispatch(Change::Escape),
@@ -93,9 +95,9 @@ fn is_of_timeline(target: &Element, key: &str) -> bool {
 
 fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> bool {
     match letter {
-        "N" => page.run.next_of_interest(),
-        "B" => page.run.previous_of_interest(),
-        "M" => page.run.to_mark(!shift),
+        "N" => page.run.skip(Stride::Election, Direction::Forward),
+        "B" => page.run.skip(Stride::Election, Direction::Back),
+        "M" => page.run.skip(Stride::Mark, if shift { Direction::Back } else { Direction::Forward }),
         // The rest act on the simulation, which the report does not show.
         _ if page.view != View::Run => return false,
         PRESENT_KEY => page.dispatch(Change::Present(!page.presents)),

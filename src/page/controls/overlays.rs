@@ -9,7 +9,7 @@ use crate::page::state::PageHandle;
 
 /// The menu stays open, so that several overlays can be compared.
 pub fn items(page: &PageHandle) -> Html {
-    let (overlays, edition) = page.run.look(|player| (player.scenario().overlays, player.scenario().edition));
+    let (overlays, edition) = page.run.with_player(|player| (player.scenario().overlays, player.scenario().edition));
     let item = |overlay: Overlay| {
         let is_available = overlay != Overlay::Scores || edition == Edition::Modern;
         let label = match overlay {

@@ -48,8 +48,8 @@ pub fn overlay(page: &PageHandle) -> Html {
     html! {
         <div class="asides">
             { for section }
-            if recording.is_none() && page.run.look(|player| player.has_left()) {
-                <button type="button" class="chip" onclick={page.on(|page, _| page.run.back_to_left())}>
+            if recording.is_none() && page.run.with_player(|player| player.has_left()) {
+                <button type="button" class="chip" onclick={page.on(|page, _| page.run.return_to_abandoned_run())}>
                     { lang.say(Phrase::TimeLeft) }</button>
             }
         </div>

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::svg;
-use crate::page::state::{Change, Experiment, PageHandle, Tool, use_page};
+use crate::page::state::{Change, Experiment, PageHandle, Tool, use_page, use_run};
 use crate::page::widgets::{along, focus, tip, with_key};
 
 pub const TOOLS: [(Tool, Icon, Phrase, &str); 7] = [
@@ -41,8 +41,6 @@ const fn purpose(tool: Tool) -> Phrase {
 
 #[derive(PartialEq, Properties)]
 pub struct ToolbarProps {
-    /// Counts what somebody did: while time just passes, nothing changes here.
-    pub done: u32,
     /// Beside a story, the less common tools are folded away.
     pub quiet: bool,
 }
@@ -50,10 +48,11 @@ pub struct ToolbarProps {
 #[component]
 pub fn Toolbar(props: &ToolbarProps) -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
     let undo = undoable(page);
     // A title may be longer than the row.
-    let shown = undo.as_ref().filter(|_| page.run.last_by_user().is_some());
+    let shown = undo.as_ref().filter(|_| page.run.with_player(|player| player.last_by_user().is_some()));
     let undo_words = |undo: Option<&String>| match undo {
         Some(what) => Phrase::ToolUndoWhat.with("what", what).text(lang),
         None => lang.owned(Phrase::ToolUndo),
@@ -127,7 +126,7 @@ fn experiment_button(page: &PageHandle, experiment: Experiment) -> Html {
 
 /// What undo would take back, in words.
 fn undoable(page: &PageHandle) -> Option<String> {
-    let Some(last) = page.run.last_by_user() else {
+    let Some(last) = page.run.with_player(|player| player.last_by_user().cloned()) else {
         return page.run_before();
     };
     let scene = page.run.scene();

@@ -1,8 +1,8 @@
 //! The transport: play, step, the clock and how fast it goes.
 
 use monscope_core::scenario::syntax::value::Number;
-use monscope_core::view::Known;
 use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::view::{Direction, Known, Stride};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use super::breakpoints::in_words;
 use super::timeline_options;
 use crate::page::browser::{Icon, icon, prefers_less_motion};
 use crate::page::stage::svg::known_mark;
-use crate::page::state::{Change, PageHandle, RunHandle, use_page};
+use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run};
 use crate::page::widgets::with_key;
 
 /// The speeds of the slider, in thousandths of real time: evenly spread, if one looks at their logarithms.
@@ -18,8 +18,6 @@ pub const SPEEDS: [u32; 13] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 1
 
 #[derive(PartialEq, Properties)]
 pub struct TransportProps {
-    /// Counts what somebody did: while time just passes, nothing changes here.
-    pub done: u32,
     /// Where the time is written: see [`use_clock`].
     pub clock: NodeRef,
     pub state: Option<String>,
@@ -30,6 +28,7 @@ pub struct TransportProps {
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
     let (play, play_icon) =
         if page.run.playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
@@ -41,6 +40,10 @@ pub fn Transport(props: &TransportProps) -> Html {
         }
     };
     let small = "icon-only";
+    let step = |run: &RunHandle| run.skip(Stride::Event, Direction::Forward);
+    let step_back = |run: &RunHandle| run.skip(Stride::Event, Direction::Back);
+    let next = |run: &RunHandle| run.skip(Stride::Election, Direction::Forward);
+    let previous = |run: &RunHandle| run.skip(Stride::Election, Direction::Back);
     let slow_down = page.on(|page, event: Event| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
             page.run.set_clock(|clock| clock.slow_down = input.checked());
@@ -54,11 +57,11 @@ pub fn Transport(props: &TransportProps) -> Html {
             aria-label={lang.say(Phrase::TimeLabel)}>
             <div class="moves">
                 { optional(button(small, Phrase::TimeRestart, "Home", icon::START, RunHandle::restart)) }
-                { optional(button(small, Phrase::TimePrevious, "B", icon::PREVIOUS, RunHandle::previous_of_interest)) }
-                { optional(button(small, Phrase::TimeStepBack, ",", icon::STEP_BACK, RunHandle::step_back)) }
+                { optional(button(small, Phrase::TimePrevious, "B", icon::PREVIOUS, previous)) }
+                { optional(button(small, Phrase::TimeStepBack, ",", icon::STEP_BACK, step_back)) }
                 { button("solid", play, "Space", play_icon, toggle) }
-                { optional(button(small, Phrase::TimeStep, ".", icon::STEP, RunHandle::step)) }
-                { optional(button(small, Phrase::TimeNext, "N", icon::NEXT, RunHandle::next_of_interest)) }
+                { optional(button(small, Phrase::TimeStep, ".", icon::STEP, step)) }
+                { optional(button(small, Phrase::TimeNext, "N", icon::NEXT, next)) }
             </div>
             <div class="when">
                 <output class="clock" aria-live="off"
@@ -114,11 +117,13 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
     if run.is_recorded() {
         return Some(lang.owned(Phrase::RecordedChip));
     }
-    let stopped = run.look(|player| Some(in_words(run, lang, &player.stopped()?.words)));
+    let stopped = run.with_player(|player| Some(in_words(run, lang, &player.stopped()?.words)));
     let (stretch, haste) = (run.clock().stretch(), run.clock().haste());
     Some(match () {
         // A question ends nothing.
-        () if !run.asks() && run.look(|player| player.next_at().is_none()) => lang.owned(Phrase::TimeEnd),
+        () if !run.story().has_questions() && run.with_player(|player| player.next_at().is_none()) => {
+            lang.owned(Phrase::TimeEnd)
+        }
         () if stopped.is_some() => Phrase::TimeStopped.with("what", stopped.as_deref().unwrap_or_default()).text(lang),
         () if !run.playing() => lang.owned(Phrase::TimePaused),
         () if run.is_held() => lang.owned(Phrase::TimeHeld),
@@ -137,7 +142,7 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
         let now = run.clone();
         let write = move || {
             if let Some(element) = clock.cast::<Element>() {
-                let text = now.source(|source| source.clock_text(lang));
+                let text = now.with_source(|source| source.clock_text(lang));
                 // Changing the text node is cheaper than replacing it.
                 match element.first_child() {
                     Some(node) => node.set_node_value(Some(&text)),
@@ -146,8 +151,8 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
             }
         };
         write();
-        let painting = run.on_countdown(write);
-        move || drop(painting)
+        let subscription = run.subscribe(Pace::Countdown, write);
+        move || drop(subscription)
     });
 }
 

@@ -33,14 +33,14 @@ pub fn view(page: &PageHandle) -> Html {
 
 /// The way to a moment that takes its time.
 fn journey(page: &PageHandle) -> Html {
-    let Some((to, percent)) = page.run.journey() else {
+    let Some((to, percent)) = page.run.seek_progress() else {
         return Html::default();
     };
     let to = long(to, page.lang);
     let words = Phrase::WayTo.with("to", &to).with("percent", u64::from(percent)).text(page.lang);
     let key = to.clone();
     let stop = page.on(move |page, ()| {
-        if page.run.stop_journey() {
+        if page.run.cancel_seek() {
             let at = long(page.run.now(), page.lang);
             page.notify(false, Phrase::WayStopped.with("at", &at).with("to", &to).line(page.lang));
         }
@@ -50,11 +50,11 @@ fn journey(page: &PageHandle) -> Html {
 
 /// A file that takes its time.
 fn making(page: &PageHandle) -> Html {
-    let Some(percent) = page.run.making() else {
+    let Some(percent) = page.run.export_progress() else {
         return Html::default();
     };
     let words = Phrase::WayMaking.with("percent", u64::from(percent)).text(page.lang);
-    let stop = page.on(|page, ()| page.run.set_making(None));
+    let stop = page.on(|page, ()| page.run.set_export_progress(None));
     html! { <Progress {words} {percent} button={page.lang.say(Phrase::WayGiveUp)} {stop} /> }
 }
 

@@ -11,7 +11,7 @@ use serde::Serialize;
 use web_sys::{CustomEvent, CustomEventInit, HtmlElement};
 
 use crate::page::browser::to_js;
-use crate::page::state::{Painting, RunHandle};
+use crate::page::state::{Pace, RunHandle, Subscription};
 
 /// The most events that are told at once: a program may go on for days in one call.
 const TOLD_MOST: u32 = 10_000;
@@ -30,7 +30,7 @@ fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {
 /// Tells the page around the element what happens in it, as long as it is kept.
 pub struct ElementEvents {
     told: Rc<Told>,
-    _painting: Painting,
+    _subscription: Subscription,
 }
 
 struct Told {
@@ -56,20 +56,20 @@ impl ElementEvents {
             run: run.clone(),
             lang,
             upto: Cell::new(0),
-            journeys: Cell::new(run.revision().journeys),
+            journeys: Cell::new(run.revision().seeks),
             version: Cell::default(),
             next: RefCell::default(),
             problems: RefCell::default(),
             frame: RefCell::new(None),
         });
         let listens = Rc::downgrade(&told);
-        let painting = run.on_frame(move || {
+        let subscription = run.subscribe(Pace::Frame, move || {
             if let Some(told) = listens.upgrade() {
                 told.listen();
             }
         });
         told.listen();
-        Self { told, _painting: painting }
+        Self { told, _subscription: subscription }
     }
 
     pub fn complain(&self, problems: &[DocError]) {
@@ -85,14 +85,14 @@ impl Told {
     /// Notes what is new; it is told when whoever caused it is done.
     fn listen(self: &Rc<Self>) {
         let (run, revision) = (&self.run, self.run.revision());
-        let (now, forks) = run.look(|player| (player.world().last_event(), player.forks()));
+        let (now, forks) = run.with_player(|player| (player.world().last_event(), player.forks()));
         let version = (revision.loads, forks);
         if self.version.replace(version) != version {
             // What was to be told may never have happened.
             self.next.borrow_mut().retain(|(_, upto)| *upto <= now);
         }
         let from = self.upto.replace(now);
-        if self.journeys.replace(revision.journeys) == revision.journeys && now > from {
+        if self.journeys.replace(revision.seeks) == revision.seeks && now > from {
             self.next.borrow_mut().push((from, now));
             self.ask();
         }
@@ -112,7 +112,7 @@ impl Told {
 
     fn tell(self: &Rc<Self>) {
         let frame = self.frame.take();
-        let news = self.run.look(|player| player.news(self.due()));
+        let news = self.run.with_player(|player| player.news(self.due()));
         for mut one in news {
             if let News::Violation(violation) = &mut one {
                 violation.translate(self.lang);

@@ -68,24 +68,24 @@ impl Run {
     /// Time goes on up to the first question from that instant on, in milliseconds. Does it pass by itself?
     #[wasm_bindgen(js_name = goOn)]
     pub fn go_on(&self, from_ms: f64, plays: bool) {
-        self.run.ask_from(Time((from_ms * 1_000.0) as u64));
+        self.run.story().skip_questions_before(Time((from_ms * 1_000.0) as u64));
         self.run.set_playing(plays);
     }
 
     /// The author's run again, where somebody left it by acting.
     pub fn again(&self) {
-        self.run.return_to_story();
+        self.run.story().return_to_story();
     }
 
     /// Stops once this is so, which may stand in an `expect`. False: it can't.
     #[wasm_bindgen(js_name = stopWhen)]
     pub fn stop_when(&self, text: &str) -> bool {
-        self.run.stop_when(text).is_ok()
+        self.run.add_breakpoint(text).is_ok()
     }
 
     /// Has it stopped there?
     pub fn stopped(&self) -> bool {
-        self.run.look(|player| player.stopped().is_some())
+        self.run.with_player(|player| player.stopped().is_some())
     }
 }
 
@@ -112,7 +112,8 @@ impl Run {
 
     /// Answers a call of the API.
     pub fn ask(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
-        let read = from_js(argument).and_then(|it| self.run.look(|player| Call::read(call, &it, player.scenario())));
+        let read =
+            from_js(argument).and_then(|it| self.run.with_player(|player| Call::read(call, &it, player.scenario())));
         let answer = read.and_then(|call| self.run.answer(call));
         let problem = |error: DocError| Problem::new(&error.at(Place::NOWHERE), self.lang);
         match answer {

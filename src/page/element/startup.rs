@@ -94,27 +94,27 @@ impl Page {
         let run = RunHandle::new(scenario);
         saved.iter().flat_map(|saved| saved.case_changes(&run)).for_each(|change| ui.case.apply(change));
         if asked.standalone {
-            run.resume_lesson(&EntryState::current().lesson);
+            run.story().restore_bookmark(&EntryState::current().lesson);
         }
         run.set_src(host.get_attribute("src").map(Into::into));
         if let Some(speed) = asked.options.speed_milli {
             run.set_clock(|clock| clock.set_speed_milli(speed));
         }
         if let Some(at) = asked.options.at {
-            run.ask_from(at);
+            run.story().skip_questions_before(at);
             run.go_to_moment(at, asked.options.events);
         } else if at > Time::ZERO {
             run.go_to(at);
-        } else if story == Some(Story::Waits) || run.asks() {
-            run.go_to_step(0);
+        } else if story == Some(Story::Waits) || run.story().has_questions() {
+            run.story().go_to_step(0);
         }
-        run.set_waits_at_notes(story.map(|story| match story {
+        run.story().set_pauses_at_notes(story.map(|story| match story {
             Story::Waits => Time::ZERO,
             // The first picture moves; nobody has to press anything for it.
-            Story::Plays => run.look(|player| player.steps().next().unwrap_or_default()),
+            Story::Plays => run.with_player(|player| player.steps().next().unwrap_or_default()),
         }));
         share::point(&asked.options, &run, &mut ui);
-        if run.journey().is_some() {
+        if run.seek_progress().is_some() {
             // It is there when the journey is over.
             ui.event = asked.options.event.and_then(NonZeroU32::new).map(EventId);
         }
@@ -124,7 +124,7 @@ impl Page {
             complaint.lines.extend(more.flat_map(|notice| notice.lines));
             ui.notice = Some(complaint);
         }
-        run.set_waits(address.options.autoplay == Some(false));
+        run.set_autoplay_disabled(address.options.autoplay == Some(false));
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.complain(&asked.problems);
         if let Some(at) = shown {
@@ -132,7 +132,7 @@ impl Page {
             let _ = run.answer(Call::RunUntil(Time::from_ms(at as u64)));
         }
         // A lesson waits for the learner.
-        let plays = plays && (!run.asks() || asked.options.autoplay.is_some());
+        let plays = plays && (!run.story().has_questions() || asked.options.autoplay.is_some());
         if asked.standalone {
             SavedRun::offer_previous(&run);
         }
@@ -200,23 +200,23 @@ impl Page {
             }
         }
         let (now, then) = (&asked.options, &before.options);
-        run.set_waits(now.autoplay == Some(false));
+        run.set_autoplay_disabled(now.autoplay == Some(false));
         if now.speed_milli != then.speed_milli {
             let usual = || Clock::default().speed_milli();
             run.set_clock(|clock| clock.set_speed_milli(now.speed_milli.unwrap_or_else(usual)));
         }
         let at = now.at.unwrap_or(at);
         if loaded && at > Time::ZERO || now.at != then.at {
-            run.ask_from(at);
+            run.story().skip_questions_before(at);
             run.go_to(at);
-        } else if loaded && run.asks() {
-            run.go_to_step(0);
+        } else if loaded && run.story().has_questions() {
+            run.story().go_to_step(0);
         }
         if loaded || now.autoplay != then.autoplay {
             run.set_playing(asked.plays() && !prefers_less_motion());
         }
         if now.waits_at_notes != then.waits_at_notes {
-            run.set_waits_at_notes(asked.story().map(|_| Time::ZERO));
+            run.story().set_pauses_at_notes(asked.story().map(|_| Time::ZERO));
         }
         if now.presents != then.presents {
             self.dispatch(Change::Present(now.presents));

@@ -113,7 +113,7 @@ impl Results for FindResults {
 fn start(handle: &Handle) -> Result<(), Said> {
     let (spec, goal) = (handle.state().form.spec()?, handle.state().form.goal());
     let preset = handle.state().form.preset;
-    let scenario = handle.page.run.look(Player::as_made);
+    let scenario = handle.page.run.with_player(Player::as_made);
     let is_comparison = !scenario.compare.is_empty();
     let results = FindResults { goal, preset, runs: 0, max_runs: spec.runs, is_comparison, report: None };
     // The worker validates the rest, which keeps the search out of the page's download.

@@ -17,7 +17,7 @@ pub struct EntryState {
 
 impl EntryState {
     pub(super) fn new(index: Option<u32>, run: &RunHandle) -> Self {
-        Self { index, lesson: run.lesson(Lesson::bookmark) }
+        Self { index, lesson: run.story().with_lesson(Lesson::bookmark) }
     }
 
     pub fn current() -> Self {

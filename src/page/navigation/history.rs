@@ -35,7 +35,7 @@ impl Place {
     fn of(page: &PageHandle) -> Self {
         // A list or a report stays the same page when the run beside it changes.
         let is_run = page.view == View::Run;
-        let title = if is_run { page.run.look(|player| player.scenario().title.clone()) } else { String::new() };
+        let title = if is_run { page.run.with_player(|player| player.scenario().title.clone()) } else { String::new() };
         Self {
             view: page.view,
             src: page.run.src().filter(|_| is_run),
@@ -73,7 +73,7 @@ impl Entry {
             simulation: None,
             scenario: Scenario::default(),
         };
-        let step = page.run.step_time();
+        let step = page.run.story().step_time();
         let mut entry = Self {
             index,
             state: EntryState::default(),
@@ -94,12 +94,12 @@ impl Entry {
 
     fn update(&mut self, page: &PageHandle) {
         let run = &page.run;
-        let revision = Some((run.revision().loads, run.revision().past));
+        let revision = Some((run.revision().loads, run.revision().history));
         if std::mem::replace(&mut self.revision, revision) != revision {
-            self.run.scenario = run.look(Player::as_made);
+            self.run.scenario = run.with_player(Player::as_made);
             self.run.changed = self.original.as_ref() != Some(&self.run.scenario);
         }
-        let (at, events) = run.bound_for();
+        let (at, events) = run.target_moment();
         let speed = run.clock().speed_milli();
         self.run.src = run.src().map(|src| src.to_string());
         self.run.simulation = page.case.simulation_label(run.revision().loads).map(str::to_owned);
@@ -108,23 +108,23 @@ impl Entry {
             events,
             autoplay: Some(run.playing()),
             speed_milli: (speed != Clock::default().speed_milli()).then_some(speed),
-            waits_at_notes: Some(run.waits_at_notes()),
+            waits_at_notes: Some(run.story().pauses_at_notes()),
             ..PageOptions::default()
         };
     }
 
     /// Puts the current step of a story into the URL.
     fn track_step(&mut self, page: &PageHandle, history: &History) {
-        let step = page.run.step_time();
-        let is_waiting = !page.run.playing() || page.run.lesson(|lesson, _| lesson.is_looping());
-        let is_at_step = page.run.tells_story() && is_waiting || page.run.task_open();
+        let step = page.run.story().step_time();
+        let is_waiting = !page.run.playing() || page.run.story().with_lesson(|lesson, _| lesson.is_looping());
+        let is_at_step = page.run.story().is_followed() && is_waiting || page.run.story().task_open();
         if page.view != View::Run || !is_at_step || self.run.changed || step == self.step {
             return;
         }
         let mut params = Params::current();
         if ["scenario", "src", "s"].iter().all(|name| params.get(name).is_none()) {
             // The front page plays to its second step by itself, and should stay fit for a bookmark.
-            if page.run.look(Player::step_told) <= Some(1) && params.get("t").is_none() {
+            if page.run.with_player(Player::step_told) <= Some(1) && params.get("t").is_none() {
                 return;
             }
             params = describe(page).0;
@@ -166,13 +166,13 @@ impl Entry {
 /// The URL parameters for what the page shows, and the scenario that they open. They never contain a document.
 fn describe(page: &PageHandle) -> (Params, Option<Scenario>) {
     let params = Params::current().presentation();
-    let unchanged = || page.run.look(|player| (player.by_hand() == 0).then(|| player.as_made()));
+    let unchanged = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
     let mode = Mode::of(page);
     if page.view != View::Run {
         // The run beside a list is worth keeping only if the user has acted on it.
         return (with_mode(params, page), unchanged().filter(|_| page.view != View::Troubleshoot));
     }
-    let built_in = page.run.look(|player| player.built_in().filter(|it| it.seed() == player.scenario().seed));
+    let built_in = page.run.with_player(|player| player.built_in().filter(|it| it.seed() == player.scenario().seed));
     let params = match (page.run.src(), built_in) {
         _ if mode == Mode::Troubleshoot => return (params.with("mode", mode.name()), None),
         (Some(src), _) => params.with("src", &src),
@@ -182,12 +182,12 @@ fn describe(page: &PageHandle) -> (Params, Option<Scenario>) {
             return (params.with("mode", Mode::Sandbox.name()), Some(sandbox));
         }
     };
-    (if page.run.tells_story() { with_step(params, page) } else { params }, unchanged())
+    (if page.run.story().is_followed() { with_step(params, page) } else { params }, unchanged())
 }
 
 fn page_title(page: &PageHandle) -> String {
     let lang = page.lang;
-    let run = || page.run.look(|player| title(player.scenario(), lang).to_owned());
+    let run = || page.run.with_player(|player| title(player.scenario(), lang).to_owned());
     let topic = match (page.view, Mode::of(page)) {
         (View::Run, Mode::Troubleshoot) => lang.owned(Phrase::NavSimulation),
         (View::Run, _) => run(),
@@ -228,7 +228,7 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
     match current {
         None => {
             let index = EntryState::current().index.unwrap_or(history.length().unwrap_or(0));
-            *current = Some(Entry::new(page, index, (!restored).then(|| page.run.look(Player::as_made))));
+            *current = Some(Entry::new(page, index, (!restored).then(|| page.run.with_player(Player::as_made))));
         }
         Some(entry) if entry.place == Place::of(page) => {
             entry.update(page);
@@ -237,7 +237,7 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
         }
         // The URL stays, so that a reload reads the file again.
         Some(entry) if entry.place.view == View::Troubleshoot && is_scenario_from_cli(page) => {
-            *entry = Entry::new(page, entry.index, Some(page.run.look(Player::as_made)));
+            *entry = Entry::new(page, entry.index, Some(page.run.with_player(Player::as_made)));
         }
         Some(entry) => {
             entry.leave();
@@ -275,6 +275,6 @@ fn traverse(page: &PageHandle, current: &RefCell<Option<Entry>>) {
         entry.leave();
     }
     restore(page, &saved, &state.lesson);
-    let original = (!saved.changed).then(|| page.run.look(Player::as_made));
+    let original = (!saved.changed).then(|| page.run.with_player(Player::as_made));
     current.replace(Some(Entry { state, ..Entry::new(page, index, original) }));
 }

@@ -42,7 +42,7 @@ impl Mode {
             View::Lessons => Self::Learn,
             View::Stories => Self::Stories,
             View::Troubleshoot => Self::Troubleshoot,
-            View::Run if page.run.asks() => Self::Learn,
+            View::Run if page.run.story().has_questions() => Self::Learn,
             View::Run if story::is_there(page) => Self::Stories,
             View::Run if troubleshoot::is_simulating(page) => Self::Troubleshoot,
             View::Run => Self::Sandbox,
@@ -133,7 +133,7 @@ fn open_sandbox(page: &PageHandle) {
         return;
     }
     let is_free = |it: &Scenario| it.notes.len() < 2 && it.asks.is_empty() && !troubleshoot::is_users_cluster(page, it);
-    if page.run.bring_back_latest(is_free) {
+    if page.run.restore_latest(is_free) {
         page.dispatch(Change::Loaded);
     } else {
         page.open(sandbox_scenario(page.lang), SANDBOX_START);
@@ -150,11 +150,12 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
     } else {
         run.show_recording(None);
     }
-    let is_loaded = run.look(Player::as_made) == saved.scenario && run.lesson(Lesson::bookmark) == lesson;
+    let is_loaded =
+        run.with_player(Player::as_made) == saved.scenario && run.story().with_lesson(Lesson::bookmark) == lesson;
     if !is_loaded {
-        run.set_waits_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
+        run.story().set_pauses_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
         run.load(saved.scenario.clone());
-        run.resume_lesson(lesson);
+        run.story().restore_bookmark(lesson);
         run.set_src(saved.src.as_deref().map(Into::into));
         page.dispatch(Change::Loaded);
     }
@@ -162,7 +163,7 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
     page.dispatch(Change::View(saved.view));
     if saved.view != View::Troubleshoot {
         let at = at.unwrap_or_default();
-        run.ask_from(at);
+        run.story().skip_questions_before(at);
         run.go_to_moment(at, events);
     }
     run.set_playing(autoplay == Some(true) && saved.view == View::Run && !prefers_less_motion());
@@ -170,7 +171,7 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
 
 /// Adds the current step of a story or lesson.
 fn with_step(params: Params, page: &PageHandle) -> Params {
-    let at = page.run.step_time().unwrap_or_default();
+    let at = page.run.story().step_time().unwrap_or_default();
     let position = PageOptions { at: Some(at), waits_at_notes: Some(true), ..PageOptions::default() };
     position.told().iter().fold(params.without("events"), |params, (name, value)| params.with(name, value))
 }

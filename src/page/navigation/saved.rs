@@ -102,7 +102,11 @@ impl SavedRun {
     /// Lets Undo bring back a run that the user changed before opening another URL in this tab.
     pub fn offer_previous(run: &RunHandle) {
         if let Some(Self { scenario, position, .. }) = Self::unloaded().filter(|it| it.changed && !it.is_reloaded()) {
-            run.offer(scenario, (position.at.unwrap_or_default(), position.events), position.autoplay == Some(true));
+            run.push_previous(
+                scenario,
+                (position.at.unwrap_or_default(), position.events),
+                position.autoplay == Some(true),
+            );
         }
     }
 

@@ -14,15 +14,11 @@ use super::why::asked;
 use crate::page::browser::write_to_clipboard;
 use crate::page::stage::prose::with_terms;
 use crate::page::stage::svg;
-use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::state::{Change, PageHandle, use_page, use_run};
 use crate::page::widgets::{choice, select};
 
-pub const PANEL: PanelEntry = PanelEntry {
-    id: "inspect",
-    title: Phrase::InspectTitle,
-    key: "2",
-    view: |page| html! { <InspectView shown={page.run.revision().shown} /> },
-};
+pub const PANEL: PanelEntry =
+    PanelEntry { id: "inspect", title: Phrase::InspectTitle, key: "2", view: |_| html! { <InspectView /> } };
 
 const BAR: u32 = 132;
 
@@ -32,34 +28,29 @@ const WIRE: usize = 12;
 /// Up to so many monitors, the scores of the heat map are written out.
 const WRITTEN: usize = 6;
 
-#[derive(PartialEq, Properties)]
-struct InspectProps {
-    /// Counts the times that something new is to be seen.
-    shown: u32,
-}
-
 #[component]
-fn InspectView(_props: &InspectProps) -> Html {
+fn InspectView() -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let lang = page.lang;
     // What Ceph would print, if not the fields.
     let command = use_state(|| None::<Command>);
     let copied = use_state(|| false);
     let event = asked(page);
-    let mon = page.run.look(|player| {
+    let mon = page.run.with_player(|player| {
         let selected = page.selected_monitor();
         let told = event.and_then(|event| player.known_event(event)?.mon);
         let told = told.filter(|mon| player.world().process(*mon).up);
         selected.or(told).unwrap_or_else(|| first(player))
     });
-    let latest = page.run.look(|player| latest(player, mon));
+    let latest = page.run.with_player(|player| latest(player, mon));
     let before = {
         let run = page.run.clone();
-        use_memo((latest, page.run.revision().past), move |(latest, _)| {
-            run.look(|player| Before::of(player, (*latest)?, lang))
+        use_memo((latest, page.run.revision().history), move |(latest, _)| {
+            run.with_player(|player| Before::of(player, (*latest)?, lang))
         })
     };
-    let view = page.run.look(|player| inspect(player, mon, before.as_ref().as_ref(), lang));
+    let view = page.run.with_player(|player| inspect(player, mon, before.as_ref().as_ref(), lang));
     let choose = {
         let command = command.setter();
         Callback::from(move |ceph: bool| command.set(ceph.then_some(Command::MonStatus)))
@@ -309,7 +300,7 @@ fn ceph(
 ) -> Html {
     let lang = page.lang;
     let command = chosen.unwrap_or(Command::ALL[0]);
-    let Some(lines) = page.run.look(|player| print(player, mon, command)) else {
+    let Some(lines) = page.run.with_player(|player| print(player, mon, command)) else {
         return html! { <p class="say">{ Phrase::CephNobody.with("mon", view.name.as_str()).text(lang) }</p> };
     };
     let text: String = lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect();

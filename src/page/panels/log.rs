@@ -11,18 +11,11 @@ use super::PanelEntry;
 use super::why::{show, stop_button};
 use crate::page::browser::{SizeWatch, has_coarse_pointer, use_element};
 use crate::page::stage::svg;
-use crate::page::state::{PageHandle, Revision, RunHandle, use_page};
+use crate::page::state::{PageHandle, RunHandle, use_page, use_run};
 use crate::page::widgets::{choice, select};
 
-pub const PANEL: PanelEntry = PanelEntry {
-    id: "log",
-    title: Phrase::LogTitle,
-    key: "3",
-    view: |page| {
-        let Revision { told, past, .. } = page.run.revision();
-        html! { <LogView {told} {past} /> }
-    },
-};
+pub const PANEL: PanelEntry =
+    PanelEntry { id: "log", title: Phrase::LogTitle, key: "3", view: |_| html! { <LogView /> } };
 
 /// The height of a row in pixels, more where a thumb is to hit it (the style sheet says the same).
 fn row_height() -> usize {
@@ -31,14 +24,6 @@ fn row_height() -> usize {
 
 /// Rows made above and below those in sight.
 const SPARE: usize = 8;
-
-#[derive(PartialEq, Properties)]
-struct LogProps {
-    /// Up to which event it tells as happened.
-    told: u32,
-    /// Counts the times the past was changed.
-    past: u32,
-}
 
 /// The rows, and the run they were made of: which scenario, and how often its known future was dropped.
 #[derive(Default)]
@@ -50,7 +35,7 @@ struct Kept {
 impl Kept {
     /// Keeps up with the run; begins anew when it is another one, or another part of it is wanted.
     fn follow(&mut self, run: &RunHandle, filter: &Filter) {
-        run.look(|player| {
+        run.with_player(|player| {
             let version = (run.revision().loads, player.forks());
             if self.version != version || self.log.filter() != filter {
                 let log = Log::new(filter.clone());
@@ -69,9 +54,9 @@ struct Sight {
 }
 
 #[component]
-fn LogView(props: &LogProps) -> Html {
+fn LogView() -> Html {
     let page = &use_page();
-    let LogProps { told, .. } = props;
+    let (last_logged, _) = use_run(&page.run, |run| (run.revision().last_logged, run.revision().history));
     let lang = page.lang;
     let (follow, filter) = (use_state(|| true), use_state(Filter::default));
     let active = use_state(|| None::<usize>);
@@ -81,7 +66,7 @@ fn LogView(props: &LogProps) -> Html {
     let mut kept = kept.borrow_mut();
     kept.follow(&page.run, &filter);
     let count = kept.log.rows().len();
-    let present = kept.log.rows_upto(*told);
+    let present = kept.log.rows_upto(last_logged);
     // Its style sheet may come after it; and windows change.
     let height = use_state(|| 0);
     let set_height = height.setter();
@@ -136,7 +121,7 @@ fn LogView(props: &LogProps) -> Html {
     let first = sight.first.saturating_sub(SPARE);
     let first = first.min(count.saturating_sub(sight.shown));
     let last = (first + sight.shown + 2 * SPARE).min(count);
-    let shown = page.run.look(|player| {
+    let shown = page.run.with_player(|player| {
         // With its place as its key, a row that stays is not touched.
         let row = |(place, row): (usize, &LogRow)| {
             let at = (place == at).then_some("at");
@@ -160,7 +145,7 @@ fn LogView(props: &LogProps) -> Html {
                     let Some(event) = event.and_then(|event| player.known_event(event)) else {
                         return Html::default();
                     };
-                    let later = (event.id.get() > *told).then_some("later");
+                    let later = (event.id.get() > last_logged).then_some("later");
                     let selected = page.event == Some(event.id);
                     log_row(place, &line(player, event, lang), selected, classes!(later, at))
                 }

@@ -17,7 +17,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::{SizeWatch, icon, use_element};
-use super::state::{Change, PageHandle, Revision, use_page};
+use super::state::{Change, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_key};
 
 /// From this width on, in pixels, two panels stand side by side (the style sheet says the same).
@@ -51,8 +51,6 @@ pub fn there(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
 
 #[derive(PartialEq, Properties)]
 pub struct PanelsProps {
-    /// Counts the times that something new is to be seen.
-    pub shown: u32,
     /// Beside a story, only the essential tabs are shown.
     pub quiet: bool,
 }
@@ -68,10 +66,12 @@ enum Room {
 #[component]
 pub fn Panels(props: &PanelsProps) -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let node = use_node_ref();
     let room = use_room(&node);
 
-    let hides_what_if = page.run.has_unanswered() || props.quiet && !page.all_tools && page.tab != what_if::PANEL.id;
+    let hides_what_if =
+        page.run.story().has_unanswered() || props.quiet && !page.all_tools && page.tab != what_if::PANEL.id;
     let mut panels: Vec<&PanelEntry> = there(page).filter(|it| it.id != what_if::PANEL.id || !hides_what_if).collect();
     let Some(first) = panels.first().copied() else {
         return Html::default();
@@ -135,7 +135,6 @@ fn use_room(node: &NodeRef) -> Room {
 
 /// The tabs, with Why the way to the events beside this one, and the panel that is open; `None`: it is the tools.
 fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, style: Style) -> Html {
-    let Revision { past, shown, .. } = page.run.revision();
     let is_summary = style.quiet && !is_expanded(page);
     let open_id = open.map_or(TOOLS, |panel| panel.id);
     let event_buttons = (open_id == why::PANEL.id && !is_summary).then(|| why::beside_buttons(page));
@@ -170,7 +169,7 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, st
                     { inspected_run(page, style.quiet) }
                     { event_buttons.filter(|_| style.narrow).unwrap_or_default() }
                     if is_summary {
-                        <why::Summary key={u32::from(page.run.is_second())} {past} {shown} />
+                        <why::Summary key={u32::from(page.run.is_second())} />
                     } else {
                         // Panels cache what they have computed for a run.
                         <key={u32::from(page.run.is_second())}>{ (panel.view)(page) }</>

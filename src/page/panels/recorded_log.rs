@@ -1,7 +1,5 @@
 //! The events of a recording, each with its causes and the log lines that prove it.
 
-use std::cell::Cell;
-
 use monscope_core::mon::Time;
 use monscope_core::view::wording::Phrase;
 use monscope_core::view::{Proof, Told};
@@ -9,7 +7,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::page::stage::svg::known_mark;
-use crate::page::state::{Change, PageHandle, use_page};
+use crate::page::state::{Change, Pace, PageHandle, use_page, use_run_at};
 
 /// The number of events listed around the playhead.
 const MAX_ROWS: usize = 160;
@@ -18,8 +16,9 @@ const MAX_ROWS: usize = 160;
 pub fn RecordedLog() -> Html {
     let page = &use_page();
     let (lang, list) = (page.lang, use_node_ref());
-    use_source_changes(page);
-    let (rows, passed) = page.run.source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
+    // The current row follows the playhead more closely than other text does.
+    use_run_at(Pace::Countdown, &page.run, |run| (run.revision().sources, run.with_source(|source| source.version())));
+    let (rows, passed) = page.run.with_source(|source| source.log_rows(page.selected, MAX_ROWS, lang));
     let current = passed.checked_sub(1);
     {
         let list = list.clone();
@@ -58,23 +57,6 @@ pub fn RecordedLog() -> Html {
             </ol>
         </div>
     }
-}
-
-/// Renders again when the playhead passes an event.
-#[hook]
-fn use_source_changes(page: &PageHandle) {
-    let (run, update) = (page.run.clone(), use_force_update());
-    use_effect_with((), move |()| {
-        let watched = run.clone();
-        let state = move || (watched.revision().sources, watched.source(|source| source.version()));
-        let rendered = Cell::new(state());
-        let painting = run.on_countdown(move || {
-            if rendered.replace(state()) != state() {
-                update.force_update();
-            }
-        });
-        move || drop(painting)
-    });
 }
 
 /// Scrolls only the list, so that the page stays where it is.

@@ -56,14 +56,14 @@ struct WhatIfProps {
 #[derive(Clone, Copy, PartialEq)]
 struct Moment {
     loads: u32,
-    past: u32,
+    history: u32,
     revision: (usize, u32),
 }
 
 impl Moment {
     fn of(page: &PageHandle) -> Self {
         let run = page.run.revision();
-        Self { loads: run.loads, past: run.past, revision: page.run.look(WhatIf::revision) }
+        Self { loads: run.loads, history: run.history, revision: page.run.with_player(WhatIf::revision) }
     }
 }
 
@@ -72,7 +72,7 @@ type Kept = RefCell<WhatIf>;
 #[component]
 fn WhatIfView(props: &WhatIfProps) -> Html {
     let page = &use_page();
-    let kept = use_memo(props.moment, |_| RefCell::new(page.run.look(WhatIf::at)));
+    let kept = use_memo(props.moment, |_| RefCell::new(page.run.with_player(WhatIf::at)));
     use_work(&kept, props.moment);
     let open = {
         let kept = kept.clone();

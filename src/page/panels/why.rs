@@ -14,32 +14,14 @@ use super::PanelEntry;
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::prose::{self, with_terms};
 use crate::page::stage::svg;
-use crate::page::state::{Change, Dialog, PageHandle, Revision, use_page};
+use crate::page::state::{Change, Dialog, PageHandle, use_page, use_run};
 
-pub const PANEL: PanelEntry = PanelEntry {
-    id: "why",
-    title: Phrase::WhyTitle,
-    key: "1",
-    view: |page| {
-        let Revision { explained, past, shown, .. } = page.run.revision();
-
-        html! { <WhyView {explained} {past} {shown} /> }
-    },
-};
+pub const PANEL: PanelEntry =
+    PanelEntry { id: "why", title: Phrase::WhyTitle, key: "1", view: |_| html! { <WhyView /> } };
 
 /// Causes shown at first, and how many of the earliest are among them.
 const CAUSES: usize = 8;
 const CAUSES_LAST: usize = 2;
-
-#[derive(PartialEq, Properties)]
-struct WhyProps {
-    /// The event that is explained while none is selected.
-    explained: Option<EventId>,
-    /// Counts the times the past was changed.
-    past: u32,
-    /// Counts the times that something new is to be seen.
-    shown: u32,
-}
 
 /// A step along causes and effects: what was selected before, and when, and where it led.
 #[derive(Clone, Copy, PartialEq)]
@@ -51,7 +33,7 @@ struct Followed {
 
 /// The event to explain: the selected one, else the latest that the page explains.
 pub fn asked(page: &PageHandle) -> Option<EventId> {
-    page.run.look(|player| {
+    page.run.with_player(|player| {
         let selected = page.event.filter(|id| player.known_event(*id).is_some());
         let latest = || player.latest_of_interest().map(|event| event.id);
         selected.or_else(|| page.run.revision().explained).or_else(latest)
@@ -64,17 +46,20 @@ pub fn show(page: &PageHandle, event: EventId) {
 }
 
 #[component]
-fn WhyView(props: &WhyProps) -> Html {
+fn WhyView() -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let event = asked(page);
     // The same event, explained once.
     let told = {
         let (run, lang) = (page.run.clone(), page.lang);
-        use_memo((event, props.past), move |(event, _)| run.look(|player| explain(player, (*event)?, lang)))
+        use_memo((event, page.run.revision().history), move |(event, _)| {
+            run.with_player(|player| explain(player, (*event)?, lang))
+        })
     };
     let ahead = {
         let (run, lang) = (page.run.clone(), page.lang);
-        use_memo(props.past, move |_| run.look(|player| Ahead::of(player, lang)))
+        use_memo(page.run.revision().history, move |_| run.with_player(|player| Ahead::of(player, lang)))
     };
     let all_causes = use_state(|| None::<EventId>);
 
@@ -101,7 +86,7 @@ fn WhyView(props: &WhyProps) -> Html {
             show(page, to);
         })
     };
-    let effects = page.run.look(|player| effects(player, told.event, page.lang));
+    let effects = page.run.with_player(|player| effects(player, told.event, page.lang));
     let short = in_short(page, ahead.as_ref().as_ref());
     let before = [short.sentence.as_str(), " ", &short.more].concat();
     html! {
@@ -129,20 +114,15 @@ fn WhyView(props: &WhyProps) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-pub struct SummaryProps {
-    pub past: u32,
-    pub shown: u32,
-}
-
 /// The panel folded to one sentence, beside a story.
 #[component]
-pub fn Summary(props: &SummaryProps) -> Html {
+pub fn Summary() -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let (run, lang) = (page.run.clone(), page.lang);
     // A forecast would give away the story, so it comes only after the user has acted.
-    let ahead = use_memo(props.past, move |_| {
-        run.look(|player| (player.by_hand() > 0).then(|| Ahead::of(player, lang)).flatten())
+    let ahead = use_memo(page.run.revision().history, move |_| {
+        run.with_player(|player| (player.by_hand() > 0).then(|| Ahead::of(player, lang)).flatten())
     });
     html! {
         <div class="panel why summary">
@@ -169,7 +149,7 @@ fn in_short(page: &PageHandle, ahead: Option<&Ahead>) -> InShort {
     let coming = ahead.and_then(|ahead| ahead.say(page.run.now(), page.lang));
     match coming {
         Some(sentence) => InShort { sentence, ..InShort::default() },
-        None => page.run.look(|player| answer(player, page.lang)),
+        None => page.run.with_player(|player| answer(player, page.lang)),
     }
 }
 
@@ -284,7 +264,7 @@ pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static st
         return Html::default();
     }
     let lang = page.lang;
-    let found = page.run.look(|player| {
+    let found = page.run.with_player(|player| {
         let event = player.known_event(event?)?;
         let (mon, branch) = (event.mon?, event.branch()?);
         Some((mon, branch.id(), player.starting_rank(mon).0))
@@ -296,7 +276,7 @@ pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static st
     let onclick = page.on(move |page, _: MouseEvent| {
         let text = found.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
         // It is one of the forms, of a monitor and a branch that are there.
-        if text.is_some_and(|text| page.run.stop_when(&text).is_ok()) {
+        if text.is_some_and(|text| page.run.add_breakpoint(&text).is_ok()) {
             page.dispatch(Change::Stops(true));
         }
     });
@@ -419,10 +399,10 @@ fn cause_line(page: &PageHandle, cause: &Cause, follow: &Callback<EventId>) -> H
 pub fn beside_buttons(page: &PageHandle) -> Html {
     let lang = page.lang;
     let event = asked(page);
-    let mon = page.run.look(|player| player.known_event(event?)?.mon);
+    let mon = page.run.with_player(|player| player.known_event(event?)?.mon);
     let mon = mon.map(|mon| page.full_name(mon)).unwrap_or_default();
     let step = |forwards: bool, phrase: Phrase, icon: Icon| {
-        let to = event.and_then(|event| page.run.look(|player| beside(player, event, forwards)));
+        let to = event.and_then(|event| page.run.with_player(|player| beside(player, event, forwards)));
         let words = phrase.with("mon", &mon).text(lang);
         let onclick = page.on(move |page, _: MouseEvent| to.into_iter().for_each(|to| show(page, to)));
         html! {

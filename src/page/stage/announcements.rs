@@ -7,14 +7,13 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::browser::now_ms;
-use crate::page::state::{PageHandle, RunHandle, UiHandle, use_page};
+use crate::page::state::{PageHandle, RunHandle, UiHandle, use_page, use_run};
 
 /// Between two sentences at least so much time passes; what isn't so any more by then is left out.
 const PAUSE_MS: f64 = 1_500.0;
 
 #[derive(PartialEq, Properties)]
 pub struct AloudProps {
-    pub tick: u32,
     /// It plays by itself in somebody's page: silent until somebody comes to it.
     pub unasked: bool,
 }
@@ -34,19 +33,19 @@ struct Reader {
 impl Reader {
     fn follow(&mut self, run: &RunHandle, ui: &UiHandle) {
         let revision = run.revision();
-        let place = (run.now(), revision.told, revision.past);
+        let place = (run.now(), revision.last_logged, revision.history);
         let acted = place.2 != self.place.2;
         let moved = place != self.place;
         let (played, plays) = (self.playing, run.playing());
         (self.place, self.playing) = (place, plays);
         if run.is_recorded() {
             let scene = run.scene();
-            self.words = run.source(|source| source.verdict(&scene, ui.lang)).headline.text();
+            self.words = run.with_source(|source| source.verdict(&scene, ui.lang)).headline.text();
             return;
         }
         let now = now_ms();
         let (scene, lang) = (run.scene(), ui.lang);
-        let words = run.look(|player| {
+        let words = run.with_player(|player| {
             if plays {
                 let due = acted || now - self.said_ms >= PAUSE_MS;
                 due.then(|| self.aloud.passes(player, &scene, lang))?
@@ -64,6 +63,7 @@ impl Reader {
 #[component]
 pub fn AloudLine(props: &AloudProps) -> Html {
     let PageHandle { run, ui } = &use_page();
+    use_run(run, |run| run.revision().redraws);
     let node = use_node_ref();
     let reader = use_mut_ref(Reader::default);
     let mut reader = reader.borrow_mut();

@@ -30,7 +30,7 @@ pub fn use_second_ring(second: Option<&PageHandle>, first: &Ring) -> Option<Ring
 /// Marks the element while its scenario is a comparison, so that `www/element/room.js` gives it more height.
 #[hook]
 pub fn use_room_for_two(root: &NodeRef, page: &PageHandle) {
-    let compares = page.run.look(|player| !player.scenario().compare.is_empty());
+    let compares = page.run.with_player(|player| !player.scenario().compare.is_empty());
     use_element(root, compares, move |root: Element| {
         let host = root.get_root_node().dyn_into::<ShadowRoot>().ok()?.host();
         host.toggle_attribute_with_force("data-compares", compares).ok()
@@ -40,7 +40,8 @@ pub fn use_room_for_two(root: &NodeRef, page: &PageHandle) {
 /// The sentence and the table. They take the place of the verdict.
 pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
     let lang = first.lang;
-    let Difference { sentence, rows } = first.run.look(|one| second.run.look(|other| Difference::of(one, other, lang)));
+    let Difference { sentence, rows } =
+        first.run.with_player(|one| second.run.with_player(|other| Difference::of(one, other, lang)));
     let heads = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
     let warnings = first.run.comparison(|comparison| comparison_warnings(comparison).to_vec()).unwrap_or_default();
     let row = |row: Row| {
@@ -74,7 +75,7 @@ pub fn heading(page: &PageHandle) -> Html {
     let verdict = verdict::current(page);
     let is_inspected = page.inspected().run == page.run;
     let class = classes!("run-heading", page.run.is_second().then_some("second"), is_inspected.then_some("on"));
-    let stop = page.run.look(stopped_at).map(|at| page.lang.span_left(Span(at.0)));
+    let stop = page.run.with_player(stopped_at).map(|at| page.lang.span_left(Span(at.0)));
     html! {
         <div {class}>
             <h2>{ page.run_label() }</h2>

@@ -18,7 +18,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::state::{Change, Menu, PageHandle, RunHandle, Tool, UiHandle, use_page};
+use super::state::{Change, Menu, Pace, PageHandle, RunHandle, Tool, UiHandle, use_page, use_run};
 use super::widgets::{Tip, place};
 use pointer::{Press, use_press};
 use ring::{Marked, Ring};
@@ -30,8 +30,6 @@ const REACH: f32 = 12.0;
 #[derive(PartialEq, Properties)]
 pub struct StageProps {
     pub ring: Ring,
-    /// Counts pictures: another number, another picture.
-    pub tick: u32,
     pub on_monitor: Callback<MonId>,
     pub on_link: Callback<(MonId, MonId, f32, f32)>,
 }
@@ -39,6 +37,7 @@ pub struct StageProps {
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let PageHandle { run, ui } = page;
     let ring = &props.ring;
     let hover = use_state(|| None::<u32>);
@@ -55,8 +54,8 @@ pub fn Stage(props: &StageProps) -> Html {
         // What is said of a message goes along with it.
         let (run, ring) = (run.clone(), ring.clone());
         use_effect_with(*hover, move |hover| {
-            let painting = hover.map(|id| run.on_frame(move || go_along(&ring, id)));
-            move || drop(painting)
+            let subscription = hover.map(|id| run.subscribe(Pace::Frame, move || go_along(&ring, id)));
+            move || drop(subscription)
         });
     }
     let hovering = {
@@ -208,7 +207,7 @@ fn go_along(ring: &Ring, id: u32) {
 
 /// What the message under the mouse is, when it lands, and what it will do then.
 fn tip(hover: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
-    let told = hover.and_then(|id| run.look(|player| flight::told(player, id, lang)));
+    let told = hover.and_then(|id| run.with_player(|player| flight::told(player, id, lang)));
     let mark = hover.and_then(|id| ring.message(id));
     let (Some(told), Some(mark)) = (told, mark) else {
         return Html::default();

@@ -22,13 +22,13 @@ pub fn told(run: &RunHandle) -> Option<MonId> {
             _ => None,
         })
     };
-    let tells = run.tells_story() && !run.is_recorded();
-    run.look(|player| first(&player.note().filter(|_| tells)?.text))
+    let tells = run.story().is_followed() && !run.is_recorded();
+    run.with_player(|player| first(&player.note().filter(|_| tells)?.text))
 }
 
 /// What the author says now.
 pub fn note(page: &PageHandle) -> Option<String> {
-    let note = page.run.look(|player| player.note_in(page.lang).map(str::to_owned));
+    let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
     note.filter(|_| !page.run.is_recorded())
 }
 

@@ -36,7 +36,7 @@ pub fn with_note(page: &PageHandle, v: &Verdict, has_notes: bool) -> Html {
 
 /// The current note, in a box that fits the longest one.
 pub(super) fn note(page: &PageHandle) -> Html {
-    let longest = page.run.look(|player| {
+    let longest = page.run.with_player(|player| {
         let scenario = player.scenario();
         let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, page.lang));
         notes.max_by_key(|text| text.len()).map(str::to_owned)
@@ -48,5 +48,5 @@ pub(super) fn note(page: &PageHandle) -> Html {
 /// The headline and its details for the current instant.
 pub fn current(page: &PageHandle) -> Verdict {
     let scene = page.run.scene();
-    page.run.source(|source| source.verdict(&scene, page.lang))
+    page.run.with_source(|source| source.verdict(&scene, page.lang))
 }

@@ -15,7 +15,10 @@ impl PageHandle {
     /// Does something to the cluster; says so when that can't be done.
     pub fn act(&self, action: Action) {
         self.forget_future();
-        let action = self.run.action_for_both(action);
+        // In a comparison, the first run applies the action to both, so the monitors must be translated.
+        let (now, is_second) = (self.run.now(), self.run.is_second());
+        let translated = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second));
+        let action = translated.unwrap_or(Ok(action));
         if let Err(reason) = action.and_then(|action| self.run.first().act(action).map_err(Said::from)) {
             self.notify(true, Phrase::NoticeNot.with("what", reason.text(self.lang)).line(self.lang));
         }
@@ -23,7 +26,7 @@ impl PageHandle {
 
     /// Takes back the last thing a person did; when that was to open another run, it brings back the one before.
     pub fn take_back(&self) {
-        if self.run.last_by_user().is_none() && self.run.bring_back() {
+        if self.run.with_player(|player| player.last_by_user().is_none()) && self.run.restore_previous() {
             return self.dispatch(Change::Loaded);
         }
         self.run.undo();
@@ -32,7 +35,7 @@ impl PageHandle {
 
     /// What lies in the future goes when somebody acts: it can't stay selected.
     fn forget_future(&self) {
-        let happened = self.inspected().run.look(|player| player.world().last_event());
+        let happened = self.inspected().run.with_player(|player| player.world().last_event());
         if self.event.is_some_and(|event| event.get() > happened) {
             self.dispatch(Change::SelectEvent(None));
         }
@@ -87,7 +90,7 @@ impl PageHandle {
 
     /// Parts these monitors from the rest, if there is one.
     pub fn cut_off(&self, side: &[MonId]) {
-        if let Some(action) = self.run.look(|player| menu::cut_off(player, side)) {
+        if let Some(action) = self.run.with_player(|player| menu::cut_off(player, side)) {
             self.act(action);
             self.dispatch(Change::Tool(Tool::Select));
         }
@@ -98,7 +101,7 @@ impl PageHandle {
         let scenario = entry.scenario();
         let begins = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
         self.put(scenario, Time::ZERO, false);
-        self.run.first().set_waits_at_notes(Some(Time::ZERO));
+        self.run.first().story().set_pauses_at_notes(Some(Time::ZERO));
         self.run.go_to(begins);
         self.dispatch(Change::Collapse);
     }
@@ -116,7 +119,7 @@ impl PageHandle {
 
     /// Like [`Self::show`], but stays paused if the page was asked not to play automatically.
     pub fn open(&self, scenario: Scenario, at: Time) {
-        self.put(scenario, at, !self.run.waits());
+        self.put(scenario, at, !self.run.is_autoplay_disabled());
     }
 
     fn put(&self, scenario: Scenario, at: Time, plays: bool) {
@@ -132,7 +135,7 @@ impl PageHandle {
 
     /// What [`Self::take_back`] brings back once nothing is left to undo in this run.
     pub fn run_before(&self) -> Option<String> {
-        self.run.replaced(|scenario| {
+        self.run.with_previous(|scenario| {
             let title = title(scenario, self.lang);
             Phrase::BackTo.with("title", title).text(self.lang)
         })
@@ -142,9 +145,9 @@ impl PageHandle {
     pub fn open_fetched(&self, scenario: Scenario, src: &str) {
         self.run.show_recording(None);
         self.run.replace(scenario);
-        self.run.set_waits_at_notes(Some(Time::ZERO));
+        self.run.story().set_pauses_at_notes(Some(Time::ZERO));
         self.run.set_src(Some(src.into()));
-        self.run.go_to_step(0);
+        self.run.story().go_to_step(0);
         self.dispatch(Change::Loaded);
         self.dispatch(Change::Collapse);
     }

@@ -14,7 +14,7 @@ use monscope_core::view::wording::{Line, Phrase};
 use yew::prelude::*;
 
 pub use experiments::Experiment;
-pub use run::{Held, Painting, Revision, RunHandle};
+pub use run::{Held, Pace, RunHandle, Subscription, use_run, use_run_at};
 pub use ui_state::{Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
 
 /// What every part of the page works with: the run, and the state of the page around it.
@@ -56,13 +56,13 @@ impl PageHandle {
 
     /// The selected monitor, if this run has it. It may have been selected in the other run of a comparison.
     pub fn selected_monitor(&self) -> Option<MonId> {
-        self.selected.filter(|mon| mon.index() < self.run.look(|player| player.world().monitors().len()))
+        self.selected.filter(|mon| mon.index() < self.run.with_player(|player| player.world().monitors().len()))
     }
 
     /// The name of this run, while two runs are shown side by side.
     pub fn run_label(&self) -> Option<String> {
         self.second()?;
-        let [first, second] = self.run.first().look(|player| comparison::labels(player.scenario(), self.lang));
+        let [first, second] = self.run.first().with_player(|player| comparison::labels(player.scenario(), self.lang));
         Some(if self.run.is_second() { second } else { first })
     }
 

@@ -25,7 +25,7 @@ pub(super) fn view(page: &PageHandle, position: &Position) -> Html {
 
 /// The note of the current step, if it has one.
 pub(super) fn note_text(page: &PageHandle) -> Option<String> {
-    page.run.lesson(|lesson, player| {
+    page.run.story().with_lesson(|lesson, player| {
         let note = lesson.steps()[lesson.step_index(player)?].note?;
         Some(player.scenario().note_in(note, page.lang).to_owned())
     })
@@ -33,17 +33,17 @@ pub(super) fn note_text(page: &PageHandle) -> Option<String> {
 
 /// The stories that the gallery suggests after this one.
 pub(super) fn related_stories(page: &PageHandle) -> Vec<&'static Entry> {
-    let entry = page.run.look(|player| player.built_in());
+    let entry = page.run.with_player(|player| player.built_in());
     entry.iter().flat_map(|entry| entry.next.iter()).filter_map(|slug| gallery::find(slug)).collect()
 }
 
 /// Whether the step is a lesson's closing statement.
 pub(super) fn is_takeaway(page: &PageHandle, position: &Position) -> bool {
-    position.is_end() && !tasks(page).is_empty() && page.run.lesson(Lesson::due_questions).is_empty()
+    position.is_end() && !tasks(page).is_empty() && page.run.story().with_lesson(Lesson::due_questions).is_empty()
 }
 
 fn note(page: &PageHandle, position: &Position) -> Html {
-    let title = || page.run.look(|player| player.scenario().title_in(page.lang).to_owned());
+    let title = || page.run.with_player(|player| player.scenario().title_in(page.lang).to_owned());
     let text = note_text(page).unwrap_or_else(title);
     // While the run plays on, the note may no longer be true.
     let is_past = position.advancing && position.step > Some(0);
@@ -59,15 +59,15 @@ fn note(page: &PageHandle, position: &Position) -> Html {
 }
 
 fn heading(page: &PageHandle, ask: usize) -> Html {
-    let text = page.run.look(|player| player.scenario().question_in(ask, page.lang).to_owned());
+    let text = page.run.with_player(|player| player.scenario().question_in(ask, page.lang).to_owned());
     // An open question replaces the page's headline, which would give the answer away.
-    let level = if page.run.question_open() { "h1" } else { "h2" };
+    let level = if page.run.story().question_open() { "h1" } else { "h2" };
     // Without the label, its name would include the definitions of its glossary terms.
     html! { <@{level} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }
 }
 
 fn question(page: &PageHandle, ask: usize) -> Html {
-    let labels = page.run.look(|player| answer_labels(player.scenario(), ask, page.lang));
+    let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask, page.lang));
     let is_short = labels.iter().all(|label| label.range.is_some() || label.text.len() <= SHORT_ANSWER_BYTES);
     let hint = match labels.iter().any(|label| label.monitor.is_some()) {
         _ if page.presents => Some(Phrase::QuestionHands),
@@ -108,7 +108,7 @@ fn question(page: &PageHandle, ask: usize) -> Html {
 }
 
 fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
-    let status = page.run.lesson(|lesson, player| {
+    let status = page.run.story().with_lesson(|lesson, player| {
         let labels = answer_labels(player.scenario(), ask, page.lang);
         let status = match lesson.chosen(ask) {
             Some(answer) => Phrase::QuestionAnswered.with("answer", &labels[answer].text),
@@ -136,7 +136,7 @@ fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
 /// The verdicts that are due, and separately the explanations of all answers to questions that were only revealed.
 /// Those are long, and must not push the note out of view.
 fn verdicts(page: &PageHandle) -> (Html, Html) {
-    let due: Vec<(Verdict, bool)> = page.run.lesson(|lesson, player| {
+    let due: Vec<(Verdict, bool)> = page.run.story().with_lesson(|lesson, player| {
         let verdict = |ask| {
             let chosen = lesson.chosen(ask);
             (Verdict::new(player.scenario(), ask, chosen, page.lang), chosen.is_some())
@@ -159,7 +159,7 @@ fn verdicts(page: &PageHandle) -> (Html, Html) {
 }
 
 fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
-    page.run.look(|player| {
+    page.run.with_player(|player| {
         let scenario = player.scenario();
         let tasks = (0..scenario.asks.len()).filter(|ask| scenario.is_task(*ask));
         tasks.map(|ask| (ask, scenario.question_in(ask, page.lang).replace('`', ""))).collect()
@@ -203,7 +203,7 @@ fn ending(page: &PageHandle, position: &Position) -> Html {
 
 fn task(page: &PageHandle, ask: usize, status: &TaskStatus) -> Html {
     let lang = page.lang;
-    let hint = page.run.look(|player| player.scenario().because_in(ask, 0, lang).map(str::to_owned));
+    let hint = page.run.with_player(|player| player.scenario().because_in(ask, 0, lang).map(str::to_owned));
     let status = match status {
         TaskStatus::Open => html! { <p>{ lang.say(Phrase::TaskHelp) }</p> },
         TaskStatus::Solved => html! { <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b></p> },

@@ -6,18 +6,19 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::{StoryProps, on_click};
+use super::on_click;
 use crate::page::browser::{listen, use_element};
-use crate::page::state::{View, use_page};
+use crate::page::state::{View, use_page, use_run};
 
 /// Covers the lanes from the playhead on. Answers that are time ranges can be clicked there.
 #[component]
-pub fn TimelineCover(_props: &StoryProps) -> Html {
+pub fn TimelineCover() -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let cover = use_node_ref();
-    let labels = match page.run.lesson(Lesson::phase) {
+    let labels = match page.run.story().with_lesson(Lesson::phase) {
         Phase::Question(ask) if page.view == View::Run => {
-            page.run.look(|player| answer_labels(player.scenario(), ask, page.lang))
+            page.run.with_player(|player| answer_labels(player.scenario(), ask, page.lang))
         }
         _ => Vec::new(),
     };

@@ -18,11 +18,11 @@ const MAX_WATCH_MS: u32 = 15_000;
 /// Starts a lesson at its first step, starts loops, and advances when the reader need not press anything.
 #[hook]
 pub(super) fn use_playback(page: &PageHandle, position: &Position) {
-    let is_lesson = page.run.asks();
+    let is_lesson = page.run.story().has_questions();
     let has_next = matches!(position.phase, Phase::Note | Phase::Answered(_)) && !position.is_end();
-    let has_loop = || page.run.lesson(Lesson::pending_loop).is_some() && !prefers_less_motion();
+    let has_loop = || page.run.story().with_lesson(Lesson::pending_loop).is_some() && !prefers_less_motion();
     let at_once = match position.step {
-        _ if page.run.journey().is_some() || !position.follows_script() => None,
+        _ if page.run.seek_progress().is_some() || !position.follows_script() => None,
         None if is_lesson => Some(Command::GoTo(0)),
         _ => (!position.advancing && has_loop()).then_some(Command::Loop),
     };
@@ -36,10 +36,10 @@ pub(super) fn use_playback(page: &PageHandle, position: &Position) {
     let (run, loads) = (page.run.clone(), page.run.revision().loads);
     use_effect_with((at_once, loads), {
         let run = run.clone();
-        move |(command, _)| command.iter().for_each(|command| run.command(*command))
+        move |(command, _)| command.iter().for_each(|command| run.story().command(*command))
     });
     use_effect_with((delay_ms, position.step, loads), move |(delay_ms, ..)| {
-        let timer = delay_ms.map(|delay_ms| Timeout::new(delay_ms, move || run.command(Command::Next)));
+        let timer = delay_ms.map(|delay_ms| Timeout::new(delay_ms, move || run.story().command(Command::Next)));
         move || drop(timer)
     });
 }
@@ -53,7 +53,7 @@ pub(super) fn shadow_root(element: &Element) -> Option<ShadowRoot> {
 pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
     let (run, section) = (page.run.clone(), section.clone());
     use_effect(move || {
-        for report in run.take_answer_reports() {
+        for report in run.story().take_answer_reports() {
             let init = CustomEventInit::new();
             init.set_bubbles(true);
             init.set_composed(true);
@@ -72,10 +72,11 @@ pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
 #[hook]
 pub(super) fn use_lesson_attribute(page: &PageHandle, section: &NodeRef) {
     let (run, section) = (page.run.clone(), section.clone());
-    use_effect_with(run.asks(), move |_| {
+    use_effect_with(run.story().has_questions(), move |_| {
         let host = section.cast::<Element>().as_ref().and_then(shadow_root).map(|root| root.host());
-        let update =
-            move || drop(host.as_ref().map(|host| host.toggle_attribute_with_force("data-lesson", run.asks())));
+        let update = move || {
+            drop(host.as_ref().map(|host| host.toggle_attribute_with_force("data-lesson", run.story().has_questions())))
+        };
         update();
         // The attribute stays while the list of lessons replaces the story.
         update

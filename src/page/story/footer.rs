@@ -73,10 +73,10 @@ fn secondary(page: &PageHandle, position: &Position) -> Html {
     match position.phase {
         Phase::Task(ask, _) => button(Phrase::TaskRetry, Command::StartTask(ask)),
         Phase::Question(_) if !page.presents => button(Phrase::QuestionSkip, Command::Next),
-        Phase::Note if !position.advancing && !page.run.lesson(Lesson::due_questions).is_empty() => {
+        Phase::Note if !position.advancing && !page.run.story().with_lesson(Lesson::due_questions).is_empty() => {
             button(Phrase::LessonReplay, Command::Replay)
         }
-        Phase::Note if !page.run.asks() && !position.is_end() => html! {
+        Phase::Note if !page.run.story().has_questions() && !position.is_end() => html! {
             <label class="check">
                 <input type="checkbox" checked={page.by_itself}
                     onclick={page.press(Change::ByItself(!page.by_itself))} />

@@ -56,7 +56,7 @@ pub fn Course() -> Html {
         <section class="course" aria-label={lang.say(Phrase::CourseTitle)}>
             <div class="course-row">
                 <h2 tabindex="-1" ref={heading}>{ lang.say(Phrase::CourseTitle) }</h2>
-                if page.run.asks() || !page.parts.bar() {
+                if page.run.story().has_questions() || !page.parts.bar() {
                     <button type="button" class="line" onclick={page.press(Change::View(View::Run))}>
                         { lang.say(Phrase::TaskLeave) }
                     </button>

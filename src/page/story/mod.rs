@@ -14,17 +14,11 @@ use monscope_core::view::still::title;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::state::{Change, PageHandle, View, use_page};
+use crate::page::state::{Change, PageHandle, View, use_page, use_run};
 pub use course::translated_src;
 use course::{Placement, use_placement};
 pub use cover::TimelineCover;
 pub use list::Course;
-
-#[derive(PartialEq, Properties)]
-pub struct StoryProps {
-    /// Changes whenever there is something new to show.
-    pub shown: u32,
-}
 
 /// Where the reader is in the story.
 #[derive(Clone, PartialEq)]
@@ -40,7 +34,7 @@ struct Position {
 impl Position {
     fn of(page: &PageHandle) -> Self {
         let playing = page.run.playing();
-        page.run.lesson(|lesson, player| Self {
+        page.run.story().with_lesson(|lesson, player| Self {
             phase: lesson.phase(player),
             step: lesson.step_index(player),
             step_count: lesson.steps().len(),
@@ -60,12 +54,14 @@ impl Position {
 
 /// Whether the page shows a story or lesson, including one that the user has left by acting.
 pub fn is_there(page: &PageHandle) -> bool {
-    page.run.asks() || page.run.waits_at_notes() && page.run.look(|player| player.steps().len() > 1)
+    page.run.story().has_questions()
+        || page.run.story().pauses_at_notes() && page.run.with_player(|player| player.steps().len() > 1)
 }
 
 #[component]
-pub fn Story(_props: &StoryProps) -> Html {
+pub fn Story() -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let (section, text) = (use_node_ref(), use_node_ref());
     let position = Position::of(page);
     let placement = use_placement(page);
@@ -74,8 +70,11 @@ pub fn Story(_props: &StoryProps) -> Html {
     effects::use_lesson_attribute(page, &section);
     effects::use_step_focus(page, &section, &position);
     effects::use_scrolling(page, &text, &position);
-    let class =
-        classes!("story", page.run.asks().then_some("lesson"), (position.phase == Phase::Left).then_some("left"),);
+    let class = classes!(
+        "story",
+        page.run.story().has_questions().then_some("lesson"),
+        (position.phase == Phase::Left).then_some("left"),
+    );
     html! {
         <section {class} part="story" aria-label={page.lang.say(Phrase::StoryTitle)} ref={section}>
             { header(page, &position, placement.as_ref()) }
@@ -87,11 +86,12 @@ pub fn Story(_props: &StoryProps) -> Html {
 
 fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>) -> Html {
     let lang = page.lang;
-    let name = page.run.look(|player| title(player.scenario(), lang).to_owned());
+    let name = page.run.with_player(|player| title(player.scenario(), lang).to_owned());
     let count = |phrase: Phrase, index: usize, all: usize| {
         phrase.with("n", index as u64 + 1).with("all", all as u64).text(lang)
     };
-    let (current, last_reachable) = (position.step.unwrap_or(0), page.run.lesson(|it, _| it.last_reachable()));
+    let (current, last_reachable) =
+        (position.step.unwrap_or(0), page.run.story().with_lesson(|it, _| it.last_reachable()));
     let dot = |step: usize| {
         let name = count(Phrase::StoryStep, step, position.step_count);
         html! {
@@ -114,7 +114,7 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
                     <span>{ count(Phrase::LessonPlace, placement.index, placement.count) }</span>
                 }
             </div>
-            if page.run.asks() && (placement.is_some() || course::built_in(lang).is_some()) {
+            if page.run.story().has_questions() && (placement.is_some() || course::built_in(lang).is_some()) {
                 <button type="button" class="text-button" onclick={show_all}>{ lang.say(Phrase::LessonAll) }</button>
             }
             if position.follows_script() {
@@ -131,12 +131,12 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
 }
 
 fn send(page: &PageHandle, command: Command) {
-    if let (Command::Answer(answer), Phase::Question(ask)) = (command, page.run.lesson(Lesson::phase)) {
+    if let (Command::Answer(answer), Phase::Question(ask)) = (command, page.run.story().with_lesson(Lesson::phase)) {
         let mut progress = storage::load();
-        page.run.look(|player| progress.record(player.scenario(), page.run.src().as_deref(), ask, answer));
+        page.run.with_player(|player| progress.record(player.scenario(), page.run.src().as_deref(), ask, answer));
         storage::save(&progress);
     }
-    page.run.command(command);
+    page.run.story().command(command);
     if matches!(command, Command::StartTask(_) | Command::Return) {
         // The selected monitor, event and tool belonged to the previous run.
         page.dispatch(Change::Loaded);
@@ -149,8 +149,8 @@ fn on_click(page: &PageHandle, command: Command) -> Callback<MouseEvent> {
 
 /// Answers the open question with a monitor, if that is one of its answers.
 pub fn answer_with_monitor(page: &PageHandle, monitor: MonId) {
-    let Phase::Question(ask) = page.run.lesson(Lesson::phase) else { return };
-    let labels = page.run.look(|player| answer_labels(player.scenario(), ask, page.lang));
+    let Phase::Question(ask) = page.run.story().with_lesson(Lesson::phase) else { return };
+    let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask, page.lang));
     if let Some(answer) = labels.iter().position(|label| label.monitor == Some(monitor)) {
         send(page, Command::Answer(answer));
     }

@@ -300,8 +300,8 @@ impl Board {
             self.stale();
         }
         let revision = run.revision();
-        let version = ((revision.loads, revision.sources), run.look(Player::forks));
-        run.source(|source| {
+        let version = ((revision.loads, revision.sources), run.with_player(Player::forks));
+        run.with_source(|source| {
             self.learn(source, version);
             self.go_along(source, run.playing());
             // Canvases first: where the page paints them they ask for fonts, and wait for every change before that.
@@ -403,7 +403,7 @@ impl Board {
             (x, (strip.x(to).min(width + 4.0) - x).max(1.0))
         });
         let spot = self.kin.as_ref().and_then(|(id, _)| {
-            let (at, mon) = run.look(|player| player.known_event(*id).map(|event| (event.at, event.mon)))?;
+            let (at, mon) = run.with_player(|player| player.known_event(*id).map(|event| (event.at, event.mon)))?;
             let (x, y) = (strip.x(at), heights.lane(mon?));
             (x > -20.0 && x < width + 20.0).then_some((x, y))
         });

@@ -7,21 +7,18 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::page::browser::use_element;
-use crate::page::state::use_page;
-
-#[derive(PartialEq, Properties)]
-pub(super) struct DifferenceMarkerProps {
-    pub tick: u32,
-}
+use crate::page::state::{use_page, use_run};
 
 /// A line across the lanes. On the upper timeline it has a button that jumps to it.
 #[component]
-pub(super) fn DifferenceMarker(_props: &DifferenceMarkerProps) -> Html {
+pub(super) fn DifferenceMarker() -> Html {
     let page = &use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let (node, run) = (use_node_ref(), &page.run);
     let found = run.comparison(|comparison| Some((comparison.first_difference()?, comparison.end()))).flatten();
     // In a lesson, a difference that lies ahead could give an answer away.
-    let found = found.filter(|(at, _)| !run.question_open() && (*at <= run.now() || !run.has_unanswered()));
+    let found =
+        found.filter(|(at, _)| !run.story().question_open() && (*at <= run.now() || !run.story().has_unanswered()));
     use_element(&node, found, move |marker: Element| {
         let (at, end) = found?;
         let style = marker.unchecked_into::<HtmlElement>().style();

@@ -16,7 +16,7 @@ use monscope_core::view::log::short_name;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::state::{PageHandle, use_page};
+use super::state::{PageHandle, use_page, use_run};
 use difference::DifferenceMarker;
 use pointer::{Hands, Watches};
 
@@ -28,8 +28,6 @@ const MAX_FULL_NAME_CHARS: usize = 5;
 
 #[derive(PartialEq, Properties)]
 pub struct TimelineProps {
-    /// Changes whenever there is something new to draw.
-    pub tick: u32,
     /// The headline at the current instant, for screen readers.
     pub verdict: String,
     /// Drawn over the lanes and the axis, from the playhead to their right edge.
@@ -39,6 +37,7 @@ pub struct TimelineProps {
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     let page = use_page();
+    use_run(&page.run, |run| run.revision().redraws);
     let strip = use_node_ref();
     let hands = use_mut_ref(|| None::<(Rc<Hands>, Watches)>);
     {
@@ -57,7 +56,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let existing = page.run.scene().monitors.iter().filter(|mon| mon.exists()).count();
     let names = use_memo((revision.loads, revision.sources, page.selected, existing), |_| names(&page));
     // While a question is open, moving in time could reveal its answer.
-    let is_locked = page.run.question_open();
+    let is_locked = page.run.story().question_open();
     let (run_label, is_second) = (page.run_label(), page.run.is_second());
     let label = match &run_label {
         Some(run) => Phrase::CompareTimeline.with("timeline", Phrase::StripLabel).with("run", run),
@@ -80,7 +79,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 </div>
                 <div class="covered">{ props.cover.clone() }</div>
                 if run_label.is_some() {
-                    <DifferenceMarker tick={props.tick} />
+                    <DifferenceMarker />
                 }
             </div>
             <div class="whole" aria-hidden="true"><canvas></canvas><div class="frame"></div></div>
@@ -94,7 +93,7 @@ fn names(page: &PageHandle) -> Html {
     let name = |id: MonId, name: &str| match name.len() {
         ..=MAX_FULL_NAME_CHARS => ["mon.", name].concat(),
         _ if page.run.is_recorded() => name.to_owned(),
-        _ => page.run.look(|player| short_name(player, id)),
+        _ => page.run.with_player(|player| short_name(player, id)),
     };
     let monitors = scene.monitors.iter().filter(|_| scene.monitors.len() <= MAX_LABELLED_LANES);
     let item = |mon: &MonScene| {

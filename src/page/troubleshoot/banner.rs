@@ -15,7 +15,7 @@ use crate::page::widgets::focus;
 
 /// Whether the run on the stage is a simulation of the user's cluster.
 pub fn is_simulating(page: &PageHandle) -> bool {
-    page.view == View::Run && page.run.look(|player| is_users_cluster(page, player.scenario()))
+    page.view == View::Run && page.run.with_player(|player| is_users_cluster(page, player.scenario()))
 }
 
 /// Whether a scenario was imported from a real cluster, or made from its logs.
@@ -26,7 +26,7 @@ pub fn is_users_cluster(page: &PageHandle, scenario: &Scenario) -> bool {
 /// Whether the player has a scenario of the open case.
 pub fn belongs_to_case(page: &PageHandle) -> bool {
     page.case.open.as_ref().is_some_and(|open| {
-        let key = page.run.look(|player| cluster_key(player.scenario()));
+        let key = page.run.with_player(|player| cluster_key(player.scenario()));
         [&open.case.named, &open.case.anonymous].iter().any(|variant| variant.keys.contains(&key))
     })
 }
@@ -54,7 +54,7 @@ pub fn SimulationBanner() -> Html {
     };
     let report = page.case.report().filter(|_| belongs_to_case(page));
     let back = page.on(|page, _: MouseEvent| {
-        let is_imported = page.run.look(|player| player.scenario().origin != Origin::Written);
+        let is_imported = page.run.with_player(|player| player.scenario().origin != Origin::Written);
         if is_imported && !belongs_to_case(page) && !page.case.is_busy() {
             diagnose_run(page, None);
         }

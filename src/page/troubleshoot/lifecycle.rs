@@ -16,7 +16,7 @@ use super::intake::{open_scenario, opened, text_file};
 use super::{local_files, storage};
 use crate::page::browser::{now_ms, scripts};
 use crate::page::state::case::{CaseChange, Cause, OpenCase, Shared, Submission};
-use crate::page::state::{Change, Notice, PageHandle, View};
+use crate::page::state::{Change, Notice, Pace, PageHandle, View};
 use crate::page::widgets::code_spans;
 
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
@@ -54,9 +54,9 @@ fn use_arrivals(page: &PageHandle, standalone: bool) {
         if let Some(token) = token.as_ref().clone().filter(|_| is_first) {
             return local_files::open(&page, token);
         }
-        let is_imported = page.run.look(|player| player.scenario().origin != Origin::Written);
+        let is_imported = page.run.with_player(|player| player.scenario().origin != Origin::Written);
         let keeps_run = document.filter(|_| is_imported);
-        let key = page.run.look(|player| cluster_key(player.scenario()));
+        let key = page.run.with_player(|player| cluster_key(player.scenario()));
         let is_idle = page.case.open.is_none() && !page.case.is_busy();
         let saved = (standalone && is_idle && (is_first || *is_shown)).then(storage::load).flatten();
         // A stored case of the same cluster can have values that the document does not.
@@ -65,7 +65,7 @@ fn use_arrivals(page: &PageHandle, standalone: bool) {
             saved.restore(&page);
         } else if let Some(keeps_run) = keeps_run {
             diagnose_run(&page, text);
-            if !keeps_run && page.parts.all() && page.run.look(|player| opens_report(player.scenario())) {
+            if !keeps_run && page.parts.all() && page.run.with_player(|player| opens_report(player.scenario())) {
                 page.dispatch(Change::View(View::Troubleshoot));
             }
         }
@@ -80,7 +80,8 @@ pub fn opens_report(scenario: &Scenario) -> bool {
 /// Opens a case for the imported cluster in the player. `text` is the document that it was read from, if known.
 pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
     // The player's epochs are adjusted for the simulation. Marked as a saved run, they do not count as observed.
-    let saved_run = || page.run.look(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
+    let saved_run =
+        || page.run.with_player(|player| Scenario { engine: Some(ENGINE), ..player.scenario().clone() }.to_text());
     let text = text.unwrap_or_else(|| saved_run().into());
     let files = text_file(page.lang.say(Phrase::CaseDocument), &text).into_iter().collect();
     page.dispatch(Change::Case(Submission::new(Cause::Document, files).into()));
@@ -217,7 +218,9 @@ fn use_stage(page: &PageHandle) {
             run.show_recording(page.case.recording().cloned());
             position.get().filter(|_| run.is_recorded()).into_iter().for_each(|at| run.go_to(at));
             // Other code may hide the recording before this effect ends.
-            page.run.on_countdown(move || position.set(run.is_recorded().then(|| run.now()).or(position.get())))
+            page.run.subscribe(Pace::Countdown, move || {
+                position.set(run.is_recorded().then(|| run.now()).or(position.get()))
+            })
         });
         move || {
             if tracker.is_some() {
@@ -231,7 +234,7 @@ fn use_stage(page: &PageHandle) {
 /// Share and the element's `cluster` act on the player, so it must have the cluster of the report.
 fn load_scenario(page: &PageHandle, is_outdated: bool) {
     let Some(variant) = page.case.variant() else { return };
-    let is_loaded = variant.keys.contains(&page.run.look(|player| cluster_key(player.scenario())));
+    let is_loaded = variant.keys.contains(&page.run.with_player(|player| cluster_key(player.scenario())));
     let text = variant.scenario.as_ref().filter(|_| is_outdated || !is_loaded);
     if let Some(mut scenario) = text.and_then(|text| read(text).ok()) {
         let (at, _) = opened(&mut scenario, page.lang);

@@ -13,7 +13,7 @@ use crate::page::state::{RunHandle, UiHandle};
 
 /// Saves an animated SVG, or one PNG for each step. `None` if that fails.
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, moving: bool, page: &Element) -> Option<()> {
-    let name = run.look(|player| run_name(player, ui.lang));
+    let name = run.with_player(|player| run_name(player, ui.lang));
     let theme = theme_of(page)?;
     let run = Drawing { scenario: scenario(run), text_scale: text_scale(&theme.font), font: theme.font };
     let (job, extension, media_type) = if moving {

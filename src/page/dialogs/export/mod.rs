@@ -64,7 +64,7 @@ pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
 
 /// Does it, and says how that went: by the phrase of what was done or what was wrong, if there is one.
 async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
-    let name = |ending| run.source(|source| source.file_name(ending, ui.lang));
+    let name = |ending| run.with_source(|source| source.file_name(ending, ui.lang));
     let saved = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
     let done = match deed {
         Deed::Svg => {
@@ -88,7 +88,7 @@ async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
         Deed::Scenario => saved(file::save(scenario(&run), "text/plain", &name("txt"))),
         Deed::CopyScenario => saved(write_to_clipboard(&scenario(&run))).map(|_| Some(Phrase::ExportCopied)),
         // One at a time.
-        Deed::Trace | Deed::CopyTrace if run.making().is_some() => Ok(None),
+        Deed::Trace | Deed::CopyTrace if run.export_progress().is_some() => Ok(None),
         Deed::Trace | Deed::CopyTrace => {
             let (made, done) = if deed == Deed::Trace {
                 (trace::save(&run, &name("jsonl")).await, None)
@@ -115,7 +115,7 @@ fn say(ui: &UiHandle, phrase: Phrase, bad: bool) {
 }
 
 fn scenario(run: &RunHandle) -> String {
-    run.look(|player| player.document().to_text())
+    run.with_player(|player| player.document().to_text())
 }
 
 /// The picture's width where the page has none that is fit for one, in pixels.
@@ -136,5 +136,5 @@ fn present(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette)
         calm: prefers_less_motion(),
         lang: ui.lang,
     };
-    (run.source(|source| picture_of(source, &still)), theme)
+    (run.with_source(|source| picture_of(source, &still)), theme)
 }

@@ -51,13 +51,13 @@ fn sheet(page: &PageHandle, element: &Element, standalone: bool) -> Html {
     let text = theme_of(element).map_or(1.0, |theme| text_scale(&theme.font));
     let drawn = |(class, width, height): (&'static str, f32, f32)| {
         let still = Still { width, height, text, window: Window::default(), calm: false, lang: page.lang };
-        let picture = page.run.source(|source| picture_of(source, &still));
+        let picture = page.run.with_source(|source| picture_of(source, &still));
         let (width, height) = picture.size;
         let shapes: String = picture.shapes.iter().map(svg::element).collect();
         let svg = ["<svg viewBox='0 0 ", &tenths(width), " ", &tenths(height), "'>", &shapes, "</svg>"].concat();
         html! { <div {class}>{ Html::from_html_unchecked(svg.into()) }</div> }
     };
-    let (title, _) = page.run.source(|source| source.caption(page.lang));
+    let (title, _) = page.run.with_source(|source| source.caption(page.lang));
     let link = if page.run.is_recorded() { None } else { share::short_link(page, standalone) };
     html! {
         <>

@@ -60,11 +60,11 @@ pub(super) async fn copy(run: &RunHandle) -> Made {
 
 /// Gives the trace to `keep`, piece by piece, until that refuses one.
 async fn make(run: &RunHandle, by_ms: f64, mut keep: impl FnMut(String) -> bool) -> Made {
-    let mut lines = run.look(Player::lines);
+    let mut lines = run.with_player(Player::lines);
     let mut end = now_ms() + AT_ONCE_MS;
     while let Some(text) = lines.next() {
         if !keep(text) {
-            run.set_making(None);
+            run.set_export_progress(None);
             return Made::Refused;
         }
         let now = now_ms();
@@ -72,16 +72,16 @@ async fn make(run: &RunHandle, by_ms: f64, mut keep: impl FnMut(String) -> bool)
             continue;
         }
         if now > by_ms {
-            run.set_making(None);
+            run.set_export_progress(None);
             return Made::TooLong;
         }
-        run.set_making(Some(lines.percent()));
+        run.set_export_progress(Some(lines.percent()));
         rest(0).await;
-        if run.making().is_none() {
+        if run.export_progress().is_none() {
             return Made::Stopped;
         }
         end = now_ms() + SLICE_MS;
     }
-    run.set_making(None);
+    run.set_export_progress(None);
     Made::Done
 }

@@ -96,13 +96,13 @@ pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
 }
 
 fn is_imported(page: &PageHandle) -> bool {
-    page.run.look(|player| matches!(player.scenario().origin, Origin::Ceph { .. }))
+    page.run.with_player(|player| matches!(player.scenario().origin, Origin::Ceph { .. }))
 }
 
 /// What a link to this moment says: of a built-in scenario as it is, the name alone.
 fn wishes(page: &PageHandle) -> PageOptions {
     let speed = page.run.clock().speed_milli();
-    page.run.look(|player| {
+    page.run.with_player(|player| {
         let entry = player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays);
         let seed = player.scenario().seed;
         let tells = player.steps().len() > 1 && player.by_hand() == 0;
@@ -135,7 +135,7 @@ fn wishes(page: &PageHandle) -> PageOptions {
 pub fn point(options: &PageOptions, run: &RunHandle, ui: &mut Ui) {
     let panel = PANELS.iter().find(|(_, one)| Some(*one) == options.panel);
     ui.tab = panel.map_or("", |(id, _)| id);
-    run.look(|player| {
+    run.with_player(|player| {
         let found = options.mon.as_ref().map(|mon| mon.find(player.scenario()));
         match found.transpose() {
             Ok(mon) => ui.selected = mon,
@@ -182,12 +182,12 @@ fn address(standalone: bool) -> String {
 pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
     let PageOptions { text, scenario, seed, at, .. } = wishes(page);
     let options = PageOptions { text, scenario, seed, at, ..PageOptions::default() };
-    let fragment = match page.run.src().filter(|_| standalone && page.run.look(Player::by_hand) == 0) {
+    let fragment = match page.run.src().filter(|_| standalone && page.run.with_player(Player::by_hand) == 0) {
         Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
             .with("src", &src)
             .text(),
         // The document would print the answers.
-        None if page.run.asks() => return None,
+        None if page.run.story().has_questions() => return None,
         None => format!("#{}", options.to_fragment(None)),
     };
     (standalone || has_page()).then(|| address(standalone) + &fragment)
@@ -264,7 +264,7 @@ fn hide_names(page: &PageHandle, then: Option<Dialog>) {
     if page.view == View::Troubleshoot {
         return;
     }
-    let (scenario, (at, events)) = page.run.look(|player| (player.document().without_names(), player.moment()));
+    let (scenario, (at, events)) = page.run.with_player(|player| (player.document().without_names(), player.moment()));
     page.run.replace(scenario);
     page.run.go_to_moment(at, events);
     page.run.set_playing(false);

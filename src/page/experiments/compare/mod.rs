@@ -22,7 +22,7 @@ pub fn CompareForm() -> Html {
     let page = &use_page();
     let lang = page.lang;
     let revision = page.run.revision();
-    let scenario = use_memo((revision.loads, revision.past), |_| page.run.look(Player::as_made).plain());
+    let scenario = use_memo((revision.loads, revision.history), |_| page.run.with_player(Player::as_made).plain());
     let draft = use_state(|| Draft::suggest(Kind::Strategy, &scenario));
     let error = use_state(|| None::<Said>);
     let edit = {
@@ -75,7 +75,7 @@ fn current(page: &PageHandle) -> Html {
     let button = |of: &PageHandle| {
         let label = Phrase::CompareOpenAlone.with("run", of.run_label().unwrap_or_default()).text(page.lang);
         let run = of.run.clone();
-        let onclick = page.on(move |page, _| open(page, run.look(Player::as_made).plain()));
+        let onclick = page.on(move |page, _| open(page, run.with_player(Player::as_made).plain()));
         html! { <button type="button" class="line" {onclick}>{ label }</button> }
     };
     html! {

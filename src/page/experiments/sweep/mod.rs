@@ -72,7 +72,7 @@ impl SweepForm {
 }
 
 fn start(handle: &Handle) -> Result<(), Said> {
-    let (scenario, spec) = (handle.page.run.look(Player::as_made), handle.state().form.spec()?);
+    let (scenario, spec) = (handle.page.run.with_player(Player::as_made), handle.state().form.spec()?);
     let is_preset = {
         let (preset, preset_spec) = shorter_lease(handle.page.lang);
         preset == scenario && preset_spec.vary == spec.vary
@@ -121,7 +121,7 @@ fn axis_fields(handle: &Handle, index: usize, axis: &Axis) -> Html {
     let chosen = names().position(|name| name == axis.name).unwrap_or_default();
     let choose = handle.on(move |handle, position: usize| {
         let name = names().nth(position).unwrap_or_default();
-        let values = settings::example_values(name, &handle.page.run.look(Player::as_made));
+        let values = settings::example_values(name, &handle.page.run.with_player(Player::as_made));
         handle.update(|state| state.form.axes[index] = Axis { name: name.to_owned(), values });
     });
     html! {

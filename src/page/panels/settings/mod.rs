@@ -15,18 +15,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::page::state::{Change, Notice, PageHandle, use_page};
+use crate::page::state::{Change, Notice, PageHandle, use_page, use_run};
 use crate::page::widgets::use_borrowed_focus;
 use view::SettingsForm;
 
 /// So many lines of the script that were left out are named.
 const NAMED: usize = 3;
-
-#[derive(PartialEq, Properties)]
-pub struct SettingsProps {
-    pub loads: u32,
-    pub by_hand: usize,
-}
 
 /// What somebody changed and did not start yet. It is kept while the panel is closed.
 struct Draft {
@@ -42,7 +36,7 @@ struct Draft {
 
 impl Draft {
     fn of(page: &PageHandle, before: Option<Scenario>) -> Self {
-        let present = page.run.look(|player| Settings::of(player.scenario()));
+        let present = page.run.with_player(|player| Settings::of(player.scenario()));
         Self { loads: page.run.revision().loads, settings: present.clone(), present, with_deeds: true, before }
     }
 
@@ -60,11 +54,12 @@ impl Draft {
 }
 
 #[component]
-pub fn SettingsView(props: &SettingsProps) -> Html {
+pub fn SettingsView() -> Html {
     let page = &use_page();
+    let (loads, by_hand) = use_run(&page.run, |run| (run.revision().loads, run.with_player(|player| player.by_hand())));
     let draft = use_mut_ref(|| Draft::of(page, None));
     let refresh = use_force_update();
-    if draft.borrow().loads != props.loads {
+    if draft.borrow().loads != loads {
         *draft.borrow_mut() = Draft::of(page, None);
     }
     if !page.settings {
@@ -72,7 +67,7 @@ pub fn SettingsView(props: &SettingsProps) -> Html {
     }
     let hands = Hands { page: page.clone(), draft: draft.clone(), refresh };
     let view = SettingsForm { lang: page.lang, draft: &draft.borrow(), hands: &hands };
-    html! { <Beside>{ view.panel(props.by_hand) }</Beside> }
+    html! { <Beside>{ view.panel(by_hand) }</Beside> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -124,7 +119,7 @@ impl Hands {
     /// Begins the run anew, unless something is wrong: that gets the focus. `by` is what was pressed.
     fn start(&self, by: Option<Element>) {
         let panel = by.and_then(|by| by.closest(".settings").ok()?);
-        let before = self.page.run.look(|player| player.document());
+        let before = self.page.run.with_player(|player| player.document());
         let begun = {
             let draft = self.draft.borrow();
             begin_again(&self.page, &draft.settings, draft.with_deeds, None)
@@ -148,7 +143,7 @@ impl Hands {
         let Some(before) = self.draft.borrow_mut().before.take() else {
             return;
         };
-        let present = self.page.run.look(|player| player.document());
+        let present = self.page.run.with_player(|player| player.document());
         self.page.show(before, Time::ZERO);
         self.begun(present, by.and_then(|by| by.closest(".settings").ok()?));
     }
@@ -166,7 +161,7 @@ impl Hands {
 
 /// Another run of the same: with the next seed.
 pub fn another(page: &PageHandle) {
-    let (mut settings, by_hand) = page.run.look(|player| (Settings::of(player.scenario()), player.by_hand()));
+    let (mut settings, by_hand) = page.run.with_player(|player| (Settings::of(player.scenario()), player.by_hand()));
     settings.another_seed();
     let said = (by_hand > 0).then(|| page.lang.plain(Phrase::SetDoneAgain));
     begin_again(page, &settings, true, said);
@@ -175,7 +170,7 @@ pub fn another(page: &PageHandle) {
 /// Begins the run anew with these settings, and says this and what had to be left out. False: something is wrong with
 /// them.
 fn begin_again(page: &PageHandle, settings: &Settings, with_deeds: bool, said: Option<Line>) -> bool {
-    let again = page.run.look(|player| player.again(settings, with_deeds));
+    let again = page.run.with_player(|player| player.again(settings, with_deeds));
     let Some((scenario, left)) = again else {
         return false;
     };

@@ -22,7 +22,7 @@ use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use super::canvas::{Canvas, text_scale, theme_of};
 use super::drawn::{set, svg};
 use crate::page::browser::{SizeWatch, prefers_less_motion, zoom_of};
-use crate::page::state::{Painting, RunHandle};
+use crate::page::state::{Pace, RunHandle, Subscription};
 use links::Under;
 use monitor::{Marks, Monitor};
 
@@ -64,7 +64,7 @@ struct Inner {
     watches: RefCell<Option<Watches>>,
 }
 
-type Watches = (Painting, Option<SizeWatch>);
+type Watches = (Subscription, Option<SizeWatch>);
 
 struct State {
     canvas: Canvas,
@@ -136,9 +136,9 @@ impl Ring {
                 }
             }
         };
-        let painting = self.0.run.on_frame(on(Inner::paint));
+        let subscription = self.0.run.subscribe(Pace::Frame, on(Inner::paint));
         let size = SizeWatch::new(&self.0.element, on(Inner::measure));
-        *self.0.watches.borrow_mut() = Some((painting, size));
+        *self.0.watches.borrow_mut() = Some((subscription, size));
     }
 
     pub fn element(&self) -> &HtmlElement {
@@ -246,7 +246,7 @@ impl Inner {
             return;
         }
         // Countdowns go on between events, at their own pace.
-        let wanted = (run.source(|source| source.version()), scene.now, run.revision().shown);
+        let wanted = (run.with_source(|source| source.version()), scene.now, run.revision().redraws);
         if state.drawn != Some(wanted) {
             state.drawn = Some(wanted);
             self.draw(&mut state, &scene, now);
@@ -272,9 +272,9 @@ impl Inner {
             at_now = Scene { now, ..(**scene).clone() };
             &at_now
         };
-        let provenance = self.run.source(|source| source.provenance());
+        let provenance = self.run.with_source(|source| source.provenance());
         let mut picture = StagePicture::with_provenance(scene, &provenance, &layout, state.lang);
-        if self.run.question_open() {
+        if self.run.story().question_open() {
             picture.conceal_for_question(scene, &layout, state.lang);
         }
         let is_recorded = self.run.is_recorded();
@@ -292,7 +292,7 @@ impl Inner {
         under.back.show(picture.back);
         under.follows.show(picture.follows);
         // A story keeps its controls few; its links stay clickable.
-        under.show(picture.links, if is_recorded || self.run.tells_story() { "img" } else { "button" });
+        under.show(picture.links, if is_recorded || self.run.story().is_followed() { "img" } else { "button" });
         state.show_monitors(picture.discs, &self.over, is_recorded);
     }
 
@@ -311,10 +311,10 @@ impl Inner {
                 } else if self.run.is_recorded() {
                     // There is no legend of messages.
                     overlays(width, false).into_iter().filter(|_| width >= OVERLAYS_FROM).take(1).collect()
-                } else if self.run.tells_story() {
+                } else if self.run.story().is_followed() {
                     overlay_of_story(width)
                 } else {
-                    overlays(width, self.run.look(notes))
+                    overlays(width, self.run.with_player(notes))
                 },
             },
             monitors: monitors.map(|m| (m.id, m.rank, m.name.clone(), m.overlay.widest())).collect(),

@@ -10,10 +10,8 @@ use std::rc::{Rc, Weak};
 use monscope_core::experiment::Comparison;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
-use monscope_core::scenario::Action;
-use monscope_core::text::Said;
 
-use super::journey::seek_at_once;
+use super::seek::seek_blocking;
 use super::{Inner, RunHandle};
 
 pub(super) enum Role {
@@ -52,12 +50,6 @@ impl RunHandle {
         let Role::First(second) = &first.0.role else { return None };
         let is_shown = |second: &&Second| !first.is_recorded() && second.comparison.includes(first.now());
         second.borrow().as_ref().filter(is_shown).map(|second| read(&second.comparison))
-    }
-
-    /// Translates an action on this run's monitors into one for [`Self::first`], which applies it to both runs.
-    pub fn action_for_both(&self, action: Action) -> Result<Action, Said> {
-        let (now, is_second) = (self.now(), self.is_second());
-        self.comparison(|comparison| comparison.for_both(now, action.clone(), is_second)).unwrap_or(Ok(action))
     }
 }
 
@@ -99,7 +91,7 @@ impl Inner {
                 Some(run) => {
                     run.0.player.replace(new);
                     run.0.scene.take();
-                    run.0.count(|revision| revision.loads += 1);
+                    run.0.update_revision(|revision| revision.loads += 1);
                     run
                 }
                 None => RunHandle::with_role(new, self.playback.clone(), Role::Second(self.this.clone())),
@@ -115,7 +107,7 @@ impl Inner {
             && let Some(this) = self.this.upgrade()
         {
             let (now, events) = self.player.borrow().moment();
-            Self::start_journey(&this, now, events);
+            Self::start_background_seek(&this, now, events);
         }
     }
 
@@ -133,13 +125,13 @@ impl Inner {
         // Both timelines show what is known of the future, if it can be simulated at once.
         let known = first.known_until().min(second.comparison.end());
         if player.known_until().max(now) < known {
-            seek_at_once(&mut player, known);
+            seek_blocking(&mut player, known);
         }
         if first.world().last_event() == 0 && now == Time::ZERO {
             player.restart();
         }
         let is_behind = first.world().last_event() > 0 && player.next_at().is_some_and(|next| next <= now);
-        player.now() == now && !is_behind || seek_at_once(&mut player, now)
+        player.now() == now && !is_behind || seek_blocking(&mut player, now)
     }
 
     /// The user has stepped through the events of the second run, so the first one follows.
@@ -153,6 +145,6 @@ impl Inner {
             second.followed = Some((first.version(), now));
         }
         drop(first);
-        self.past_changed();
+        self.after_seek();
     }
 }

@@ -4,13 +4,14 @@
 //! something happened, or a countdown moved on.
 
 mod comparison;
-mod journey;
 mod playback;
+mod previous;
 mod refresh_rate;
-mod replaced;
+mod seek;
 mod source;
+mod stepping;
 mod story;
-mod travel;
+mod subscription;
 
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
@@ -18,7 +19,7 @@ use std::rc::{Rc, Weak};
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
 use monscope_core::player::{Clock, Player};
-use monscope_core::scenario::{Action, BadAction, DocError, Overlay, Scenario, Scripted};
+use monscope_core::scenario::{Action, BadAction, DocError, Overlay, Scenario};
 use monscope_core::sim::EventId;
 use monscope_core::view::still::Window;
 use monscope_core::view::{Replay, Scene};
@@ -27,6 +28,7 @@ use crate::page::browser::prefers_less_motion;
 use comparison::Role;
 use playback::{Driven, Frame, Playback, reschedule};
 use refresh_rate::Due;
+pub use subscription::{Pace, Subscription, use_run, use_run_at};
 
 /// The player behind a page. Clones are the same run.
 #[derive(Clone)]
@@ -42,18 +44,18 @@ impl PartialEq for RunHandle {
 #[derive(Clone, Copy, Default, PartialEq)]
 pub struct Revision {
     /// The past was changed: a step back, an undo, another scenario.
-    pub past: u32,
+    pub history: u32,
     /// Somebody went elsewhere in time, or another run came on the stage: what lies on the way is no news.
-    pub journeys: u32,
+    pub seeks: u32,
     pub loads: u32,
     /// A recording was shown or hidden.
     pub sources: u32,
     /// Somebody did something, with the run or with its clock.
-    pub done: u32,
+    pub commands: u32,
     /// Something new was to be seen, at the pace of a countdown.
-    pub shown: u32,
+    pub redraws: u32,
     /// Up to which event the log tells.
-    pub told: u32,
+    pub last_logged: u32,
     /// The event that is explained while none is selected: not always the latest one, as it is to be read.
     pub explained: Option<EventId>,
 }
@@ -66,7 +68,7 @@ struct Inner {
     replay: RefCell<Option<Replay>>,
     playback: Rc<Playback>,
     /// Does a document wait until somebody plays it?
-    waits: Cell<bool>,
+    is_autoplay_disabled: Cell<bool>,
 
     revision: Cell<Revision>,
     /// The sections that loop in the simulation and in the recording.
@@ -76,27 +78,15 @@ struct Inner {
     src: RefCell<Option<Rc<str>>>,
     story: story::StoryState,
     /// The runs that made way for another one, the latest last.
-    replaced: RefCell<Vec<replaced::Replaced>>,
+    previous: RefCell<Vec<previous::PreviousRun>>,
     /// The way to a moment that takes its time.
-    journey: RefCell<Option<journey::Journey>>,
-    making: Cell<Option<u8>>,
+    background_seek: RefCell<Option<seek::BackgroundSeek>>,
+    export_progress: Cell<Option<u8>>,
     scene: RefCell<Option<(u64, Rc<Scene>)>>,
     timeline_view: Cell<Option<(Window, f32)>>,
     drawn_version: Cell<u64>,
-    changed: RefCell<Rc<dyn Fn()>>,
-    painters: RefCell<Vec<Painter>>,
+    subscribers: subscription::Subscribers,
 }
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Pace {
-    Frame,
-    Countdown,
-}
-
-/// A painter is called at its pace as long as this is kept.
-pub type Painting = Rc<dyn Fn()>;
-
-type Painter = (Pace, Weak<dyn Fn()>);
 
 /// Time stands still until this is dropped, whether it is to pass or not.
 pub struct Held(Weak<Inner>);
@@ -104,7 +94,7 @@ pub struct Held(Weak<Inner>);
 impl Drop for Held {
     fn drop(&mut self) {
         if let Some(inner) = self.0.upgrade() {
-            Inner::hold(&inner, inner.playback.holds.get() - 1);
+            Inner::set_holds(&inner, inner.playback.holds.get() - 1);
         }
     }
 }
@@ -112,7 +102,7 @@ impl Drop for Held {
 impl RunHandle {
     /// A run at the beginning of a scenario, paused.
     pub fn new(scenario: Scenario) -> Self {
-        let run = Self::with_role(asking(scenario), Rc::default(), Role::First(Box::default()));
+        let run = Self::with_role(new_player(scenario), Rc::default(), Role::First(Box::default()));
         run.0.update_comparison();
         run
     }
@@ -121,36 +111,35 @@ impl RunHandle {
         Self(Rc::new_cyclic(|this| Inner {
             this: this.clone(),
             role,
-            section: Cell::new(section_of(player.scenario())),
+            section: Cell::new(authored_section(player.scenario())),
             player: RefCell::new(player),
             replay: RefCell::new(None),
             replay_section: Cell::new(None),
             playback,
-            waits: Cell::new(false),
+            is_autoplay_disabled: Cell::new(false),
 
             revision: Cell::default(),
             src: RefCell::new(None),
             story: story::StoryState::default(),
-            replaced: RefCell::default(),
-            journey: RefCell::new(None),
-            making: Cell::new(None),
+            previous: RefCell::default(),
+            background_seek: RefCell::new(None),
+            export_progress: Cell::new(None),
             scene: RefCell::new(None),
             timeline_view: Cell::new(None),
             drawn_version: Cell::new(0),
-            changed: RefCell::new(Rc::new(|| {})),
-            painters: RefCell::new(Vec::new()),
+            subscribers: RefCell::default(),
         }))
     }
 
     // -- looking
 
-    pub fn look<T>(&self, look: impl FnOnce(&Player) -> T) -> T {
+    pub fn with_player<T>(&self, look: impl FnOnce(&Player) -> T) -> T {
         look(&self.0.player.borrow())
     }
 
     /// The facts of the present picture. Between two events it is the same one, with an earlier instant.
     pub fn scene(&self) -> Rc<Scene> {
-        self.source(|source| match &mut *self.0.scene.borrow_mut() {
+        self.with_source(|source| match &mut *self.0.scene.borrow_mut() {
             Some((version, scene)) if *version == source.version() => scene.clone(),
             kept => kept.insert((source.version(), Rc::new(source.scene()))).1.clone(),
         })
@@ -159,7 +148,7 @@ impl RunHandle {
     pub fn revision(&self) -> Revision {
         let own = self.0.revision.get();
         let Some(first) = self.0.first().map(|first| first.revision.get()) else { return own };
-        Revision { loads: first.loads + own.loads, told: own.told, explained: own.explained, ..first }
+        Revision { loads: first.loads + own.loads, last_logged: own.last_logged, explained: own.explained, ..first }
     }
 
     pub fn playing(&self) -> bool {
@@ -167,18 +156,18 @@ impl RunHandle {
     }
 
     /// Was the page asked not to play by itself?
-    pub fn waits(&self) -> bool {
-        self.0.waits.get()
+    pub fn is_autoplay_disabled(&self) -> bool {
+        self.0.is_autoplay_disabled.get()
     }
 
     /// How far a file is that takes its time, in hundredths; `None`: there is none.
-    pub fn making(&self) -> Option<u8> {
-        self.0.making.get()
+    pub fn export_progress(&self) -> Option<u8> {
+        self.0.export_progress.get()
     }
 
-    pub fn set_making(&self, percent: Option<u8>) {
-        if self.0.making.replace(percent) != percent {
-            self.0.say();
+    pub fn set_export_progress(&self, percent: Option<u8>) {
+        if self.0.export_progress.replace(percent) != percent {
+            self.0.notify(Pace::Text);
         }
     }
 
@@ -193,32 +182,11 @@ impl RunHandle {
 
     pub fn set_clock(&self, change: impl FnOnce(&mut Clock)) {
         change(&mut self.0.playback.clock.borrow_mut());
-        self.0.show();
-    }
-
-    pub fn last_by_user(&self) -> Option<Scripted> {
-        self.look(|player| player.last_by_user().cloned())
+        self.0.after_command();
     }
 
     pub fn section(&self) -> Option<(Time, Time)> {
         self.first().0.shown_section().get()
-    }
-
-    // -- being heard
-
-    pub fn on_change(&self, changed: impl Fn() + 'static) {
-        *self.0.changed.borrow_mut() = Rc::new(changed);
-    }
-
-    /// Calls `painter` every frame while time passes, and whenever the picture changed. It should leave the document as
-    /// it is: a frame is cheap only then.
-    pub fn on_frame(&self, painter: impl Fn() + 'static) -> Painting {
-        self.0.add(Pace::Frame, Rc::new(painter))
-    }
-
-    /// Calls `painter` as often as countdowns move on, and whenever somebody changed the picture.
-    pub fn on_countdown(&self, painter: impl Fn() + 'static) -> Painting {
-        self.0.add(Pace::Countdown, Rc::new(painter))
     }
 
     // -- time
@@ -230,62 +198,62 @@ impl RunHandle {
         self.0.playback.playing.set(playing);
         if !self.is_recorded() {
             self.0.story_playing(playing);
-        } else if playing && self.now() >= self.end() {
-            self.0.source_mut(|source| source.seek(Time::ZERO));
+        } else if playing && self.with_source(|source| source.now() >= source.end()) {
+            self.0.with_source_mut(|source| source.seek(Time::ZERO));
         }
-        self.0.show();
+        self.0.after_command();
         reschedule(&self.0);
     }
 
     /// Lets a document wait until somebody plays it, or not.
-    pub fn set_waits(&self, waits: bool) {
-        self.0.waits.set(waits);
+    pub fn set_autoplay_disabled(&self, waits: bool) {
+        self.0.is_autoplay_disabled.set(waits);
     }
 
     pub fn hold(&self) -> Held {
         let Self(first) = self.first();
-        Inner::hold(&first, first.playback.holds.get() + 1);
+        Inner::set_holds(&first, first.playback.holds.get() + 1);
         Held(Rc::downgrade(&first))
     }
 
     /// The page has come on screen, or is no more on it.
-    pub fn set_in_sight(&self, in_sight: bool) {
-        self.0.playback.is_off_screen.set(!in_sight);
+    pub fn set_visible(&self, is_visible: bool) {
+        self.0.playback.is_off_screen.set(!is_visible);
         reschedule(&self.0);
     }
 
     /// Stops whenever this becomes so: what may stand in an `expect`, or `outage >= 10s`.
-    pub fn stop_when(&self, text: &str) -> Result<(), DocError> {
+    pub fn add_breakpoint(&self, text: &str) -> Result<(), DocError> {
         let done = self.0.player.borrow_mut().stop_when(text);
-        self.0.show();
+        self.0.after_command();
         done
     }
 
-    pub fn remove_stop(&self, place: usize) {
+    pub fn remove_breakpoint(&self, place: usize) {
         self.0.player.borrow_mut().remove_stop(place);
-        self.0.show();
+        self.0.after_command();
     }
 
     pub fn toggle_overlay(&self, overlay: Overlay) {
         self.0.player.borrow_mut().toggle_overlay(overlay);
         // The scenario has changed, so the saved run must be updated.
-        self.0.acted();
+        self.0.after_edit();
     }
 
     // -- acting
 
     pub fn act(&self, action: Action) -> Result<(), BadAction> {
-        let done = self.hands_on().apply(action);
+        let done = self.player_mut().apply(action);
         if done.is_ok() {
             self.story_acted();
         }
-        self.0.acted();
+        self.0.after_edit();
         done.map(|_| ())
     }
 
     pub fn answer(&self, call: Call) -> Result<Answer, DocError> {
         let (looks, travels, acts) = (call.looks(), call.travels(), matches!(call, Call::Apply(_)));
-        self.finish_journey();
+        self.finish_seek();
         let mut player = self.0.player.borrow_mut();
         if !looks {
             // Programs need no answers.
@@ -300,20 +268,20 @@ impl RunHandle {
         let answer = answer?;
         match () {
             () if looks => {}
-            () if travels => self.0.past_changed(),
+            () if travels => self.0.after_seek(),
             () if acts => {
                 self.story_acted();
-                self.0.acted();
+                self.0.after_edit();
             }
-            () => self.0.show(),
+            () => self.0.after_command(),
         }
         Ok(answer)
     }
 
     /// Takes back the last thing a person did in this run.
     pub fn undo(&self) {
-        self.hands_on().undo();
-        self.0.past_changed();
+        self.player_mut().undo();
+        self.0.after_seek();
     }
 
     /// The URL that the scenario was fetched from, if any.
@@ -328,139 +296,116 @@ impl RunHandle {
 
     /// Puts another scenario on the stage, at its beginning.
     pub fn load(&self, scenario: Scenario) {
-        self.0.section.set(section_of(&scenario));
-        *self.hands_on() = asking(scenario);
+        self.0.section.set(authored_section(&scenario));
+        *self.player_mut() = new_player(scenario);
         self.0.src.take();
         self.0.story_loaded();
-        self.0.loaded();
+        self.0.after_load();
     }
 }
 
 /// A run that waits at its first question.
-fn asking(scenario: Scenario) -> Player {
+fn new_player(scenario: Scenario) -> Player {
     let mut player = Player::new(scenario);
     player.ask_from(Time::ZERO);
     player
 }
 
 /// The section that the author wants to be seen again and again.
-fn section_of(scenario: &Scenario) -> Option<(Time, Time)> {
+fn authored_section(scenario: &Scenario) -> Option<(Time, Time)> {
     let section = scenario.loops.first()?;
     Some((section.from, section.to))
 }
 
 impl Inner {
-    fn count(&self, change: impl FnOnce(&mut Revision)) {
+    fn update_revision(&self, change: impl FnOnce(&mut Revision)) {
         let mut revision = self.revision.get();
         change(&mut revision);
         self.revision.set(revision);
     }
 
-    fn loaded(&self) {
+    fn after_load(&self) {
         *self.scene.borrow_mut() = None;
-        self.count(|revision| revision.loads += 1);
-        self.past_changed();
+        self.update_revision(|revision| revision.loads += 1);
+        self.after_seek();
     }
 
-    fn past_changed(&self) {
-        self.count(|revision| revision.journeys += 1);
-        self.acted();
+    fn after_seek(&self) {
+        self.update_revision(|revision| revision.seeks += 1);
+        self.after_edit();
     }
 
     /// What was known of the future may be gone.
-    fn acted(&self) {
-        self.count(|revision| revision.past += 1);
-        self.show();
+    fn after_edit(&self) {
+        self.update_revision(|revision| revision.history += 1);
+        self.after_command();
     }
 
     /// Somebody did something: everything is drawn anew.
-    fn show(&self) {
+    fn after_command(&self) {
         if let Some(first) = self.first() {
             let now = self.player.borrow().now();
             return first.follow_second(now);
         }
         self.update_comparison();
         self.align_second();
-        self.count(|revision| revision.done += 1);
+        self.update_revision(|revision| revision.commands += 1);
         self.each_run(Self::update_log);
-        self.each_run(Self::explain);
-        self.draw(true);
+        self.each_run(Self::update_explained);
+        self.redraw(true);
     }
 
     fn update_log(&self) {
         let told = self.player.borrow().world().last_event();
-        self.count(|revision| revision.told = told);
+        self.update_revision(|revision| revision.last_logged = told);
     }
 
     /// Something happened: the ring shows it at once. What stands in words around it follows at its own pace: nobody
     /// reads faster, and it costs most.
-    fn refresh(&self) {
+    fn redraw_cluster(&self) {
         self.each_run(|run| drop(run.scene.take()));
-        self.drawn_version.set(self.source(|source| source.version()));
-        self.paint(Pace::Frame);
+        self.drawn_version.set(self.with_source(|source| source.version()));
+        self.notify(Pace::Frame);
     }
 
     /// Countdowns have moved on; `says`: the words around the ring are due, too.
-    fn draw(&self, says: bool) {
+    fn redraw(&self, says: bool) {
         self.each_run(|run| drop(run.scene.take()));
-        self.drawn_version.set(self.source(|source| source.version()));
-        self.count(|revision| revision.shown += 1);
+        self.drawn_version.set(self.with_source(|source| source.version()));
+        self.update_revision(|revision| revision.redraws += 1);
         if !self.is_recorded() {
             self.sync_story();
         }
         // First of all: where the page paints the strip it asks for fonts, and waits for every change before that.
-        self.paint(Pace::Countdown);
+        self.notify(Pace::Countdown);
         if says {
-            self.say();
+            self.notify(Pace::Text);
         }
-        self.paint(Pace::Frame);
+        self.notify(Pace::Frame);
     }
 
     /// From now on it is explained why the latest event of interest happened.
-    fn explain(&self) {
+    fn update_explained(&self) {
         let player = self.player.borrow();
         let latest = player.latest_of_interest().map(|event| event.id);
-        self.count(|revision| revision.explained = latest);
+        self.update_revision(|revision| revision.explained = latest);
     }
 
-    fn say(&self) {
-        // It may be replaced while it is called.
-        let changed = self.changed.borrow().clone();
-        changed();
-    }
-
-    fn add(&self, pace: Pace, painter: Painting) -> Painting {
-        let mut painters = self.painters.borrow_mut();
-        painters.retain(|(_, painter)| painter.strong_count() > 0);
-        painters.push((pace, Rc::downgrade(&painter)));
-        painter
-    }
-
-    fn paint(&self, pace: Pace) {
-        let painters = self.painters.borrow();
-        let due = painters.iter().filter(|(of, _)| *of == pace);
-        let due: Vec<Painting> = due.filter_map(|(_, painter)| painter.upgrade()).collect();
-        // A painter may come or go while others paint.
-        drop(painters);
-        due.iter().for_each(|painter| painter());
-        self.second().iter().for_each(|second| second.0.paint(pace));
-    }
-
-    fn hold(this: &Rc<Self>, holds: u32) {
+    fn set_holds(this: &Rc<Self>, holds: u32) {
         this.playback.holds.set(holds);
 
-        this.show();
+        this.after_command();
         reschedule(this);
     }
 
     /// Plays for `real_us` microseconds of wall-clock time. Returns whether there is a new picture.
     fn play(&self, clock: &mut Clock, real_us: u64, in_steps: bool) -> bool {
         match self.second().filter(|_| !self.is_recorded()) {
-            _ if in_steps => return self.source_mut(|source| source.advance_in_steps(clock, real_us)),
+            _ if in_steps => return self.with_source_mut(|source| source.advance_in_steps(clock, real_us)),
             Some(second) => {
                 clock.play_beside(real_us, &mut self.player.borrow_mut(), Some(&mut second.0.player.borrow_mut()));
             }
-            None => self.source_mut(|source| source.advance(clock, real_us)),
+            None => self.with_source_mut(|source| source.advance(clock, real_us)),
         }
         true
     }
@@ -491,36 +436,36 @@ impl Driven for Inner {
             return;
         }
         self.align_second();
-        let (now, is_stopped) = self.source(|source| (source.now(), source.is_stopped()));
+        let (now, is_stopped) = self.with_source(|source| (source.now(), source.is_stopped()));
         let section = if is_recorded { self.replay_section.get() } else { self.loop_section() };
         let loop_start = section.filter(|(_, to)| now >= *to).map(|(from, _)| from);
         // A recording stops at its end, unless a loop ends there too.
         if note.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {
             self.playback.playing.set(false);
-            return self.show();
+            return self.after_command();
         }
         if let Some(from) = loop_start {
-            self.source_mut(|source| source.seek(from));
-            return self.past_changed();
+            self.with_source_mut(|source| source.seek(from));
+            return self.after_seek();
         }
         if in_steps {
             // This picture stands for a while: all that is said belongs to it.
-            return self.show();
+            return self.after_command();
         }
-        let happened = self.source(|source| source.version()) != self.drawn_version.get();
-        match self.playback.rhythm.due(frame.now_ms, frame.elapsed_ms) {
-            Due::Countdowns { words } => self.draw(words),
-            Due::Texts { why } => {
+        let happened = self.with_source(|source| source.version()) != self.drawn_version.get();
+        match self.playback.schedule.due(frame.now_ms, frame.elapsed_ms) {
+            Due::Countdowns { words } => self.redraw(words),
+            Due::Log { why } => {
                 self.each_run(Self::update_log);
                 if why {
-                    self.each_run(Self::explain);
+                    self.each_run(Self::update_explained);
                 }
-                self.count(|revision| revision.shown += 1);
-                self.say();
-                self.refresh();
+                self.update_revision(|revision| revision.redraws += 1);
+                self.notify(Pace::Text);
+                self.redraw_cluster();
             }
-            Due::Nothing if happened => self.refresh(),
-            Due::Nothing => self.paint(Pace::Frame),
+            Due::Nothing if happened => self.redraw_cluster(),
+            Due::Nothing => self.notify(Pace::Frame),
         }
     }
 }

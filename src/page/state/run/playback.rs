@@ -7,7 +7,7 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 
 use monscope_core::player::Clock;
 
-use super::refresh_rate::Rhythm;
+use super::refresh_rate::RefreshSchedule;
 
 /// The most time that one frame may advance, so that a tab that was hidden does not catch up.
 const MAX_FRAME_US: u64 = 100_000;
@@ -44,7 +44,7 @@ pub(super) struct Playback {
     /// The number of `Held` guards.
     pub holds: Cell<u32>,
 
-    pub rhythm: Rhythm,
+    pub schedule: RefreshSchedule,
     request: RefCell<Option<AnimationFrame>>,
     last_frame_ms: Cell<Option<f64>>,
 }

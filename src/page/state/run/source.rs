@@ -14,14 +14,14 @@ impl RunHandle {
         if self.recording().as_ref().map(Rc::as_ptr) == recording.as_ref().map(Rc::as_ptr) {
             return;
         }
-        self.finish_journey();
+        self.finish_seek();
         let inner = &self.0;
         inner.playback.playing.set(false);
         inner.replay_section.take();
         *inner.replay.borrow_mut() = recording.map(Replay::new);
-        inner.count(|revision| revision.sources += 1);
+        inner.update_revision(|revision| revision.sources += 1);
         inner.scene.take();
-        inner.past_changed();
+        inner.after_seek();
         super::reschedule(inner);
     }
 
@@ -33,23 +33,13 @@ impl RunHandle {
         self.0.is_recorded()
     }
 
-    /// False for a recording of a single instant.
-    pub fn has_duration(&self) -> bool {
-        self.0.replay.borrow().as_ref().is_none_or(|replay| replay.recording().has_duration())
-    }
-
     /// Reads the source that is shown.
-    pub fn source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
-        self.0.source(read)
+    pub fn with_source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
+        self.0.with_source(read)
     }
 
     pub fn now(&self) -> Time {
-        self.source(|source| source.now())
-    }
-
-    /// The last known instant of the source that is shown.
-    pub fn end(&self) -> Time {
-        self.source(|source| source.end())
+        self.with_source(|source| source.now())
     }
 
     /// The range that the timeline shows, and the width of an image that matches it.
@@ -67,14 +57,14 @@ impl Inner {
         self.replay.borrow().is_some()
     }
 
-    pub(super) fn source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
+    pub(super) fn with_source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
         match &*self.replay.borrow() {
             Some(replay) => read(replay),
             None => read(&*self.player.borrow()),
         }
     }
 
-    pub(super) fn source_mut<T>(&self, change: impl FnOnce(&mut dyn Source) -> T) -> T {
+    pub(super) fn with_source_mut<T>(&self, change: impl FnOnce(&mut dyn Source) -> T) -> T {
         if self.is_recorded()
             && let Some(replay) = &mut *self.replay.borrow_mut()
         {

@@ -11,7 +11,7 @@ use super::{Inner, RunHandle};
 #[derive(Default)]
 pub(super) struct StoryState {
     /// Playback stops at each note after this instant; `None`: at none.
-    waits_at_notes: Cell<Option<Time>>,
+    pauses_at_notes: Cell<Option<Time>>,
     /// Created on first use.
     lesson: RefCell<Option<Lesson>>,
     /// Set while the player is replaced by one of the same lesson.
@@ -20,34 +20,40 @@ pub(super) struct StoryState {
     frame_start: Cell<Time>,
 }
 
-impl RunHandle {
-    pub fn lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
-        self.first().0.look_at_lesson(look)
+/// The story or lesson of a run.
+#[derive(Clone, Copy)]
+pub struct StoryHandle<'a> {
+    run: &'a RunHandle,
+}
+
+impl StoryHandle<'_> {
+    pub fn with_lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
+        self.run.first().0.with_lesson(look)
     }
 
     /// Whether a question waits for its answer. The page then hides everything that could give it away.
     pub fn question_open(&self) -> bool {
-        !self.is_recorded() && self.first().0.question_open()
+        !self.run.is_recorded() && self.run.first().0.question_open()
     }
 
     /// Whether any question is still unanswered.
     pub fn has_unanswered(&self) -> bool {
-        self.lesson(|lesson, _| lesson.has_unanswered())
+        self.with_lesson(|lesson, _| lesson.has_unanswered())
     }
 
     /// Whether the learner is working on a task.
     pub fn task_open(&self) -> bool {
-        matches!(self.lesson(Lesson::phase), Phase::Task(..))
+        matches!(self.with_lesson(Lesson::phase), Phase::Task(..))
     }
 
     /// Whether the scenario has questions. Playback then stops at each question and each note.
-    pub fn asks(&self) -> bool {
-        self.0.asks()
+    pub fn has_questions(&self) -> bool {
+        self.run.0.has_questions()
     }
 
     /// Whether the story is being followed. It is not once the user has acted, as its notes may no longer be true.
-    pub fn tells_story(&self) -> bool {
-        self.first().0.tells_story()
+    pub fn is_followed(&self) -> bool {
+        self.run.first().0.is_story_followed()
     }
 
     /// The instant of the current step of a story or lesson, or the start of its task.
@@ -57,27 +63,27 @@ impl RunHandle {
             Phase::Task(ask, _) => Some(player.scenario().asks[ask].at),
             _ => lesson.step_index(player).map(|index| lesson.steps()[index].at),
         };
-        self.lesson(step).filter(|_| self.0.has_story())
+        self.with_lesson(step).filter(|_| self.run.0.has_story())
     }
 
     /// Lets time stop at each note after this instant, or at none.
-    pub fn set_waits_at_notes(&self, after: Option<Time>) {
-        self.0.story.waits_at_notes.set(after);
+    pub fn set_pauses_at_notes(&self, after: Option<Time>) {
+        self.run.0.story.pauses_at_notes.set(after);
     }
 
-    pub fn waits_at_notes(&self) -> bool {
-        self.0.notes_after().is_some()
+    pub fn pauses_at_notes(&self) -> bool {
+        self.run.0.notes_after().is_some()
     }
 
     /// Skips the questions before `from`. Call this before seeking to a time that a URL names.
-    pub fn ask_from(&self, from: Time) {
-        drop(self.hands_on());
-        self.0.change_lesson(|lesson, player| lesson.skip_to(player, from));
+    pub fn skip_questions_before(&self, from: Time) {
+        drop(self.run.player_mut());
+        self.run.0.with_lesson_mut(|lesson, player| lesson.skip_to(player, from));
     }
 
     /// Restores the answers and the task of a [`Lesson::bookmark`]. Call this right after loading the scenario.
-    pub fn resume_lesson(&self, bookmark: &str) {
-        self.0.change_lesson(|lesson, player| lesson.resume(bookmark, player));
+    pub fn restore_bookmark(&self, bookmark: &str) {
+        self.run.0.with_lesson_mut(|lesson, player| lesson.resume(bookmark, player));
     }
 
     /// Pauses at a step, or at the first open question before it.
@@ -91,37 +97,45 @@ impl RunHandle {
     }
 
     pub fn command(&self, command: Command) {
-        let playing = self.playing();
+        let playing = self.run.playing();
         // Only a run with the user's actions in it is worth an undo. The command may end its task.
-        let before = (self.look(Player::by_hand) > 0).then(|| self.as_replaced());
-        let Some(plan) = self.0.change_lesson(|lesson, player| lesson.handle(command, player, playing)) else { return };
+        let before = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
+        let Some(plan) = self.run.0.with_lesson_mut(|lesson, player| lesson.handle(command, player, playing)) else {
+            return;
+        };
         if plan.restart {
-            let (scenario, src) = (self.look(|player| player.begun_anew(false)), self.src());
-            self.0.story.restarting.set(true);
-            before.into_iter().for_each(|run| self.0.keep(run));
-            self.load(scenario);
-            self.set_src(src);
+            let (scenario, src) = (self.run.with_player(|player| player.begun_anew(false)), self.run.src());
+            self.run.0.story.restarting.set(true);
+            before.into_iter().for_each(|run| self.run.0.remember(run));
+            self.run.load(scenario);
+            self.run.set_src(src);
         }
         if let Some(at) = plan.seek {
-            self.go_to(at);
+            self.run.go_to(at);
         }
-        self.set_playing(plan.play);
+        self.run.set_playing(plan.play);
     }
 
     pub fn take_answer_reports(&self) -> Vec<AnswerReport> {
-        self.0.change_lesson(|lesson, _| lesson.take_reports())
+        self.run.0.with_lesson_mut(|lesson, _| lesson.take_reports())
+    }
+}
+
+impl RunHandle {
+    pub fn story(&self) -> StoryHandle<'_> {
+        StoryHandle { run: self }
     }
 
     /// The user or a program has applied an action. If that left the story, the run shows what comes of it.
     pub(super) fn story_acted(&self) {
-        if self.0.has_story() && self.look(Player::by_hand) == 1 {
+        if self.0.has_story() && self.with_player(Player::by_hand) == 1 {
             self.set_playing(true);
         }
     }
 }
 
 impl Inner {
-    fn look_at_lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
+    fn with_lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
         let player = self.player.borrow();
         if let Some(lesson) = &*self.story.lesson.borrow() {
             return look(lesson, &player);
@@ -129,7 +143,7 @@ impl Inner {
         look(&Lesson::new(player.scenario()), &player)
     }
 
-    fn change_lesson<T>(&self, change: impl FnOnce(&mut Lesson, &mut Player) -> T) -> T {
+    fn with_lesson_mut<T>(&self, change: impl FnOnce(&mut Lesson, &mut Player) -> T) -> T {
         let (mut lesson, mut player) = (self.story.lesson.borrow_mut(), self.player.borrow_mut());
         change(lesson.get_or_insert_with(|| Lesson::new(player.scenario())), &mut player)
     }
@@ -139,15 +153,15 @@ impl Inner {
         if !self.story.restarting.take() {
             self.story.lesson.take();
         }
-        self.change_lesson(Lesson::attach);
+        self.with_lesson_mut(Lesson::attach);
     }
 
     /// Playback is about to start or stop. A lesson begins paused at its first step.
     pub(super) fn story_playing(&self, playing: bool) {
-        if !playing || !self.asks() || !self.tells_story() {
+        if !playing || !self.has_questions() || !self.is_story_followed() {
             return;
         }
-        self.change_lesson(|lesson, player| {
+        self.with_lesson_mut(|lesson, player| {
             if let Some(first) = lesson.steps().first().filter(|_| lesson.step_index(player).is_none()) {
                 player.seek(first.at);
                 self.playback.playing.set(false);
@@ -157,7 +171,7 @@ impl Inner {
 
     /// The page is about to be redrawn.
     pub(super) fn sync_story(&self) {
-        self.change_lesson(Lesson::sync);
+        self.with_lesson_mut(Lesson::sync);
         if self.question_open() {
             self.playback.playing.set(false);
         }
@@ -169,7 +183,7 @@ impl Inner {
         let mut authored = player.scenario().loops.iter().map(|section| (section.from, section.to));
         let is_authored = authored.clone().any(|own| Some(own) == section);
         if self.has_story() {
-            return self.look_at_lesson(|lesson, _| lesson.active_loop()).or(section.filter(|_| !is_authored));
+            return self.with_lesson(|lesson, _| lesson.active_loop()).or(section.filter(|_| !is_authored));
         }
         if !is_authored {
             return section;
@@ -184,27 +198,27 @@ impl Inner {
     pub(super) fn next_story_stop(&self) -> Option<Time> {
         self.story.frame_start.set(self.player.borrow().now());
         let after = self.notes_after().filter(|_| self.has_story()).unwrap_or(Time(u64::MAX));
-        self.change_lesson(|lesson, player| lesson.arm_next_stop(player, after))
+        self.with_lesson_mut(|lesson, player| lesson.arm_next_stop(player, after))
     }
 
     fn question_open(&self) -> bool {
-        self.asks() && matches!(self.look_at_lesson(Lesson::phase), Phase::Question(_))
+        self.has_questions() && matches!(self.with_lesson(Lesson::phase), Phase::Question(_))
     }
 
     /// Whether the page shows the story, be it followed or left.
     fn has_story(&self) -> bool {
-        self.asks() || self.notes_after().is_some() && self.player.borrow().steps().len() > 1
+        self.has_questions() || self.notes_after().is_some() && self.player.borrow().steps().len() > 1
     }
 
-    fn tells_story(&self) -> bool {
-        self.has_story() && !matches!(self.look_at_lesson(Lesson::phase), Phase::Left | Phase::Task(..))
+    fn is_story_followed(&self) -> bool {
+        self.has_story() && !matches!(self.with_lesson(Lesson::phase), Phase::Left | Phase::Task(..))
     }
 
     fn notes_after(&self) -> Option<Time> {
-        if self.asks() { Some(Time::ZERO) } else { self.story.waits_at_notes.get() }
+        if self.has_questions() { Some(Time::ZERO) } else { self.story.pauses_at_notes.get() }
     }
 
-    fn asks(&self) -> bool {
+    fn has_questions(&self) -> bool {
         !self.player.borrow().scenario().asks.is_empty()
     }
 }

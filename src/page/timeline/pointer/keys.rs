@@ -1,5 +1,6 @@
 //! The timeline's keys: those of a slider, and those that zoom and pan.
 
+use monscope_core::view::{Direction, Stride};
 use web_sys::KeyboardEvent;
 
 use super::Hands;
@@ -26,17 +27,17 @@ impl Hands {
         match key {
             "ArrowLeft" if shift => pan(-KEY_PAN),
             "ArrowRight" if shift => pan(KEY_PAN),
-            "ArrowLeft" | "ArrowDown" => run.step_back(),
-            "ArrowRight" | "ArrowUp" => run.step(),
-            "PageDown" => run.previous_of_interest(),
-            "PageUp" => run.next_of_interest(),
+            "ArrowLeft" | "ArrowDown" => run.skip(Stride::Event, Direction::Back),
+            "ArrowRight" | "ArrowUp" => run.skip(Stride::Event, Direction::Forward),
+            "PageDown" => run.skip(Stride::Election, Direction::Back),
+            "PageUp" => run.skip(Stride::Election, Direction::Forward),
             "Home" => run.restart(),
-            "End" => run.go_to(run.end()),
+            "End" => run.go_to(run.with_source(|source| source.end())),
             "+" | "=" => self.zoom(1_500),
             "-" => self.zoom(667),
             "0" => self.view(Board::fit),
             "Enter" if !run.is_recorded() => {
-                let last = run.look(|player| player.events().last().map(|event| event.id));
+                let last = run.with_player(|player| player.events().last().map(|event| event.id));
                 self.ui.borrow().dispatch(Change::InspectSecond(run.is_second()));
                 self.ui.borrow().dispatch(Change::SelectEvent(last));
             }

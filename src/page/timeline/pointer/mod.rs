@@ -25,7 +25,7 @@ use super::marker::Marker;
 use super::pinch::Fingers;
 use crate::page::browser::{SizeWatch, listen, put_at};
 use crate::page::stage::canvas::Canvas;
-use crate::page::state::{Change, Painting, RunHandle, Theme, UiHandle, View};
+use crate::page::state::{Change, Pace, RunHandle, Subscription, Theme, UiHandle, View};
 
 /// A press that moves less than this is a click, in pixels.
 const CLICK: f32 = 4.0;
@@ -61,7 +61,7 @@ pub(super) struct Hands {
 }
 
 pub(super) struct Watches {
-    _painting: Painting,
+    _subscription: Subscription,
     _size: Option<SizeWatch>,
     _hands: [Vec<EventListener>; 2],
 }
@@ -120,7 +120,7 @@ impl Hands {
         let (painter, sizer) = (self.clone(), self.clone());
         let (on_lanes, on_whole) = (self.clone(), self.clone());
         Watches {
-            _painting: self.run.on_countdown(move || painter.paint()),
+            _subscription: self.run.subscribe(Pace::Countdown, move || painter.paint()),
             _size: SizeWatch::new(&self.lanes, move || sizer.measure()),
             _hands: [
                 listen(&self.lanes, ON_LANES, move |event| on_lanes.on_event(event)),
@@ -137,10 +137,10 @@ impl Hands {
         if self.theme.replace(theme) != theme {
             self.read_theme();
         }
-        self.run.source(|source| {
+        self.run.with_source(|source| {
             self.board.borrow_mut().set_real_time(source, ui.real_time);
             // While it has the focus each change is read out: then it waits until time does.
-            let now = if self.run.is_recorded() { source.version() } else { self.run.revision().told.into() };
+            let now = if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged.into() };
             let told = self.told.replace(now) != now;
             if !self.run.playing() || told && !self.has_focus() {
                 self.say(source, ui.lang, verdict);
@@ -183,14 +183,14 @@ impl Hands {
         let mut board = self.board.borrow_mut();
         board.set_mode(Mode {
             presents: self.ui.borrow().presents,
-            tells_story: !self.run.is_recorded() && self.run.tells_story(),
-            is_locked: self.run.question_open(),
+            tells_story: !self.run.is_recorded() && self.run.story().is_followed(),
+            is_locked: self.run.story().question_open(),
             is_dragged: matches!(self.grip.get(), Some(Grip::Travels(_))),
             aligned_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
             is_second: self.run.is_second(),
         });
         let shown = self.hover.get().map(|found| found.event).or(self.ui.borrow().event);
-        self.run.look(|player| board.set_kin(player, shown));
+        self.run.with_player(|player| board.set_kin(player, shown));
         board.update(&self.run);
     }
 
@@ -205,7 +205,7 @@ impl Hands {
     }
 
     fn on_event(&self, event: &Event) {
-        if self.run.question_open() {
+        if self.run.story().question_open() {
             return self.let_go();
         }
         if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
@@ -280,7 +280,7 @@ impl Hands {
             return self.grip.set(Some(Grip::Loops(from)));
         }
         self.grip.set(Some(Grip::Pressed(x)));
-        let at_once = self.run.source(|source| {
+        let at_once = self.run.with_source(|source| {
             let board = self.board.borrow();
             let strip = board.strip(source);
             let heights = strip.heights();
@@ -314,18 +314,18 @@ impl Hands {
 
     fn time(&self, x: f32) -> Time {
         let board = self.board.borrow();
-        self.run.source(|source| board.strip(source).time(x))
+        self.run.with_source(|source| board.strip(source).time(x))
     }
 
     fn find(&self, x: f32, y: f32) -> Option<Found> {
         let board = self.board.borrow();
-        self.run.source(|source| board.strip(source).hit(x, y)).filter(|_| board.has_events())
+        self.run.with_source(|source| board.strip(source).hit(x, y)).filter(|_| board.has_events())
     }
 
     fn select(&self, found: Option<Found>) {
         let event = found.map(|found| found.event);
         // What a long run does not keep any more, whoever goes there has again.
-        let kept = |id: u32| self.run.look(|p| !p.known_between(id - 1, id).is_empty());
+        let kept = |id: u32| self.run.with_player(|p| !p.known_between(id - 1, id).is_empty());
         if let Some(event) = event.filter(|event| !kept(event.get())) {
             self.run.go_to_event(event);
         }
@@ -343,7 +343,7 @@ impl Hands {
         if self.hover.replace(found) == found {
             return;
         }
-        let words = found.and_then(|found| self.run.look(|player| self.tell(player, found)));
+        let words = found.and_then(|found| self.run.with_player(|player| self.tell(player, found)));
         let tip = &self.tip;
         tip.set_hidden(words.is_none());
         tip.set_text_content(words.as_deref());
@@ -417,7 +417,7 @@ impl Hands {
     }
 
     fn view(&self, change: impl FnOnce(&mut Board, &dyn Source)) {
-        self.run.source(|source| change(&mut self.board.borrow_mut(), source));
+        self.run.with_source(|source| change(&mut self.board.borrow_mut(), source));
         self.paint();
     }
 }

@@ -1,0 +1,104 @@
+//! Runs that made way for another one: each can be had back.
+
+use std::rc::Rc;
+
+use monscope_core::lesson::Lesson;
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
+
+use super::{Inner, RunHandle};
+
+/// So many can be had back.
+const MAX_PREVIOUS_RUNS: usize = 16;
+
+/// Enough of a run to have it again.
+pub(super) struct PreviousRun {
+    pub(super) scenario: Scenario,
+    /// See [`RunHandle::target_moment`].
+    pub(super) moment: (Time, Option<u32>),
+    pub(super) section: Option<(Time, Time)>,
+    pub(super) playing: bool,
+    pub(super) pauses_at_notes: bool,
+    pub(super) src: Option<Rc<str>>,
+    /// See [`Lesson::bookmark`].
+    pub(super) lesson: String,
+}
+
+impl RunHandle {
+    /// Puts another scenario on the stage, at its beginning; the run that was there can be had back.
+    pub fn replace(&self, scenario: Scenario) {
+        self.0.remember(self.snapshot());
+        self.load(scenario);
+    }
+
+    /// Another run can be had back, as if it had been on the stage before.
+    pub fn push_previous(&self, scenario: Scenario, moment: (Time, Option<u32>), playing: bool) {
+        let lesson = String::new();
+        self.0.remember(PreviousRun {
+            scenario,
+            moment,
+            section: None,
+            playing,
+            src: None,
+            pauses_at_notes: false,
+            lesson,
+        });
+    }
+
+    /// Looks at the scenario of the run that [`Self::restore_previous`] would bring back; `None`: there is none.
+    pub fn with_previous<T>(&self, look: impl FnOnce(&Scenario) -> T) -> Option<T> {
+        let replaced = self.0.previous.borrow();
+        replaced.last().map(|last| look(&last.scenario))
+    }
+
+    /// The run before the one on the stage is there again, as it was. False: there was none.
+    pub fn restore_previous(&self) -> bool {
+        let last = self.0.previous.borrow_mut().pop();
+        last.map(|last| self.resume(last)).is_some()
+    }
+
+    /// Swaps the current run for the latest replaced one that matches. Returns whether there was one.
+    pub fn restore_latest(&self, matches: impl Fn(&Scenario) -> bool) -> bool {
+        let index = self.0.previous.borrow().iter().rposition(|run| matches(&run.scenario));
+        let Some(run) = index.map(|index| self.0.previous.borrow_mut().remove(index)) else { return false };
+        self.0.remember(self.snapshot());
+        self.resume(run);
+        true
+    }
+
+    pub(super) fn snapshot(&self) -> PreviousRun {
+        PreviousRun {
+            scenario: self.with_player(Player::as_made),
+            moment: self.target_moment(),
+            section: self.section(),
+            playing: self.playing(),
+            src: self.src(),
+            pauses_at_notes: self.story().pauses_at_notes(),
+            lesson: self.story().with_lesson(Lesson::bookmark),
+        }
+    }
+
+    fn resume(&self, last: PreviousRun) {
+        let (at, events) = last.moment;
+        self.show_recording(None);
+        self.story().set_pauses_at_notes(last.pauses_at_notes.then_some(Time::ZERO));
+        self.load(last.scenario);
+        self.story().restore_bookmark(&last.lesson);
+        self.set_src(last.src);
+        self.0.section.set(last.section);
+        self.story().skip_questions_before(at);
+        self.go_to_moment(at, events);
+        self.set_playing(last.playing);
+    }
+}
+
+impl Inner {
+    pub(super) fn remember(&self, run: PreviousRun) {
+        let mut replaced = self.previous.borrow_mut();
+        if replaced.len() == MAX_PREVIOUS_RUNS {
+            replaced.remove(0);
+        }
+        replaced.push(run);
+    }
+}

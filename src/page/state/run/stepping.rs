@@ -1,0 +1,58 @@
+//! Going through a run: step by step, to a moment, and round in a section.
+
+use monscope_core::mon::Time;
+use monscope_core::sim::EventId;
+use monscope_core::view::{Direction, Stride};
+
+use super::{RunHandle, reschedule};
+
+impl RunHandle {
+    /// To the moment right after an event that is known.
+    pub fn go_to_event(&self, id: EventId) {
+        self.pause_for_step();
+        self.player_mut().go_to_event(id);
+        self.0.after_seek();
+    }
+
+    pub fn restart(&self) {
+        if self.is_recorded() {
+            return self.go_to(Time::ZERO);
+        }
+        let first = self.first();
+        first.player_mut().restart();
+        first.0.after_seek();
+    }
+
+    /// Pauses and moves to the next or previous event, election event or mark.
+    pub fn skip(&self, stride: Stride, direction: Direction) {
+        self.pause_for_step();
+        self.0.with_source_mut(|source| source.skip(stride, direction));
+        match direction {
+            Direction::Forward => self.0.after_command(),
+            Direction::Back => self.0.after_seek(),
+        }
+    }
+
+    fn pause_for_step(&self) {
+        let Self(first) = self.first();
+        first.abort_seek();
+        first.playback.playing.set(false);
+        reschedule(&first);
+    }
+
+    /// To the run that somebody left by acting in its past.
+    pub fn return_to_abandoned_run(&self) {
+        self.0.playback.playing.set(false);
+        let until = self.player_mut().turn_to_left();
+        if let Some(until) = until {
+            self.go_to(until);
+        }
+    }
+
+    /// Plays a section again and again, or none. One that has no length is none.
+    pub fn set_section(&self, section: Option<(Time, Time)>) {
+        let Self(first) = self.first();
+        first.shown_section().set(section.filter(|(from, to)| from < to));
+        first.after_command();
+    }
+}

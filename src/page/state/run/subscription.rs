@@ -1,0 +1,92 @@
+//! Subscriptions to a run: callbacks for code that draws, and a hook for components.
+
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+use yew::prelude::*;
+
+use super::{Inner, RunHandle};
+
+/// How often a subscriber is called during playback. Every subscriber is also called after each command.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Pace {
+    /// Every frame. The callback should not change the DOM, which would make the frame expensive.
+    Frame,
+    /// Whenever the countdowns advance.
+    Countdown,
+    /// Whenever the text around the cluster is due for an update.
+    Text,
+}
+
+/// Dropping this ends the subscription.
+pub type Subscription = Rc<dyn Fn()>;
+
+pub(super) type Subscribers = RefCell<Vec<(Pace, Weak<dyn Fn()>)>>;
+
+impl RunHandle {
+    pub fn subscribe(&self, pace: Pace, callback: impl Fn() + 'static) -> Subscription {
+        self.0.add_subscriber(pace, Rc::new(callback))
+    }
+}
+
+impl Inner {
+    fn add_subscriber(&self, pace: Pace, callback: Subscription) -> Subscription {
+        let mut subscribers = self.subscribers.borrow_mut();
+        subscribers.retain(|(_, callback)| callback.strong_count() > 0);
+        subscribers.push((pace, Rc::downgrade(&callback)));
+        callback
+    }
+
+    /// Calls the subscribers of this run and of the second run.
+    pub(super) fn notify(&self, pace: Pace) {
+        let subscribers = self.subscribers.borrow();
+        let due = subscribers.iter().filter(|(own, _)| *own == pace);
+        let due: Vec<Subscription> = due.filter_map(|(_, callback)| callback.upgrade()).collect();
+        // A callback may add a subscriber.
+        drop(subscribers);
+        due.iter().for_each(|callback| callback());
+        self.second().iter().for_each(|second| second.0.notify(pace));
+    }
+}
+
+/// Returns the selected value, and renders the component again when it changes. The selector runs at [`Pace::Text`],
+/// so it should be cheap. Most components select a field of [`RunHandle::revision`].
+#[hook]
+pub fn use_run<T>(run: &RunHandle, select: fn(&RunHandle) -> T) -> T
+where
+    T: Clone + PartialEq + 'static,
+{
+    use_run_at(Pace::Text, run, select)
+}
+
+/// Like [`use_run`], but runs the selector at the given pace.
+#[hook]
+pub fn use_run_at<T>(pace: Pace, run: &RunHandle, select: fn(&RunHandle) -> T) -> T
+where
+    T: Clone + PartialEq + 'static,
+{
+    let value = select(run);
+    let (watched, rendered) = (run.clone(), value.clone());
+    use_render_when(pace, run, Box::new(move || select(&watched) != rendered));
+    value
+}
+
+/// The part of [`use_run_at`] that is not generic, so that it is compiled only once.
+#[hook]
+fn use_render_when(pace: Pace, run: &RunHandle, is_outdated: Box<dyn Fn() -> bool>) {
+    let update = use_force_update();
+    let latest = use_mut_ref(|| None);
+    latest.replace(Some(is_outdated));
+    // The first run drives both runs, and it still notifies after their comparison has ended.
+    use_effect_with((pace, run.first()), move |(pace, run)| {
+        let check = move || {
+            if latest.borrow().as_ref().is_some_and(|is_outdated| is_outdated()) {
+                update.force_update();
+            }
+        };
+        // The run may have changed between the render and this effect.
+        check();
+        let subscription = run.subscribe(*pace, check);
+        move || drop(subscription)
+    });
+}
