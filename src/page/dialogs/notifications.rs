@@ -19,8 +19,8 @@ pub fn view(page: &PageHandle) -> Html {
     html! {
         // The place is there before anything is said: what appears in it is read out.
         <div class="notices" role={if bad { "alert" } else { "status" }}>
-            { journey(page) }
-            { making(page) }
+            { seek_progress(page) }
+            { export_progress(page) }
             if let Some(notice) = notice.filter(|_| page.dialog.is_none()) {
                 <div class={classes!("notice", bad.then_some("bad"))}>
                     <div>{ for notice.lines.iter().map(|l| html! { <p>{ line(l) }</p> }) }</div>
@@ -31,8 +31,8 @@ pub fn view(page: &PageHandle) -> Html {
     }
 }
 
-/// The way to a moment that takes its time.
-fn journey(page: &PageHandle) -> Html {
+/// The progress of a background seek.
+fn seek_progress(page: &PageHandle) -> Html {
     let Some((to, percent)) = page.run.seek_progress() else {
         return Html::default();
     };
@@ -48,8 +48,8 @@ fn journey(page: &PageHandle) -> Html {
     html! { <Progress {key} {words} {percent} button={page.lang.say(Phrase::WayStop)} {stop} /> }
 }
 
-/// A file that takes its time.
-fn making(page: &PageHandle) -> Html {
+/// The progress of an export.
+fn export_progress(page: &PageHandle) -> Html {
     let Some(percent) = page.run.export_progress() else {
         return Html::default();
     };

@@ -1,7 +1,6 @@
-//! The source behind a page, its playback, and what is cached between two frames.
+//! The source that a page shows, its playback, and what is cached between frames.
 //!
-//! It lives outside yew's tree: the frame loop advances it and calls the painters every frame; yew is told only when
-//! something happened, or a countdown moved on.
+//! The run lives outside yew. The frame loop advances it and notifies its subscribers, each at its own [`Pace`].
 
 mod comparison;
 mod playback;
@@ -30,7 +29,7 @@ use playback::{Driven, Frame, Playback, reschedule};
 use refresh_rate::Due;
 pub use subscription::{Pace, Subscription, use_run, use_run_at};
 
-/// The player behind a page. Clones are the same run.
+/// A shared handle to the run that a page shows.
 #[derive(Clone)]
 pub struct RunHandle(Rc<Inner>);
 
@@ -40,23 +39,24 @@ impl PartialEq for RunHandle {
     }
 }
 
-/// What changes in a run, counted: whatever is made of it is made anew when its count has moved on.
+/// Change counters, for use as cache keys and with [`use_run`].
 #[derive(Clone, Copy, Default, PartialEq)]
 pub struct Revision {
-    /// The past was changed: a step back, an undo, another scenario.
+    /// Counts actions, overlay changes and seeks, after which cached results may be outdated.
     pub history: u32,
-    /// Somebody went elsewhere in time, or another run came on the stage: what lies on the way is no news.
+    /// Counts jumps in time, including undo and loads. The events that they skip are not reported.
     pub seeks: u32,
+    /// Counts loaded scenarios.
     pub loads: u32,
-    /// A recording was shown or hidden.
+    /// Counts the times that a recording was shown or hidden.
     pub sources: u32,
-    /// Somebody did something, with the run or with its clock.
+    /// Counts commands to the run or its clock. It does not change while time merely passes.
     pub commands: u32,
-    /// Something new was to be seen, at the pace of a countdown.
+    /// Counts redraws: one after each command, and several per second during playback.
     pub redraws: u32,
-    /// Up to which event the log tells.
+    /// The last event that the log shows as having happened.
     pub last_logged: u32,
-    /// The event that is explained while none is selected: not always the latest one, as it is to be read.
+    /// The event to explain if none is selected. It lags during playback, to leave time for reading.
     pub explained: Option<EventId>,
 }
 
@@ -67,7 +67,7 @@ struct Inner {
     /// The recording that is shown instead of the player.
     replay: RefCell<Option<Replay>>,
     playback: Rc<Playback>,
-    /// Does a document wait until somebody plays it?
+    /// Set by `autoplay=0`.
     is_autoplay_disabled: Cell<bool>,
 
     revision: Cell<Revision>,
@@ -77,9 +77,9 @@ struct Inner {
     /// The URL that the scenario was fetched from.
     src: RefCell<Option<Rc<str>>>,
     story: story::StoryState,
-    /// The runs that made way for another one, the latest last.
+    /// The runs that were replaced, oldest first.
     previous: RefCell<Vec<previous::PreviousRun>>,
-    /// The way to a moment that takes its time.
+    /// A seek that is too long for one frame.
     background_seek: RefCell<Option<seek::BackgroundSeek>>,
     export_progress: Cell<Option<u8>>,
     scene: RefCell<Option<(u64, Rc<Scene>)>>,
@@ -88,7 +88,7 @@ struct Inner {
     subscribers: subscription::Subscribers,
 }
 
-/// Time stands still until this is dropped, whether it is to pass or not.
+/// Suspends playback until it is dropped, without changing [`RunHandle::playing`].
 pub struct Held(Weak<Inner>);
 
 impl Drop for Held {
@@ -100,7 +100,7 @@ impl Drop for Held {
 }
 
 impl RunHandle {
-    /// A run at the beginning of a scenario, paused.
+    /// Creates a run that is paused at the start of the scenario.
     pub fn new(scenario: Scenario) -> Self {
         let run = Self::with_role(new_player(scenario), Rc::default(), Role::First(Box::default()));
         run.0.update_comparison();
@@ -131,17 +131,17 @@ impl RunHandle {
         }))
     }
 
-    // -- looking
+    // -- queries
 
-    pub fn with_player<T>(&self, look: impl FnOnce(&Player) -> T) -> T {
-        look(&self.0.player.borrow())
+    pub fn with_player<T>(&self, read: impl FnOnce(&Player) -> T) -> T {
+        read(&self.0.player.borrow())
     }
 
-    /// The facts of the present picture. Between two events it is the same one, with an earlier instant.
+    /// The current scene. It is cached between events, so its time may lag.
     pub fn scene(&self) -> Rc<Scene> {
         self.with_source(|source| match &mut *self.0.scene.borrow_mut() {
             Some((version, scene)) if *version == source.version() => scene.clone(),
-            kept => kept.insert((source.version(), Rc::new(source.scene()))).1.clone(),
+            cached => cached.insert((source.version(), Rc::new(source.scene()))).1.clone(),
         })
     }
 
@@ -155,12 +155,12 @@ impl RunHandle {
         self.0.playback.playing.get()
     }
 
-    /// Was the page asked not to play by itself?
+    /// Whether the page was asked not to play automatically.
     pub fn is_autoplay_disabled(&self) -> bool {
         self.0.is_autoplay_disabled.get()
     }
 
-    /// How far a file is that takes its time, in hundredths; `None`: there is none.
+    /// The progress of the running export in percent, if there is one.
     pub fn export_progress(&self) -> Option<u8> {
         self.0.export_progress.get()
     }
@@ -171,7 +171,7 @@ impl RunHandle {
         }
     }
 
-    /// Does somebody hold time, who is about to do something?
+    /// Whether a [`Held`] guard is suspending playback, for example while a menu is open.
     pub fn is_held(&self) -> bool {
         self.0.playback.holds.get() > 0
     }
@@ -189,7 +189,7 @@ impl RunHandle {
         self.first().0.shown_section().get()
     }
 
-    // -- time
+    // -- playback
 
     pub fn set_playing(&self, playing: bool) {
         if let Some(first) = self.0.first() {
@@ -205,9 +205,8 @@ impl RunHandle {
         reschedule(&self.0);
     }
 
-    /// Lets a document wait until somebody plays it, or not.
-    pub fn set_autoplay_disabled(&self, waits: bool) {
-        self.0.is_autoplay_disabled.set(waits);
+    pub fn set_autoplay_disabled(&self, is_disabled: bool) {
+        self.0.is_autoplay_disabled.set(is_disabled);
     }
 
     pub fn hold(&self) -> Held {
@@ -216,21 +215,21 @@ impl RunHandle {
         Held(Rc::downgrade(&first))
     }
 
-    /// The page has come on screen, or is no more on it.
+    /// Playback is suspended while the page is off screen.
     pub fn set_visible(&self, is_visible: bool) {
         self.0.playback.is_off_screen.set(!is_visible);
         reschedule(&self.0);
     }
 
-    /// Stops whenever this becomes so: what may stand in an `expect`, or `outage >= 10s`.
+    /// Pauses whenever the condition becomes true. It has the syntax of an `expect`, or is like `outage >= 10s`.
     pub fn add_breakpoint(&self, text: &str) -> Result<(), DocError> {
-        let done = self.0.player.borrow_mut().stop_when(text);
+        let result = self.0.player.borrow_mut().stop_when(text);
         self.0.after_command();
-        done
+        result
     }
 
-    pub fn remove_breakpoint(&self, place: usize) {
-        self.0.player.borrow_mut().remove_stop(place);
+    pub fn remove_breakpoint(&self, index: usize) {
+        self.0.player.borrow_mut().remove_stop(index);
         self.0.after_command();
     }
 
@@ -240,15 +239,15 @@ impl RunHandle {
         self.0.after_edit();
     }
 
-    // -- acting
+    // -- actions
 
     pub fn act(&self, action: Action) -> Result<(), BadAction> {
-        let done = self.player_mut().apply(action);
-        if done.is_ok() {
+        let result = self.player_mut().apply(action);
+        if result.is_ok() {
             self.story_acted();
         }
         self.0.after_edit();
-        done.map(|_| ())
+        result.map(|_| ())
     }
 
     pub fn answer(&self, call: Call) -> Result<Answer, DocError> {
@@ -256,7 +255,7 @@ impl RunHandle {
         self.finish_seek();
         let mut player = self.0.player.borrow_mut();
         if !looks {
-            // Programs need no answers.
+            // API calls do not stop at questions.
             player.ask_from(Time(u64::MAX));
         }
         let answer = player.answer(call);
@@ -278,7 +277,7 @@ impl RunHandle {
         Ok(answer)
     }
 
-    /// Takes back the last thing a person did in this run.
+    /// Undoes the user's last action in this run.
     pub fn undo(&self) {
         self.player_mut().undo();
         self.0.after_seek();
@@ -294,7 +293,7 @@ impl RunHandle {
         *self.0.src.borrow_mut() = src;
     }
 
-    /// Puts another scenario on the stage, at its beginning.
+    /// Loads a scenario at its start.
     pub fn load(&self, scenario: Scenario) {
         self.0.section.set(authored_section(&scenario));
         *self.player_mut() = new_player(scenario);
@@ -304,14 +303,14 @@ impl RunHandle {
     }
 }
 
-/// A run that waits at its first question.
+/// Creates a player that stops at the first question.
 fn new_player(scenario: Scenario) -> Player {
     let mut player = Player::new(scenario);
     player.ask_from(Time::ZERO);
     player
 }
 
-/// The section that the author wants to be seen again and again.
+/// The scenario's first loop.
 fn authored_section(scenario: &Scenario) -> Option<(Time, Time)> {
     let section = scenario.loops.first()?;
     Some((section.from, section.to))
@@ -335,13 +334,13 @@ impl Inner {
         self.after_edit();
     }
 
-    /// What was known of the future may be gone.
+    /// The known future may have been discarded.
     fn after_edit(&self) {
         self.update_revision(|revision| revision.history += 1);
         self.after_command();
     }
 
-    /// Somebody did something: everything is drawn anew.
+    /// Updates everything at once, regardless of the refresh schedule.
     fn after_command(&self) {
         if let Some(first) = self.first() {
             let now = self.player.borrow().now();
@@ -356,35 +355,34 @@ impl Inner {
     }
 
     fn update_log(&self) {
-        let told = self.player.borrow().world().last_event();
-        self.update_revision(|revision| revision.last_logged = told);
+        let last_event = self.player.borrow().world().last_event();
+        self.update_revision(|revision| revision.last_logged = last_event);
     }
 
-    /// Something happened: the ring shows it at once. What stands in words around it follows at its own pace: nobody
-    /// reads faster, and it costs most.
+    /// Shows a new event in the cluster view at once. Text is more expensive and follows on its own schedule.
     fn redraw_cluster(&self) {
         self.each_run(|run| drop(run.scene.take()));
         self.drawn_version.set(self.with_source(|source| source.version()));
         self.notify(Pace::Frame);
     }
 
-    /// Countdowns have moved on; `says`: the words around the ring are due, too.
-    fn redraw(&self, says: bool) {
+    /// Redraws the cluster and the countdowns, and optionally the text around them.
+    fn redraw(&self, with_text: bool) {
         self.each_run(|run| drop(run.scene.take()));
         self.drawn_version.set(self.with_source(|source| source.version()));
         self.update_revision(|revision| revision.redraws += 1);
         if !self.is_recorded() {
             self.sync_story();
         }
-        // First of all: where the page paints the strip it asks for fonts, and waits for every change before that.
+        // This comes first: painting the timeline resolves fonts, which would flush any pending DOM changes.
         self.notify(Pace::Countdown);
-        if says {
+        if with_text {
             self.notify(Pace::Text);
         }
         self.notify(Pace::Frame);
     }
 
-    /// From now on it is explained why the latest event of interest happened.
+    /// Makes the latest election event the one to explain.
     fn update_explained(&self) {
         let player = self.player.borrow();
         let latest = player.latest_of_interest().map(|event| event.id);
@@ -393,7 +391,6 @@ impl Inner {
 
     fn set_holds(this: &Rc<Self>, holds: u32) {
         this.playback.holds.set(holds);
-
         this.after_command();
         reschedule(this);
     }
@@ -449,12 +446,12 @@ impl Driven for Inner {
             return self.after_seek();
         }
         if in_steps {
-            // This picture stands for a while: all that is said belongs to it.
+            // This frame stays on screen for a while, so all text must match it.
             return self.after_command();
         }
-        let happened = self.with_source(|source| source.version()) != self.drawn_version.get();
+        let has_new_event = self.with_source(|source| source.version()) != self.drawn_version.get();
         match self.playback.schedule.due(frame.now_ms, frame.elapsed_ms) {
-            Due::Countdowns { words } => self.redraw(words),
+            Due::Countdowns { text } => self.redraw(text),
             Due::Log { why } => {
                 self.each_run(Self::update_log);
                 if why {
@@ -464,7 +461,7 @@ impl Driven for Inner {
                 self.notify(Pace::Text);
                 self.redraw_cluster();
             }
-            Due::Nothing if happened => self.redraw_cluster(),
+            Due::Nothing if has_new_event => self.redraw_cluster(),
             Due::Nothing => self.notify(Pace::Frame),
         }
     }

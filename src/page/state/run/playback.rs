@@ -30,7 +30,7 @@ impl Frame {
 pub(super) trait Driven {
     fn playback(&self) -> &Playback;
 
-    /// Whether time has to stand still for a reason of its own.
+    /// Whether playback is suspended for another reason, such as a background seek.
     fn is_busy(&self) -> bool;
 
     fn advance(&self, frame: Frame);

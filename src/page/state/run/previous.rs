@@ -1,4 +1,4 @@
-//! Runs that made way for another one: each can be had back.
+//! Runs that were replaced by another one and can be restored.
 
 use std::rc::Rc;
 
@@ -9,10 +9,9 @@ use monscope_core::scenario::Scenario;
 
 use super::{Inner, RunHandle};
 
-/// So many can be had back.
 const MAX_PREVIOUS_RUNS: usize = 16;
 
-/// Enough of a run to have it again.
+/// The state needed to restore a run.
 pub(super) struct PreviousRun {
     pub(super) scenario: Scenario,
     /// See [`RunHandle::target_moment`].
@@ -26,13 +25,13 @@ pub(super) struct PreviousRun {
 }
 
 impl RunHandle {
-    /// Puts another scenario on the stage, at its beginning; the run that was there can be had back.
+    /// Loads a scenario at its start, and remembers the current run.
     pub fn replace(&self, scenario: Scenario) {
         self.0.remember(self.snapshot());
         self.load(scenario);
     }
 
-    /// Another run can be had back, as if it had been on the stage before.
+    /// Remembers a run as if it had just been replaced.
     pub fn push_previous(&self, scenario: Scenario, moment: (Time, Option<u32>), playing: bool) {
         let lesson = String::new();
         self.0.remember(PreviousRun {
@@ -46,13 +45,13 @@ impl RunHandle {
         });
     }
 
-    /// Looks at the scenario of the run that [`Self::restore_previous`] would bring back; `None`: there is none.
-    pub fn with_previous<T>(&self, look: impl FnOnce(&Scenario) -> T) -> Option<T> {
-        let replaced = self.0.previous.borrow();
-        replaced.last().map(|last| look(&last.scenario))
+    /// Reads the scenario that [`Self::restore_previous`] would restore, if there is one.
+    pub fn with_previous<T>(&self, read: impl FnOnce(&Scenario) -> T) -> Option<T> {
+        let previous = self.0.previous.borrow();
+        previous.last().map(|last| read(&last.scenario))
     }
 
-    /// The run before the one on the stage is there again, as it was. False: there was none.
+    /// Restores the most recently replaced run. Returns whether there was one.
     pub fn restore_previous(&self) -> bool {
         let last = self.0.previous.borrow_mut().pop();
         last.map(|last| self.resume(last)).is_some()
@@ -95,10 +94,10 @@ impl RunHandle {
 
 impl Inner {
     pub(super) fn remember(&self, run: PreviousRun) {
-        let mut replaced = self.previous.borrow_mut();
-        if replaced.len() == MAX_PREVIOUS_RUNS {
-            replaced.remove(0);
+        let mut previous = self.previous.borrow_mut();
+        if previous.len() == MAX_PREVIOUS_RUNS {
+            previous.remove(0);
         }
-        replaced.push(run);
+        previous.push(run);
     }
 }

@@ -1,41 +1,41 @@
-//! How often the page follows while time passes. What moves does so every frame; a frame that changes the document
-//! costs ten times as much as one that leaves it as it is, and nobody reads that fast.
+//! How often each part of the page is updated during playback. Animation is updated in every frame. Text is updated
+//! less often, because a frame that changes the DOM costs ten times as much.
 
 use std::cell::Cell;
 
-/// Countdowns move on so often, in milliseconds.
+/// The update interval of countdowns.
 const COUNTDOWN_MS: f64 = 200.0;
 
-/// The words around the ring follow so often.
+/// The update interval of the text around the cluster.
 const TEXT_MS: f64 = 400.0;
 
-/// What is to be read follows so often.
+/// The update interval of the log.
 const LOG_MS: f64 = 1_000.0;
 
-/// And why something happened follows so often: it is a page to read, and the most that changes at once.
+/// The shortest update interval of the Why panel, which has the most text.
 const WHY_MIN_MS: f64 = 2_000.0;
 
-/// Where that takes long it follows more rarely: after so many times the length of its frame, up to this.
+/// On a slow device, the interval is this multiple of the duration of the frame that updated the panel.
 const WHY_FRAME_FACTOR: f64 = 100.0;
 const WHY_MAX_MS: f64 = 8_000.0;
 
-/// What is to follow in a frame.
+/// The updates that are due in a frame.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Due {
-    /// Only what moves.
+    /// Only the animation.
     Nothing,
-    /// Countdowns, and the words around the ring or not.
-    Countdowns { words: bool },
-    /// The log, and why something happened or not.
+    /// The countdowns, and optionally the text around the cluster.
+    Countdowns { text: bool },
+    /// The log, and optionally the Why panel.
     Log { why: bool },
 }
 
 pub(super) struct RefreshSchedule {
     countdown: Cell<f64>,
-    words: Cell<f64>,
-    texts: Cell<f64>,
+    text: Cell<f64>,
+    log: Cell<f64>,
     why: Cell<f64>,
-    /// How long the latest reason stays at least; `None`: it came with the frame before.
+    /// The current interval of the Why panel. `None` if the previous frame updated it and is yet to be measured.
     why_interval: Cell<Option<f64>>,
 }
 
@@ -44,8 +44,8 @@ impl Default for RefreshSchedule {
         let never = || Cell::new(0.0);
         Self {
             countdown: never(),
-            words: never(),
-            texts: never(),
+            text: never(),
+            log: never(),
             why: never(),
             why_interval: Cell::new(Some(WHY_MIN_MS)),
         }
@@ -53,7 +53,7 @@ impl Default for RefreshSchedule {
 }
 
 impl RefreshSchedule {
-    /// What is due in the frame at `now`, `since` the one before, both in milliseconds.
+    /// Returns what is due at `now`, given the time `since` the previous frame. Both are in milliseconds.
     pub(super) fn due(&self, now: f64, since: f64) -> Due {
         let is_due = |last: &Cell<f64>, every| {
             let due = now - last.get() >= every;
@@ -63,8 +63,8 @@ impl RefreshSchedule {
         let why_interval = self.why_interval.get();
         let why_interval = why_interval.unwrap_or(WHY_MIN_MS.max(since * WHY_FRAME_FACTOR).min(WHY_MAX_MS));
         self.why_interval.set(Some(why_interval));
-        // Much changes with texts: they have a frame of their own.
-        if is_due(&self.texts, LOG_MS) {
+        // The log is expensive, so it gets a frame of its own.
+        if is_due(&self.log, LOG_MS) {
             let why = is_due(&self.why, why_interval);
             if why {
                 self.why_interval.set(None);
@@ -72,8 +72,8 @@ impl RefreshSchedule {
             return Due::Log { why };
         }
         if is_due(&self.countdown, COUNTDOWN_MS) {
-            let words = is_due(&self.words, TEXT_MS);
-            return Due::Countdowns { words };
+            let text = is_due(&self.text, TEXT_MS);
+            return Due::Countdowns { text };
         }
         Due::Nothing
     }

@@ -1,4 +1,4 @@
-//! A way through a long run, gone a slice a frame: the page stays alive, and whoever waits sees how far it is.
+//! Seeking. A long seek continues in the background, one slice per frame, so that the page stays responsive.
 
 use std::cell::RefMut;
 use std::rc::Rc;
@@ -10,16 +10,15 @@ use monscope_core::player::Player;
 use super::{Inner, RunHandle, reschedule};
 use crate::page::browser::now_ms;
 
-/// What takes no longer than this is done at once, in milliseconds.
+/// A seek that takes longer than this continues in the background.
 const MAX_BLOCKING_MS: f64 = 100.0;
 
-/// So much of a frame goes into the journey, in milliseconds.
+/// The time per frame for a background seek.
 const SLICE_MS: f64 = 10.0;
 
-/// The page shows how far it is so often, in milliseconds.
 const PROGRESS_INTERVAL_MS: f64 = 400.0;
 
-/// So many steps are taken between two looks at the clock.
+/// The number of simulation steps between two checks of the deadline.
 const STEPS_PER_CHECK: usize = 500;
 
 pub(super) struct BackgroundSeek {
@@ -40,7 +39,7 @@ impl RunHandle {
         self.0.after_seek();
     }
 
-    /// Goes to a moment as a link names it.
+    /// Seeks to a [`Player::moment`].
     pub fn go_to_moment(&self, to: Time, events: Option<u32>) {
         self.0.background_seek.take();
         if self.0.seek_for(to, MAX_BLOCKING_MS) {
@@ -51,37 +50,37 @@ impl RunHandle {
         self.0.after_seek();
     }
 
-    /// Where a journey leads that takes its time, and how far it is in hundredths.
+    /// The target of the background seek and its progress in percent, if there is one.
     pub fn seek_progress(&self) -> Option<(Time, u8)> {
-        let journey = self.0.background_seek.borrow();
-        let to = journey.as_ref()?.to;
+        let seek = self.0.background_seek.borrow();
+        let to = seek.as_ref()?.to;
         Some((to, (self.with_player(Player::now).0 * 100 / to.0.max(1)).min(99) as u8))
     }
 
-    /// The present moment, as a link names it; on a journey, the one at its end.
+    /// The target of the background seek, or else the current [`Player::moment`].
     pub fn target_moment(&self) -> (Time, Option<u32>) {
-        let journey = self.0.background_seek.borrow();
-        let end = journey.as_ref().map(|journey| (journey.to, journey.events));
+        let seek = self.0.background_seek.borrow();
+        let end = seek.as_ref().map(|seek| (seek.to, seek.events));
         end.unwrap_or_else(|| self.with_player(Player::moment))
     }
 
-    /// Ends a journey where it is, and time stands still there. False: there is none.
+    /// Cancels the background seek and pauses where it got to. Returns whether there was one.
     pub fn cancel_seek(&self) -> bool {
-        let stops = self.0.abort_seek();
-        if stops {
+        let was_seeking = self.0.abort_seek();
+        if was_seeking {
             self.0.playback.playing.set(false);
             self.0.after_seek();
         }
-        stops
+        was_seeking
     }
 
-    /// The player, for somebody who does something with it: a journey ends where it is.
+    /// Borrows the player for a change, which aborts any background seek.
     pub(super) fn player_mut(&self) -> RefMut<'_, Player> {
         self.0.abort_seek();
         self.0.player.borrow_mut()
     }
 
-    /// Goes the rest of a journey at once: programs ask for what is at its end.
+    /// Completes the background seek synchronously, because API calls expect the state at its target.
     pub(super) fn finish_seek(&self) {
         if let Some(BackgroundSeek { to, events, .. }) = self.0.background_seek.take() {
             self.0.player.borrow_mut().go_to_moment(to, events);
@@ -112,12 +111,12 @@ fn repeat_for(ms: f64, mut step: impl FnMut() -> bool) -> bool {
 impl Inner {
     pub(super) fn start_background_seek(this: &Rc<Self>, to: Time, events: Option<u32>) {
         *this.background_seek.borrow_mut() = Some(BackgroundSeek { to, events, reported_ms: now_ms(), frame: None });
-        // Time doesn't pass on the way.
+        // Suspends playback during the seek.
         reschedule(this);
         Self::request_seek_frame(this);
     }
 
-    /// Goes on for so long. True: it is there.
+    /// Seeks for at most `for_ms`. Returns whether the target was reached.
     fn seek_for(&self, to: Time, for_ms: f64) -> bool {
         let second = self.second();
         let mut player = self.player.borrow_mut();
@@ -134,16 +133,15 @@ impl Inner {
     }
 
     pub(super) fn abort_seek(&self) -> bool {
-        let broken = self.background_seek.take().is_some();
-        if broken {
+        let was_seeking = self.background_seek.take().is_some();
+        if was_seeking {
             let mut player = self.player.borrow_mut();
             let now = player.now();
             player.seek(now);
         }
-        broken
+        was_seeking
     }
 
-    /// Asks for the next frame of the journey.
     fn request_seek_frame(this: &Rc<Self>) {
         let weak = Rc::downgrade(this);
         let frame = request_animation_frame(move |now_ms| {
@@ -156,28 +154,28 @@ impl Inner {
                 }
             }
         });
-        if let Some(journey) = &mut *this.background_seek.borrow_mut() {
-            journey.frame = Some(frame);
+        if let Some(seek) = &mut *this.background_seek.borrow_mut() {
+            seek.frame = Some(frame);
         }
     }
 
     fn continue_seek(&self, now_ms: f64) {
-        let Some(mut journey) = self.background_seek.take() else {
+        let Some(mut seek) = self.background_seek.take() else {
             return;
         };
-        if self.seek_for(journey.to, SLICE_MS) {
+        if self.seek_for(seek.to, SLICE_MS) {
             let mut player = self.player.borrow_mut();
-            player.go_to_moment(journey.to, journey.events);
+            player.go_to_moment(seek.to, seek.events);
             drop(player);
             return self.after_seek();
         }
-        let shows = now_ms - journey.reported_ms >= PROGRESS_INTERVAL_MS;
-        if shows {
-            journey.reported_ms = now_ms;
+        let is_report_due = now_ms - seek.reported_ms >= PROGRESS_INTERVAL_MS;
+        if is_report_due {
+            seek.reported_ms = now_ms;
         }
-        *self.background_seek.borrow_mut() = Some(journey);
-        if shows {
-            // What lies on the way is no news.
+        *self.background_seek.borrow_mut() = Some(seek);
+        if is_report_due {
+            // Skipped events are not reported.
             self.update_revision(|revision| revision.seeks += 1);
             self.after_command();
         }

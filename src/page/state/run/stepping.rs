@@ -1,4 +1,4 @@
-//! Going through a run: step by step, to a moment, and round in a section.
+//! Stepping through a run, and looping a section of it.
 
 use monscope_core::mon::Time;
 use monscope_core::sim::EventId;
@@ -7,7 +7,7 @@ use monscope_core::view::{Direction, Stride};
 use super::{RunHandle, reschedule};
 
 impl RunHandle {
-    /// To the moment right after an event that is known.
+    /// Pauses right after a known event.
     pub fn go_to_event(&self, id: EventId) {
         self.pause_for_step();
         self.player_mut().go_to_event(id);
@@ -40,7 +40,7 @@ impl RunHandle {
         reschedule(&first);
     }
 
-    /// To the run that somebody left by acting in its past.
+    /// Returns to the run that the user abandoned by acting in its past.
     pub fn return_to_abandoned_run(&self) {
         self.0.playback.playing.set(false);
         let until = self.player_mut().turn_to_left();
@@ -49,7 +49,7 @@ impl RunHandle {
         }
     }
 
-    /// Plays a section again and again, or none. One that has no length is none.
+    /// Sets or clears the section to loop. An empty section clears it.
     pub fn set_section(&self, section: Option<(Time, Time)>) {
         let Self(first) = self.first();
         first.shown_section().set(section.filter(|(from, to)| from < to));

@@ -27,8 +27,8 @@ pub struct StoryHandle<'a> {
 }
 
 impl StoryHandle<'_> {
-    pub fn with_lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
-        self.run.first().0.with_lesson(look)
+    pub fn with_lesson<T>(&self, read: impl FnOnce(&Lesson, &Player) -> T) -> T {
+        self.run.first().0.with_lesson(read)
     }
 
     /// Whether a question waits for its answer. The page then hides everything that could give it away.
@@ -66,7 +66,7 @@ impl StoryHandle<'_> {
         self.with_lesson(step).filter(|_| self.run.0.has_story())
     }
 
-    /// Lets time stop at each note after this instant, or at none.
+    /// Makes playback pause at each note after this instant, or at none.
     pub fn set_pauses_at_notes(&self, after: Option<Time>) {
         self.run.0.story.pauses_at_notes.set(after);
     }
@@ -135,12 +135,12 @@ impl RunHandle {
 }
 
 impl Inner {
-    fn with_lesson<T>(&self, look: impl FnOnce(&Lesson, &Player) -> T) -> T {
+    fn with_lesson<T>(&self, read: impl FnOnce(&Lesson, &Player) -> T) -> T {
         let player = self.player.borrow();
         if let Some(lesson) = &*self.story.lesson.borrow() {
-            return look(lesson, &player);
+            return read(lesson, &player);
         }
-        look(&Lesson::new(player.scenario()), &player)
+        read(&Lesson::new(player.scenario()), &player)
     }
 
     fn with_lesson_mut<T>(&self, change: impl FnOnce(&mut Lesson, &mut Player) -> T) -> T {
