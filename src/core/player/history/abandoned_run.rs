@@ -56,6 +56,7 @@ impl Player {
         self.travel(|world, _| world.last_event() <= left.common);
         self.forget_after(left.common);
         self.timeline.entries = left.script;
+        self.timeline.revision += 1;
         self.left = Some(leaving);
         self.settle();
         Some(left.until)

@@ -112,8 +112,7 @@ impl Phases {
     /// Keeps up with `player`, which must play the same scenario as before. Returns whether the phases have changed.
     pub fn update(&mut self, player: &Player) -> bool {
         let now = player.world.last_event();
-        // The script is shared with the copy until either changes it.
-        let is_same_run = std::ptr::eq(self.scout.script(), player.script());
+        let is_same_run = self.scout.timeline.revision == player.timeline.revision;
         let in_reach = self.valid_from..=self.scout.world.last_event().saturating_add(HISTORY_EVENTS);
         if !is_same_run || !in_reach.contains(&now) {
             *self = Self::following(player, self.followed);
