@@ -8,6 +8,7 @@ mod exhaustive;
 mod field;
 mod gallery;
 mod liveness;
+mod phases;
 mod soak;
 mod stories;
 mod traces;

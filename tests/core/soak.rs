@@ -4,7 +4,7 @@
 //! What fails is printed with its seed, as the shortest scenario that still fails: paste it into the page, or play it
 //! by `cargo run --example headless`. `SOAK=20` soaks 20 times as long.
 
-mod faults;
+pub(crate) mod faults;
 
 use std::collections::BTreeMap;
 

@@ -50,6 +50,7 @@ mod logs;
 mod overlays;
 mod page;
 mod paste;
+mod phases;
 mod recorded;
 mod run;
 mod settings;
@@ -79,6 +80,7 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("document", document::ALL),
     ("ceph", ceph::ALL),
     ("paste", paste::ALL),
+    ("phases", phases::ALL),
     ("logs", logs::ALL),
     ("recorded", recorded::ALL),
     ("cli", cli::ALL),

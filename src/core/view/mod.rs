@@ -19,6 +19,8 @@ pub mod log;
 pub mod manual;
 pub mod menu;
 pub mod note;
+pub(crate) mod phase_bar;
+pub(crate) mod phase_sentence;
 pub mod recorded;
 mod recording;
 mod source;

@@ -4,6 +4,7 @@
 //! so [`Phases`] runs a copy of the simulation ahead of the player, and [`reader`] classifies the copy's events.
 
 mod burst;
+pub(crate) mod clock;
 mod reader;
 
 use std::ops::Range;

@@ -81,6 +81,15 @@ impl Strip<'_> {
         if !self.is_detailed() {
             return picture;
         }
+        if let Some(axis) = self.scale.phases {
+            let flights = self.facts.flights_in(self.time(0.0), self.time(to));
+            flights
+                .into_iter()
+                .filter(|flight| axis.shows(flight))
+                .for_each(|flight| self.message(&mut picture, flight));
+            self.marks(&mut picture, from, to);
+            return picture;
+        }
         self.arrows(&mut picture, from, to);
         self.marks(&mut picture, from, to);
         self.waits(&mut picture, from, to);
@@ -136,7 +145,8 @@ impl Strip<'_> {
             self.outage(picture, stretch, (from, to));
             // Where there is no row for the waits, they stand here.
             let is_told = self.heights.foot <= FOOT && self.waits_in(at, end).next().is_some();
-            let has_room = !self.room.bare && !matches!(self.style, Style::Aligned { .. });
+            let has_room =
+                !self.room.bare && !matches!(self.style, Style::Aligned { .. }) && self.scale.phases.is_none();
             if has_room && !self.facts.is_recorded() && !is_told {
                 self.outage_words(picture, stretch, until.map(|until| until.since(start)));
             }
@@ -173,7 +183,7 @@ impl Strip<'_> {
         if right > left {
             picture.stroke(Layer::Outage, [left, h.top, right - left, h.bottom - h.top]);
         }
-        if !self.is_detailed() || end - x < 2.0 {
+        if !self.is_detailed() || self.scale.phases.is_some() || end - x < 2.0 {
             return;
         }
         let y = h.bottom + 5.0;
@@ -329,7 +339,7 @@ impl Strip<'_> {
 
     /// Are there so many where the strip ends? What was painted there as arrows is to be painted anew, once it is so.
     pub fn ends_dense(&self) -> bool {
-        self.is_dense(self.scale.x(self.facts.until) / SUB / STRETCH)
+        self.scale.phases.is_none() && self.is_dense(self.scale.x(self.facts.until) / SUB / STRETCH)
     }
 
     /// The messages sent from one place to another, in pixels from 0 s.
@@ -434,6 +444,8 @@ impl Strip<'_> {
                 continue;
             }
             match mark.kind {
+                // The phase bar shows it.
+                MarkKind::Victory if self.scale.phases.is_some() => {}
                 MarkKind::Victory => picture.crowns.push((x + 7.0, self.heights.top - 4.0)),
                 MarkKind::Deed if mark.mon.is_none() => {
                     let bottom = self.heights.bottom;
@@ -471,7 +483,8 @@ impl Strip<'_> {
         let x = self.x(mark.at);
         let row = self.row(mark);
         let in_lane = row > self.heights.top;
-        if !self.is_in_sight(x, x) || self.heights.pitch < 12.0 && in_lane {
+        let has_room = if in_lane { self.heights.pitch >= 12.0 } else { self.scale.phases.is_none() };
+        if !self.is_in_sight(x, x) || !has_room {
             return None;
         }
         let (words, left, right) = self.after_mark(mark);

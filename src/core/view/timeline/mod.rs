@@ -9,6 +9,7 @@ mod axis;
 mod draw;
 pub mod facts;
 mod facts_of_player;
+mod phase_axis;
 pub mod picture;
 pub mod scale;
 mod waits;
@@ -84,6 +85,8 @@ pub(super) const MARGINS: f32 = HEAD + FOOT + WAITS;
 const COMPACT_HEAD: f32 = 6.0;
 const COMPACT_FOOT: (f32, f32) = (24.0, 39.0);
 const TWO_LINES_FROM: f32 = 72.0;
+/// The space above and below the lanes when the phase bar is the axis.
+const PHASE_MARGINS: (f32, f32) = (6.0, 2.0);
 /// The space above and below the lanes of a recording.
 const RECORDED_MARGINS: (f32, f32) = (18.0, AXIS + 2.0);
 
@@ -93,9 +96,10 @@ pub const fn foot(height: f32) -> f32 {
 }
 
 impl Heights {
-    fn of(room: Room, style: Style, facts: &Facts) -> Self {
+    fn of(room: Room, style: Style, facts: &Facts, scale: &Scale<'_>) -> Self {
         let (head, foot) = match style {
             _ if room.bare => (2.0, 2.0),
+            _ if scale.phases.is_some() => PHASE_MARGINS,
             _ if facts.is_recorded() => RECORDED_MARGINS,
             Style::Full => (HEAD, foot(room.height)),
             Style::Aligned { has_axis } => (2.0, if has_axis { AXIS + 2.0 } else { 2.0 }),
@@ -105,11 +109,11 @@ impl Heights {
         let lanes = if style == Style::Bar { 1 } else { facts.monitors() };
         let pitch = ((room.height - head - foot) / lanes.max(1) as f32).max(1.0);
         let pitch = if style == Style::Bar { pitch.min(22.0) } else { pitch };
-        let roomy = pitch >= 19.0;
+        let roomy = pitch >= if scale.phases.is_some() { 15.0 } else { 19.0 };
         Self {
             top: head,
             pitch,
-            bar: if roomy { 14.0 } else { (pitch * 0.55).max(2.0) },
+            bar: if roomy { f32::min(14.0, pitch - 3.0) } else { (pitch * 0.55).max(2.0) },
             thin: if roomy { 4.0 } else { (pitch * 0.25).max(1.0) },
             bottom: head + pitch * lanes as f32,
             foot,
@@ -160,13 +164,13 @@ const REACH: f32 = 6.0;
 
 impl<'a> Strip<'a> {
     pub fn new(notes: &'a dyn Notes, facts: &'a Facts, scale: Scale<'a>, left: i64, room: Room, lang: Lang) -> Self {
-        let heights = Heights::of(room, Style::Full, facts);
+        let heights = Heights::of(room, Style::Full, facts, &scale);
         Self { notes, facts, scale, left, room, heights, lang, style: Style::Full, hides_forecast: false }
     }
 
     #[must_use]
     pub fn styled(self, style: Style) -> Self {
-        Self { style, heights: Heights::of(self.room, style, self.facts), ..self }
+        Self { style, heights: Heights::of(self.room, style, self.facts, &self.scale), ..self }
     }
 
     /// Leaves out the waits that have not ended, whose labels would answer an open question.
@@ -220,7 +224,8 @@ impl<'a> Strip<'a> {
         }
         let mut nearest = (REACH, None);
         if !self.room.bare {
-            for flight in self.facts.flights_in(from, to) {
+            let is_drawn = |flight: &&Flight| self.scale.phases.is_none_or(|axis| axis.shows(flight));
+            for flight in self.facts.flights_in(from, to).into_iter().filter(is_drawn) {
                 for (a, b) in self.arrow(flight).lines() {
                     let far = far((x, y), a, b);
                     if far < nearest.0 {

@@ -4,6 +4,7 @@
 //! more for longer ones; time in which no map can be updated is seen as what it is: a wait. In *real time* a second is
 //! as wide as any other.
 
+use super::phase_axis::PhaseAxis;
 use crate::mon::{Span, Time};
 
 /// 256ths of a pixel.
@@ -178,6 +179,8 @@ pub struct Scale<'a> {
     folds: u64,
     /// Up to when time is known.
     end: Time,
+    /// If set, it replaces the other scales.
+    pub(super) phases: Option<PhaseAxis<'a>>,
 }
 
 /// The natural zoom; zooms are in millionths.
@@ -213,7 +216,16 @@ impl<'a> Scale<'a> {
         // Days of logs need a finer unit than a 256th of a pixel per second.
         let seconds = if natural * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
         let (pace, per_us) = ((natural * zoom * seconds / ZOOM_ONE).max(1), seconds * 1_000_000);
-        Self { folding, stretches: &folding.stretches, squeezed, pace, per_us, folds: zoom.min(ZOOM_ONE), end }
+        Self {
+            folding,
+            stretches: &folding.stretches,
+            squeezed,
+            pace,
+            per_us,
+            folds: zoom.min(ZOOM_ONE),
+            end,
+            phases: None,
+        }
     }
 
     /// The zoom at which everything fits into so many pixels; never closer than the natural one.
@@ -292,6 +304,9 @@ impl<'a> Scale<'a> {
 
     /// Where an instant stands, in 256ths of a pixel from 0 s.
     pub fn x(&self, at: Time) -> i64 {
+        if let Some(axis) = self.phases {
+            return axis.x(at);
+        }
         let (part, x, end) = self.around(at);
         let (done, length) = (at.since(part.from), part.to.since(part.from));
         if part.folded {
@@ -305,6 +320,9 @@ impl<'a> Scale<'a> {
     /// The instant at a place, in 256ths of a pixel from 0 s; never one after what is known.
     pub fn time(&self, x: i64) -> Time {
         let x = x.max(0);
+        if let Some(axis) = self.phases {
+            return axis.time(x).min(self.end);
+        }
         let (part, start, end) = if self.squeezed {
             let next = self.stretches.partition_point(|s| self.start(s) <= x);
             let before = next.checked_sub(1).map(|place| self.open(&self.stretches[place]));

@@ -1,0 +1,248 @@
+//! Playback that gives each phase a fixed time on screen, however long it lasts in the simulation.
+
+use super::{Phase, PhaseKind, Phases};
+use crate::mon::{Span, Time};
+use crate::player::Player;
+use crate::sim::EventId;
+
+/// The most steps in one call, so that a page that cannot keep up slows down instead of freezing.
+const MAX_STEPS: usize = 20_000;
+
+/// A short wait is not stretched to the full time of its phase, but it must still be visible.
+const SHORTEST_WAIT_US: u64 = 400_000;
+
+/// After this many rounds without a new action, the rounds are repetitions, and play this many times faster.
+const STORM_ROUNDS: usize = 3;
+const STORM_SPEEDUP: u64 = 4;
+
+/// Updates that are at most this far apart form a series.
+const SERIES_GAP: Span = Span::from_secs(1);
+
+/// How much faster steady phases pass while the reader of a story waits for its next note.
+const HURRY: u64 = 5;
+
+/// With reduced motion, the picture changes this often.
+const STEP_US: u64 = 1_000_000;
+
+impl PhaseKind {
+    /// The usual time on screen, in microseconds. Steady phases have none: they play in real time.
+    pub(crate) const fn screen_us(self) -> Option<u64> {
+        match self {
+            Self::Quorum | Self::Blocked => None,
+            Self::Probe | Self::Recover => Some(1_000_000),
+            Self::Detect | Self::Wait | Self::Victory => Some(1_200_000),
+            Self::Propose => Some(1_800_000),
+            Self::Vote | Self::Commit => Some(2_400_000),
+        }
+    }
+}
+
+/// A span of simulated time, and its time on screen.
+#[derive(Clone, Copy)]
+struct Rate {
+    simulated_us: u64,
+    screen_us: u64,
+}
+
+impl Rate {
+    const fn is_slower_than(self, other: Self) -> bool {
+        (self.simulated_us as u128) * (other.screen_us as u128)
+            < (other.simulated_us as u128) * (self.screen_us as u128)
+    }
+}
+
+fn scale(value: u64, numerator: u64, denominator: u64) -> u64 {
+    (u128::from(value) * u128::from(numerator) / u128::from(denominator.max(1))).try_into().unwrap_or(u64::MAX)
+}
+
+/// Whether a Commit phase closely follows another one. Only the first of a series is slowed down.
+fn is_in_series(commit: &Phase, earlier: &[Phase]) -> bool {
+    let mut recent = earlier.iter().rev().take_while(|phase| commit.start.since(phase.start) <= SERIES_GAP);
+    recent.any(|phase| phase.kind == PhaseKind::Commit)
+}
+
+impl Phases {
+    /// How long the phase at `index` plays, in microseconds. `None` if it plays in real time.
+    pub fn screen_us(&self, index: usize) -> Option<u64> {
+        let phase = self.all().get(index)?;
+        let (usual, length) = (phase.kind.screen_us()?, phase.end?.since(phase.start));
+        let round = self.round_at(index);
+        let (earlier, round) = (&self.all()[..round.start], &self.all()[round]);
+        let has_failed = round.iter().all(|phase| phase.kind != PhaseKind::Victory);
+        let time = match phase.kind {
+            PhaseKind::Commit if is_in_series(phase, earlier) => return None,
+            PhaseKind::Detect | PhaseKind::Commit => usual,
+            _ if self.is_storm(round[0].start, earlier) => usual / STORM_SPEEDUP,
+            _ if has_failed => usual / 2,
+            _ => usual,
+        };
+        let is_wait = matches!(phase.kind, PhaseKind::Detect | PhaseKind::Wait);
+        Some(if is_wait { time.min(length.0.max(SHORTEST_WAIT_US)) } else { time })
+    }
+
+    /// Whether several rounds have already been played since the last action before `start`.
+    fn is_storm(&self, start: Time, earlier: &[Phase]) -> bool {
+        let script = self.scout.script();
+        let last_action = script[..script.partition_point(|entry| entry.at <= start)].last();
+        let since = last_action.map_or(Time::ZERO, |entry| entry.at);
+        let recent = &earlier[earlier.partition_point(|phase| phase.start < since)..];
+        let rounds = recent.chunk_by(|one, other| one.round == other.round);
+        rounds.filter(|round| !round[0].kind.is_steady()).nth(STORM_ROUNDS - 1).is_some()
+    }
+
+    /// Moves `player` to the start of the phase at `index`.
+    pub fn seek(&self, index: usize, player: &mut Player) {
+        let Some(phase) = self.all().get(index) else { return };
+        match phase.first_event.try_into() {
+            Err(_) => player.restart(),
+            Ok(event) => {
+                // Seeking by time alone would pass the phases that start at the same instant.
+                if !player.go_to_event(EventId(event)) {
+                    while player.world.last_event() < phase.first_event && player.go_on().is_some() {}
+                    player.settle();
+                }
+            }
+        }
+    }
+
+    /// Moves `player` to the next phase. Without one, it stays where it is.
+    pub fn seek_next(&self, player: &mut Player) {
+        self.seek(self.current(player) + 1, player);
+    }
+
+    /// Moves `player` to the start of its phase or, if it is already there, to the start of the previous one.
+    pub fn seek_previous(&self, player: &mut Player) {
+        let index = self.current(player);
+        let is_at_start = player.now() <= self.all()[index].start;
+        self.seek(index.saturating_sub(usize::from(is_at_start)), player);
+    }
+}
+
+/// A run with its phases.
+pub type PhasedRun<'a> = (&'a mut Player, &'a mut Phases);
+
+/// Plays a run phase by phase. Time is linear within a phase.
+#[derive(Clone, Debug, Default)]
+pub struct PhaseClock {
+    /// Whether steady phases are fast-forwarded too.
+    pub hurries: bool,
+    /// Screen time that has not yet moved the simulation, and the first event of the phase that it belongs to.
+    unspent: (u64, u32),
+    /// How long the current picture has been shown, with reduced motion.
+    shown_us: u64,
+}
+
+impl PhaseClock {
+    /// Plays for `real_us` microseconds at `speed_milli` thousandths of the usual pace. With a second run, the slower of
+    /// their two phases sets the pace. Returns whether there is a new picture, which is always the case.
+    pub fn play(
+        &mut self,
+        real_us: u64,
+        speed_milli: u32,
+        first: PhasedRun<'_>,
+        second: Option<PhasedRun<'_>>,
+    ) -> bool {
+        self.play_phases(real_us * u64::from(speed_milli) / 1_000, usize::MAX, first, second);
+        true
+    }
+
+    /// Plays for reduced motion: the picture changes once a second, and at the usual pace no phase is skipped.
+    ///
+    /// A `real_us` of zero means that playback has just started, and takes a step at once.
+    pub fn play_in_steps(
+        &mut self,
+        real_us: u64,
+        speed_milli: u32,
+        first: PhasedRun<'_>,
+        second: Option<PhasedRun<'_>>,
+    ) -> bool {
+        self.shown_us += real_us;
+        let is_due = real_us == 0 || self.shown_us >= STEP_US;
+        if is_due {
+            self.shown_us = 0;
+            let phases = speed_milli.div_ceil(1_000) as usize;
+            self.play_phases(STEP_US * u64::from(speed_milli) / 1_000, phases, first, second);
+        }
+        is_due
+    }
+
+    fn play_phases(&mut self, screen_us: u64, most: usize, first: PhasedRun<'_>, mut second: Option<PhasedRun<'_>>) {
+        let ((player, phases), mut left_us, mut steps) = (first, screen_us, MAX_STEPS);
+        for _ in 0..most {
+            phases.update(player);
+            let index = phases.current(player);
+            let (phase, next) = (phases.all()[index], phases.all().get(index + 1).copied());
+            let (mut rate, mut limit) = (self.rate(phases, index), phase.end);
+            if let Some((player, phases)) = &mut second {
+                phases.update(player);
+                let index = phases.current(player);
+                // The second run follows by time, so it has already passed its phases of zero length.
+                if let other @ Rate { simulated_us: 1.., .. } = self.rate(phases, index) {
+                    rate = if other.is_slower_than(rate) { other } else { rate };
+                    limit = limit.into_iter().chain(phases.all()[index].end).min();
+                }
+            }
+            if self.unspent.1 == phase.first_event {
+                left_us += self.unspent.0;
+            }
+            let needed_us = limit.map_or(u64::MAX, |limit| match rate.simulated_us {
+                0 => rate.screen_us,
+                _ => scale(limit.since(player.now()).0, rate.screen_us, rate.simulated_us),
+            });
+            let goes_on = match limit.filter(|_| left_us >= needed_us) {
+                Some(limit) => {
+                    (left_us, self.unspent.0) = (left_us - needed_us, 0);
+                    play_to(player, limit, next.filter(|next| next.start == limit), &mut steps)
+                }
+                None => {
+                    let span = scale(left_us, rate.simulated_us, rate.screen_us);
+                    let spent_us = scale(span, rate.screen_us, rate.simulated_us);
+                    self.unspent = (left_us - spent_us, phase.first_event);
+                    if span > 0 {
+                        play_to(player, player.now() + Span(span), None, &mut steps);
+                    }
+                    false
+                }
+            };
+            if let Some((second, _)) = &mut second {
+                second.advance_to(player.now());
+            }
+            if !goes_on {
+                return;
+            }
+        }
+    }
+
+    fn rate(&self, phases: &Phases, index: usize) -> Rate {
+        let phase = phases.all()[index];
+        match (phase.end, phases.screen_us(index)) {
+            (Some(end), Some(screen_us)) => Rate { simulated_us: end.since(phase.start).0, screen_us },
+            _ => Rate { simulated_us: if self.hurries { HURRY } else { 1 }, screen_us: 1 },
+        }
+    }
+}
+
+/// Plays up to `until`, or only up to the first event of `next`. Returns false if it had to stop before that.
+fn play_to(player: &mut Player, until: Time, next: Option<Phase>, steps: &mut usize) -> bool {
+    while *steps > 0 {
+        *steps -= 1;
+        // A note is reached only after all the events of its instant.
+        let is_at_note = player.stops.note.is_some_and(|note| note <= player.now());
+        if !is_at_note && next.is_some_and(|next| player.world.last_event() >= next.first_event) {
+            return true;
+        }
+        let at = player.next_at().filter(|at| *at <= until);
+        if player.stop_by(at.unwrap_or(until)) {
+            return false;
+        }
+        if at.is_none() {
+            player.advance_to(until);
+            return next.is_none() && player.now() == until;
+        }
+        player.go_on();
+        if player.stopped().is_some() {
+            return false;
+        }
+    }
+    false
+}

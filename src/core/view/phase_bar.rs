@@ -1,0 +1,107 @@
+//! The phase bar: one round of an election, which is also the timeline's axis.
+
+use std::ops::Range;
+
+use super::wording::Phrase;
+use crate::mon::{MonId, Span, Time};
+use crate::player::Player;
+use crate::player::phases::{PhaseKind, Phases};
+use crate::text::Strings;
+
+/// The width of a steady phase beside a round, as if it had this screen time in microseconds.
+const STEADY_WEIGHT: u64 = 800_000;
+
+/// The axis of a phase without a known end doubles from this length, so that the timeline is rarely repainted.
+const FIRST_OPEN_LENGTH: Span = Span::from_secs(8);
+
+/// The election at startup is left out once the cluster has been steady for this long.
+const STARTUP_SHOWN: Span = Span::from_secs(2);
+
+/// With more rounds than this, one bar is not enough to navigate the run.
+const FEW_ROUNDS: usize = 3;
+
+/// One phase in the bar.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct PhaseSegment {
+    /// The index in [`Phases::all`].
+    pub index: usize,
+    pub kind: PhaseKind,
+    pub start: Time,
+    pub end: Time,
+    /// Its share of the bar's width, from 0 to 1.
+    pub share: f32,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct PhaseBar {
+    pub segments: Vec<PhaseSegment>,
+    /// The index of the current phase in [`Phases::all`].
+    pub current: usize,
+    /// The monitor whose proposals and acks the timeline draws.
+    pub candidate: Option<MonId>,
+    /// Whether the run so far has so many rounds that it needs an overview.
+    pub is_long_run: bool,
+}
+
+impl PhaseBar {
+    /// The current round between its steady neighbours. During a steady phase, it is the round that led there.
+    ///
+    /// Phases after the next unanswered question are left out.
+    pub fn of(player: &Player, phases: &Phases) -> Self {
+        let (all, current) = (phases.all(), phases.current(player));
+        let question = player.next_question_at();
+        let is_hidden = |index: usize| index > current && question.is_some_and(|at| all[index].start >= at);
+        let shown = shown_range(player, phases).filter(|index| !is_hidden(*index));
+        let weight = |index: usize| all[index].kind.screen_us().unwrap_or(STEADY_WEIGHT) as f32;
+        let total: f32 = shown.clone().map(weight).sum();
+        let segment = |index: usize| {
+            let phase = all[index];
+            let elapsed = player.now().since(phase.start).0 / FIRST_OPEN_LENGTH.0 + 1;
+            let open_end = phase.start + Span(FIRST_OPEN_LENGTH.0 * elapsed.next_power_of_two());
+            // A steady phase does not reveal when the script's next fault comes.
+            let end = phase.end.filter(|_| !phase.kind.is_steady() || index < current).unwrap_or(open_end);
+            PhaseSegment { index, kind: phase.kind, start: phase.start, end, share: weight(index) / total }
+        };
+        let known = all.iter().take_while(|phase| phase.start <= player.known_until());
+        let mut rounds: Vec<u32> = known.filter(|phase| !phase.kind.is_steady()).map(|phase| phase.round).collect();
+        rounds.dedup();
+        Self {
+            candidate: shown.clone().rev().find_map(|index| all[index].candidate),
+            segments: shown.map(segment).collect(),
+            current,
+            is_long_run: rounds.len() > FEW_ROUNDS,
+        }
+    }
+}
+
+fn shown_range(player: &Player, phases: &Phases) -> Range<usize> {
+    let (all, current) = (phases.all(), phases.current(player));
+    let is_steady = |index: usize| all.get(index).is_some_and(|phase| phase.kind.is_steady());
+    let mut round = phases.round_at(current);
+    if is_steady(current) {
+        let previous = current.checked_sub(1).filter(|index| !is_steady(*index));
+        let is_settled = player.now().since(all[current].start) >= STARTUP_SHOWN;
+        match previous.map(|index| phases.round_at(index)) {
+            Some(previous) if !(is_settled && all[previous.start].start == Time::ZERO) => round = previous,
+            _ => return round,
+        }
+    }
+    // The steady phase before the first boot has no length.
+    let has_lead_in = round.start > 0 && is_steady(round.start - 1) && all[round.start].start > Time::ZERO;
+    round.start - usize::from(has_lead_in)..round.end + usize::from(is_steady(round.end))
+}
+
+pub const fn phase_name(kind: PhaseKind) -> Phrase {
+    match kind {
+        PhaseKind::Quorum => Strings::PhaseQuorum,
+        PhaseKind::Blocked => Strings::PhaseBlocked,
+        PhaseKind::Detect => Strings::PhaseDetect,
+        PhaseKind::Probe => Strings::PhaseProbe,
+        PhaseKind::Propose => Strings::PhasePropose,
+        PhaseKind::Vote => Strings::PhaseVote,
+        PhaseKind::Wait => Strings::PhaseWait,
+        PhaseKind::Victory => Strings::PhaseVictory,
+        PhaseKind::Recover => Strings::PhaseRecover,
+        PhaseKind::Commit => Strings::PhaseCommit,
+    }
+}

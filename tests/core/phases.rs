@@ -1,0 +1,274 @@
+//! Phases, their sentences and their pacing, on every story and on seeded random runs.
+
+use std::collections::{BTreeSet, HashSet};
+
+use monscope_core::internal::{Claim, PhaseBar, PhaseClock, PhaseKind, Phases};
+use monscope_core::mon::{Kind, MonId, Span, State, Time, Timer};
+use monscope_core::player::Player;
+use monscope_core::scenario::{Action, Scenario, gallery, read};
+use monscope_core::sim::EventKind;
+use monscope_core::text::Lang;
+use monscope_core::view::gather;
+
+use crate::soak::faults;
+
+const FRAME_US: u64 = 16_000;
+
+fn player(text: &str) -> Player {
+    Player::new(read(text).expect("a valid scenario"))
+}
+
+/// The phases that start at or after `from`, up to `until`, without the steady ones.
+fn kinds(text: &str, from: u64, until: u64) -> Vec<PhaseKind> {
+    let mut player = player(text);
+    player.seek(Time::from_ms(from * 1_000));
+    let range = Time::from_ms(from * 1_000)..Time::from_ms(until * 1_000);
+    let phases = Phases::of(&player);
+    phases.all().iter().filter(|it| range.contains(&it.start) && !it.kind.is_steady()).map(|it| it.kind).collect()
+}
+
+#[test]
+fn a_failover_has_all_seven_phases() {
+    use PhaseKind::{Commit, Detect, Probe, Propose, Recover, Victory, Vote, Wait};
+    let failover = [Detect, Probe, Propose, Vote, Wait, Victory, Recover];
+    for monitors in [3, 5, 9, 31] {
+        assert_eq!(kinds(&format!("monitors {monitors}\nat 12s kill a"), 12, 60), failover, "{monitors} monitors");
+    }
+    // The minority's endless elections are not part of the majority's phases.
+    assert_eq!(kinds("monitors 5\nat 12s partition a b | c d e", 12, 60), failover);
+    // With every vote in, the winner does not wait.
+    assert_eq!(kinds("monitors 5\nat 12s kill a\nat 40s restart a", 40, 60), [Probe, Propose, Vote, Victory, Recover]);
+    assert_eq!(kinds("monitors 3\nat 12s commit", 12, 60), [Commit]);
+}
+
+#[test]
+fn the_phases_can_follow_the_minority() {
+    let mut player = player("monitors 5\nat 12s partition a b | c d e");
+    player.seek(Time::from_ms(40_000));
+    let mut phases = Phases::of(&player);
+    assert_eq!(phases.focus(&player).phase, Some(PhaseKind::Quorum));
+    phases.follow(Some(MonId(1)));
+    assert!(phases.update(&player));
+    assert_eq!(phases.focus(&player).side, [MonId(0), MonId(1)]);
+    assert!(matches!(Claim::of(&player, &phases), Claim::TooFewVotes { mon: MonId(0), votes: 2, needed: 3, .. }));
+}
+
+#[test]
+fn an_action_and_its_undo_change_the_phases() {
+    let mut player = player("monitors 5");
+    player.seek(Time::from_ms(12_000));
+    let mut phases = Phases::of(&player);
+    player.apply(Action::Kill(vec![MonId(0)])).expect("a valid action");
+    assert!(phases.update(&player));
+    assert_eq!(phases.focus(&player).phase, Some(PhaseKind::Detect));
+    player.undo();
+    assert!(phases.update(&player));
+    assert_eq!(phases.all().last().map(|it| (it.kind, it.end)), Some((PhaseKind::Quorum, None)));
+}
+
+/// Seconds of playback from an action at 12 s to the next victory.
+fn seconds_to_victory(monitors: usize, seed: u64, action: &str) -> f64 {
+    let mut player = player(&format!("monitors {monitors}\nseed {seed}\nat 12s {action}"));
+    player.seek(Time::from_ms(12_000));
+    let (mut phases, mut clock, before) = (Phases::of(&player), PhaseClock::default(), player.world().victories());
+    let mut frames = 0;
+    while player.world().victories() == before && frames < 5_000 {
+        clock.play(FRAME_US, 1_000, (&mut player, &mut phases), None);
+        frames += 1;
+    }
+    (frames * FRAME_US) as f64 / 1e6
+}
+
+#[test]
+fn a_new_leader_is_crowned_after_about_eight_seconds() {
+    for action in ["kill a", "partition a b | c d e", "quorum exit a"] {
+        for seed in 0..10 {
+            let seconds = seconds_to_victory(5, seed, action);
+            assert!((6.0..9.0).contains(&seconds), "{action}, seed {seed}: {seconds} s");
+        }
+    }
+    assert!((7.0..8.0).contains(&seconds_to_victory(31, 0, "kill a")));
+}
+
+#[test]
+fn playback_shows_every_phase_even_without_latency() {
+    for (latency, in_steps) in [("1ms..5ms", false), ("1ms..5ms", true), ("0ms..0ms", false), ("0ms..0ms", true)] {
+        let mut player = player(&format!("monitors 3\nlatency {latency}\nat 12s kill a"));
+        let (mut phases, mut clock) = (Phases::of(&player), PhaseClock::default());
+        let mut seen = BTreeSet::from([0]);
+        for _ in 0..4_000 {
+            if in_steps {
+                clock.play_in_steps(FRAME_US, 1_000, (&mut player, &mut phases), None);
+            } else {
+                clock.play(FRAME_US, 1_000, (&mut player, &mut phases), None);
+            }
+            seen.insert(phases.current(&player));
+        }
+        assert_eq!(seen.into_iter().collect::<Vec<_>>(), (0..phases.all().len()).collect::<Vec<_>>(), "{latency}");
+    }
+}
+
+#[test]
+fn playback_stops_at_each_note_of_each_story_within_40_seconds() {
+    for entry in gallery::GALLERY {
+        let mut player = Player::new(entry.scenario());
+        let (mut phases, mut clock) = (Phases::of(&player), PhaseClock::default());
+        clock.hurries = true;
+        while let Some(note) = player.wait_at_next_note(Time::ZERO) {
+            let stops = (0..400).any(|_| {
+                clock.play(100_000, 1_000, (&mut player, &mut phases), None);
+                player.now() >= note
+            });
+            assert!(stops && player.now() == note, "{}: {} instead of {note}", entry.slug, player.now());
+            assert!(player.next_at().is_none_or(|next| next > note), "{} at {note}", entry.slug);
+        }
+    }
+}
+
+#[test]
+fn the_bar_hides_the_phases_after_a_question() {
+    let mut player = player("monitors 3\nat 12s kill 0\nask 12s \"Who leads next?\" 0 1*");
+    player.ask_from(Time::ZERO);
+    player.seek(Time::from_ms(12_000));
+    let last = |player: &Player| PhaseBar::of(player, &Phases::of(player)).segments.last().map(|it| it.kind);
+    assert_eq!(last(&player), Some(PhaseKind::Detect));
+    player.ask_from(Time::from_ms(13_000));
+    assert_eq!(last(&player), Some(PhaseKind::Quorum));
+}
+
+/// Checks a claim against the scene that is drawn beside it, and its forecast against what then happens.
+fn check_claim(claim: &Claim, player: &Player, side: &[MonId]) -> bool {
+    let scene = gather(player);
+    let mon = |id: &MonId| scene.mon(*id).expect("a monitor");
+    let on_side = || scene.monitors.iter().filter(|it| side.is_empty() || side.contains(&it.id));
+    let is = |id: &MonId, state| mon(id).state == Some(state) && !mon(id).paused;
+    let fires = |id: &MonId, timer, left: &Span| {
+        mon(id).timer.is_some_and(|it| it.timer == timer && it.at == Some(scene.now + *left))
+    };
+    let is_candidate = |id: &MonId| is(id, State::Electing) && mon(id).electing_me;
+    let members = |id: &MonId| player.world().monitor(*id).monmap.len();
+    match claim {
+        Claim::Leading { mon: id, size, total } => {
+            scene.leader == Some(*id) && mon(id).quorum.len() == *size && members(id) == *total
+        }
+        Claim::NoneRunning { .. } => on_side().all(|it| it.down.is_some()),
+        Claim::Blocked { .. } => on_side().all(|it| scene.leader != Some(it.id)),
+        Claim::Undetected { mon: id, timer, left } => {
+            let future = player.foresee(scene.now + *left);
+            let is_timeout = |it: &monscope_core::sim::Event| {
+                (it.kind, it.mon, it.timer, it.at) == (EventKind::Timer, Some(*id), Some(*timer), scene.now + *left)
+            };
+            mon(id).state.is_some_and(State::in_quorum) && future.iter().any(is_timeout)
+        }
+        Claim::Probing { mon: id, count } => {
+            is(id, State::Probing)
+                && on_side().filter(|it| is(&it.id, State::Probing) && it.participating).count() == *count
+        }
+        Claim::ProbingAgain { mon: id, left } => is(id, State::Probing) && fires(id, Timer::Probe, left),
+        Claim::Synchronizing { mon: id } => is(id, State::Synchronizing),
+        Claim::Nak { mon, peer } => {
+            scene.flights.iter().any(|it| (it.kind, it.from, it.to) == (Kind::Nak, *mon, *peer))
+        }
+        Claim::Proposing { mon: id, epoch } => is_candidate(id) && mon(id).epoch == Some(*epoch) && epoch % 2 == 1,
+        Claim::Voting { mon: id, votes, needed, total, .. } => {
+            let has_own_vote = mon(id).rank.is_some_and(|rank| mon(id).acked_me.contains(&rank));
+            is_candidate(id)
+                && has_own_vote
+                && (mon(id).acked_me.len(), members(id)) == (*votes, *total)
+                && *needed == total / 2 + 1
+        }
+        Claim::AwaitingVotes { mon: id, missing, left } => {
+            let votes = mon(id).acked_me.len();
+            is_candidate(id)
+                && votes > members(id) / 2
+                && votes + missing.len() == members(id)
+                && fires(id, Timer::Election, left)
+        }
+        Claim::TooFewVotes { mon: id, votes, needed, left } => {
+            is_candidate(id) && mon(id).acked_me.len() == *votes && votes < needed && fires(id, Timer::Election, left)
+        }
+        Claim::AwaitingVictory { mon: id, left } => {
+            is(id, State::Electing) && mon(id).leader_acked.is_some() && fires(id, Timer::Election, left)
+        }
+        Claim::Won { mon: id, epoch } => is(id, State::Leader) && mon(id).epoch == Some(*epoch) && epoch % 2 == 0,
+        Claim::TwoLeaders { mon: one, peer, epoch } => {
+            one != peer && [one, peer].iter().all(|id| is(id, State::Leader) && mon(id).epoch == Some(*epoch))
+        }
+        Claim::Recovering { mon: id } => is(id, State::Leader) && !mon(id).active,
+        Claim::Committing => scene
+            .flights
+            .iter()
+            .any(|it| matches!(it.kind, Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join)),
+    }
+}
+
+/// Visits the start and the middle of every phase, and returns the kinds of claim that were made.
+fn check_run(name: &str, scenario: Scenario, until: Time) -> HashSet<std::mem::Discriminant<Claim>> {
+    let mut player = Player::new(scenario);
+    let (mut phases, mut claims) = (Phases::of(&player), HashSet::new());
+    let mut check = |player: &Player, phases: &Phases| {
+        let claim = Claim::of(player, phases);
+        assert!(check_claim(&claim, player, &phases.focus(player).side), "{name} at {}: {claim:?}", player.now());
+        for lang in Lang::ALL {
+            let text = claim.sentence(player, *lang).text();
+            assert!(text.ends_with(['.', '。']) && !text.contains("  ") && !text.contains(" 0.0 s"), "{name}: {text}");
+        }
+        let bar = PhaseBar::of(player, phases);
+        assert!(bar.segments.iter().any(|it| it.index == bar.current && (it.start..=it.end).contains(&player.now())));
+        claims.insert(std::mem::discriminant(&claim));
+    };
+    loop {
+        let index = phases.current(&player);
+        let phase = phases.all()[index];
+        check(&player, &phases);
+        let Some(end) = phase.end.filter(|end| *end < until && player.world().last_event() < 20_000) else { break };
+        if end > phase.start + Span(1) {
+            player.seek(phase.start + Span(end.since(phase.start).0 / 2));
+            check(&player, &phases);
+        }
+        phases.seek_next(&mut player);
+        assert_eq!((phases.current(&player), player.now()), (index + 1, end), "{name}: the phase after {phase:?}");
+        phases.update(&player);
+    }
+    claims
+}
+
+#[test]
+fn every_sentence_of_every_story_is_true() {
+    let until = |scenario: &Scenario| scenario.expects.iter().map(|it| it.when.time()).max().unwrap_or_default();
+    let claims: HashSet<_> = gallery::GALLERY
+        .iter()
+        .flat_map(|entry| check_run(entry.slug, entry.scenario(), until(&entry.scenario()) + Span::from_secs(10)))
+        .collect();
+    assert_eq!(claims.len(), 17, "the stories include storms, two leaders, naks and sync, so they make every claim");
+}
+
+#[test]
+fn every_sentence_of_a_random_run_is_true() {
+    for flavour in faults::flavours() {
+        for seed in 0..6 {
+            let scenario = faults::scenario(flavour, seed);
+            let until = faults::end(&scenario);
+            assert!(check_run(&format!("{flavour:?}, seed {seed}"), scenario, until).len() > 3);
+        }
+    }
+}
+
+#[test]
+fn previous_visits_every_phase_and_every_victory_has_one() {
+    for entry in gallery::GALLERY {
+        let mut player = Player::new(entry.scenario());
+        player.seek(Time::from_ms(60_000));
+        let phases = Phases::of(&player);
+        let all = &phases.all()[..=phases.current(&player)];
+        let victories = all.iter().filter(|it| it.kind == PhaseKind::Victory).count();
+        // A lone monitor wins without an election.
+        let elected = player.events().iter().filter(|it| it.kind == EventKind::Victory && it.quorum.len() > 1);
+        assert_eq!(victories, elected.count(), "{}", entry.slug);
+        phases.seek(all.len() - 1, &mut player);
+        for index in (0..all.len() - 1).rev() {
+            phases.seek_previous(&mut player);
+            assert_eq!(phases.current(&player), index, "{}", entry.slug);
+        }
+    }
+}
