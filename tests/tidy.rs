@@ -30,6 +30,7 @@ const IN_PAGE: Arrows = &[
     ("state", &["browser"]),
     ("widgets", &["browser", "state"]),
     ("stage", &["browser", "state", "widgets"]),
+    ("phases", &["browser", "stage", "state"]),
     ("timeline", &["browser", "stage", "state", "widgets"]),
     ("panels", &["browser", "stage", "state", "widgets"]),
     ("experiments", &["browser", "state", "widgets"]),

@@ -14,6 +14,7 @@ mod element;
 mod experiments;
 mod navigation;
 mod panels;
+mod phases;
 mod stage;
 mod state;
 mod story;

@@ -14,13 +14,14 @@ use crate::{Sources, course};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The parts of `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 12] = [
+const ELEMENT_STYLES: [&str; 13] = [
     "monscope",
     "controls",
     "bar",
     "panels",
     "prose",
     "layout",
+    "phases",
     "comparison",
     "lesson",
     "recorded",

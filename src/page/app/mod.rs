@@ -32,9 +32,10 @@ use super::stage::announcements::AloudLine;
 use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, legend, verdict};
 
+use super::phases::PhaseButtons;
 use super::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, Ui, View, use_run};
 use super::story::{self, Course, Story, TimelineCover};
-use super::timeline::Timeline;
+use super::timeline::{Timeline, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
 
 /// What a page begins with.
@@ -166,8 +167,9 @@ pub fn App(props: &AppProps) -> Html {
         (true, false) => "stage",
         _ => "panels",
     };
-    let quiet_time = quiet || matches!(column, Column::Lessons | Column::Stories);
-    let is_folded = quiet_time && !page.time_controls && parts.has(Panel::Transport);
+    let by_phase = has_phase_axis(&page);
+    // A story's own loops are not the user's to end.
+    let is_folded = quiet && !page.time_controls;
     let flag = |on: bool| on.then_some("");
     let content = html! {
         <section class="monscope" aria-label={page.lang.say(Phrase::PageRegion)} lang={page.lang.tag()} tabindex="-1"
@@ -219,16 +221,18 @@ pub fn App(props: &AppProps) -> Html {
                 { within(&inspected, html! { <Panels {quiet} /> }) }
             }
             if has_time {
-                <div class={classes!("time", is_folded.then_some("folded"))} part="time">
+                <div class={classes!("time", by_phase.then_some("by-phase"))} part="time">
                     if parts.has(Panel::Transport) {
-                        <Transport quiet={quiet_time} {clock}
-                            state={clock_state(run, page.lang)} />
+                        <Transport {clock} state={clock_state(run, page.lang)} />
                     }
                     if page.stops && is_run {
                         { breakpoints::view(&page) }
                     }
                     if parts.has(Panel::Transport) && !is_folded && !asks {
                         { timeline_options::overlay(&page) }
+                    }
+                    if by_phase {
+                        <PhaseButtons run={run.clone()} lang={page.lang} />
                     }
                     <Timeline verdict={headline} cover={html! { <TimelineCover /> }} />
                     if let Some(second) = &second {

@@ -95,6 +95,8 @@ fn is_of_timeline(target: &Element, key: &str) -> bool {
 
 fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> bool {
     match letter {
+        "N" if shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Forward),
+        "B" if shift && !page.run.is_recorded() => page.run.skip_phase(Direction::Back),
         "N" => page.run.skip(Stride::Election, Direction::Forward),
         "B" => page.run.skip(Stride::Election, Direction::Back),
         "M" => page.run.skip(Stride::Mark, if shift { Direction::Back } else { Direction::Forward }),

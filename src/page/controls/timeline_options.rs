@@ -1,28 +1,32 @@
 //! What the transport offers about the timeline: its scale, break points, a loop, the run that was left.
 
+use monscope_core::internal::Strings;
 use monscope_core::view::wording::{Phrase, tenths};
 use yew::prelude::*;
 
 use super::breakpoints;
 use crate::page::browser::icon;
-use crate::page::state::{Change, PageHandle};
+use crate::page::state::{Axis, Change, PageHandle};
 
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let scale = |real_time: bool, phrase: Phrase| {
-        let on = page.real_time == real_time;
+    let is_recorded = page.run.is_recorded();
+    let current = if is_recorded && page.axis == Axis::Phases { Axis::Compressed } else { page.axis };
+    let scale = |axis: Axis, phrase: Phrase| {
+        let on = current == axis;
         html! {
             <button type="button" class={on.then_some("on")} aria-pressed={on.to_string()}
-                onclick={page.press(Change::RealTime(real_time))}>{ lang.say(phrase) }</button>
+                onclick={page.press(Change::Axis(axis))}>{ lang.say(phrase) }</button>
         }
     };
     html! {
         <>
-            if !page.run.is_recorded() { { breakpoints::button(page) } }
+            if !is_recorded { { breakpoints::button(page) } }
             // Compared runs share a linear scale.
             if page.second().is_none() {
                 <span class="choice scale" role="group" aria-label={lang.say(Phrase::StripScale)}>
-                    { scale(false, Phrase::StripSqueezed) }{ scale(true, Phrase::StripReal) }
+                    if !is_recorded { { scale(Axis::Phases, Strings::PhasesLabel) } }
+                    { scale(Axis::Compressed, Phrase::StripSqueezed) }{ scale(Axis::ToScale, Phrase::StripReal) }
                 </span>
             }
         </>

@@ -1,5 +1,6 @@
 //! The transport: play, step, the clock and how fast it goes.
 
+use monscope_core::internal::Strings;
 use monscope_core::scenario::syntax::value::Number;
 use monscope_core::view::wording::{Lang, Phrase};
 use monscope_core::view::{Direction, Known, Stride};
@@ -9,6 +10,7 @@ use yew::prelude::*;
 use super::breakpoints::in_words;
 use super::timeline_options;
 use crate::page::browser::{Icon, icon, prefers_less_motion};
+use crate::page::phases::PhaseSentence;
 use crate::page::stage::svg::known_mark;
 use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run};
 use crate::page::widgets::with_key;
@@ -16,91 +18,141 @@ use crate::page::widgets::with_key;
 /// The speeds of the slider, in thousandths of real time: evenly spread, if one looks at their logarithms.
 pub const SPEEDS: [u32; 13] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
 
+/// The speed at which a simulated second takes a second.
+const REAL_TIME: u32 = 1_000;
+
 #[derive(PartialEq, Properties)]
 pub struct TransportProps {
     /// Where the time is written: see [`use_clock`].
     pub clock: NodeRef,
     pub state: Option<String>,
-    /// Shows only Play, and a button for the other controls.
-    pub quiet: bool,
 }
 
+/// For a simulation, one row that moves by phase, and a second row on demand. A recording has no phases.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().commands);
-    let lang = page.lang;
-    let (play, play_icon) =
+    let (lang, is_recorded) = (page.lang, page.run.is_recorded());
+    let (phrase, play_icon) =
         if page.run.playing() { (Phrase::TimePause, icon::PAUSE) } else { (Phrase::TimePlay, icon::PLAY) };
-    let button = |class: &'static str, phrase, key: &'static str, icon: Icon, act: fn(&RunHandle)| {
-        let name = lang.say(phrase);
-        html! {
-            <button type="button" {class} aria-label={name} aria-keyshortcuts={key} title={with_key(lang, name, key)}
-                onclick={page.on(move |page, _| act(&page.run))}>{ icon.node() }</button>
-        }
+    let play = button(page, "solid", phrase, "Space", play_icon, toggle);
+    let clock = html! {
+        <div class="when">
+            <output class="clock" aria-live="off"
+                aria-label={lang.say(if is_recorded { Phrase::RecordedTime } else { Phrase::TimeNow })}>
+                <span ref={props.clock.clone()}></span>
+            </output>
+            if let Some(state) = &props.state {
+                <span class="chip">{ state }</span>
+            }
+        </div>
     };
-    let small = "icon-only";
-    let step = |run: &RunHandle| run.skip(Stride::Event, Direction::Forward);
-    let step_back = |run: &RunHandle| run.skip(Stride::Event, Direction::Back);
-    let next = |run: &RunHandle| run.skip(Stride::Election, Direction::Forward);
-    let previous = |run: &RunHandle| run.skip(Stride::Election, Direction::Back);
-    let slow_down = page.on(|page, event: Event| {
+    html! {
+        <div class="playback" role="group" aria-label={lang.say(Phrase::TimeLabel)}>
+            if !is_recorded {
+                { phase_row(page, play.clone(), clock.clone()) }
+            }
+            if is_recorded || page.time_controls {
+                <div class={classes!("transport", is_recorded.then_some("recorded"))}>
+                    { event_buttons(page, is_recorded.then_some(play)) }
+                    if is_recorded {
+                        { clock }{ provenance_legend(lang) }
+                    }
+                    <div class="pace">
+                        { speed(page) }
+                        if !is_recorded && page.run.real_time_speed().is_some() {
+                            { slow_down(page) }
+                        }
+                    </div>
+                    <div class="more">{ timeline_options::view(page) }</div>
+                </div>
+            }
+        </div>
+    }
+}
+
+fn button(
+    page: &PageHandle,
+    class: &'static str,
+    name: Phrase,
+    key: &'static str,
+    icon: Icon,
+    act: fn(&RunHandle),
+) -> Html {
+    let name = page.lang.say(name);
+    html! {
+        <button type="button" {class} aria-label={name} aria-keyshortcuts={key} title={with_key(page.lang, name, key)}
+            onclick={page.on(move |page, _| act(&page.run))}>{ icon.node() }</button>
+    }
+}
+
+fn phase_row(page: &PageHandle, play: Html, clock: Html) -> Html {
+    let (lang, speed_milli) = (page.lang, page.run.clock().speed_milli());
+    let is_real_time = page.run.real_time_speed().is_some();
+    let previous = |run: &RunHandle| run.skip_phase(Direction::Back);
+    let next = |run: &RunHandle| run.skip_phase(Direction::Forward);
+    let toggle_real_time = page.on(move |page, _| {
+        page.run.set_real_time_speed((!is_real_time).then_some(REAL_TIME));
+        page.run.set_clock(|clock| clock.slow_down = false);
+    });
+    html! {
+        <div class="phase-row">
+            <div class="moves">
+                { button(page, "icon-only", Strings::PhasesPrevious, "Shift+B", icon::STEP_BACK, previous) }
+                { play }
+                { button(page, "icon-only", Strings::PhasesNext, "Shift+N", icon::STEP, next) }
+            </div>
+            // One sentence cannot describe two runs.
+            if page.second().is_none() {
+                <PhaseSentence run={page.run.clone()} {lang} />
+            }
+            { clock }
+            if speed_milli != REAL_TIME && !page.time_controls {
+                <span class="speed-note">{ lang.say(Phrase::TimeSpeedLabel) }{ speed_text(speed_milli) }</span>
+            }
+            <button type="button" class={classes!("real-time", is_real_time.then_some("on"))}
+                aria-pressed={is_real_time.to_string()} title={lang.say(Strings::PhasesRealTimeHint)}
+                onclick={toggle_real_time}>{ lang.say(Strings::PhasesRealTime) }</button>
+            <button type="button" class="icon-only unfold" aria-expanded={page.time_controls.to_string()}
+                aria-label={lang.say(Phrase::RecordedControls)} title={lang.say(Phrase::RecordedControls)}
+                onclick={page.press(Change::TimeControls(!page.time_controls))}>{ icon::MORE.node() }</button>
+        </div>
+    }
+}
+
+/// The buttons that step by event, on both sides of `play`.
+fn event_buttons(page: &PageHandle, play: Option<Html>) -> Html {
+    let step = |name, key, icon, act| button(page, "icon-only", name, key, icon, act);
+    html! {
+        <div class="moves">
+            { step(Phrase::TimeRestart, "Home", icon::START, RunHandle::restart) }
+            { step(Phrase::TimePrevious, "B", icon::PREVIOUS, |run| run.skip(Stride::Election, Direction::Back)) }
+            { step(Phrase::TimeStepBack, ",", icon::STEP_BACK, |run| run.skip(Stride::Event, Direction::Back)) }
+            { for play }
+            { step(Phrase::TimeStep, ".", icon::STEP, |run| run.skip(Stride::Event, Direction::Forward)) }
+            { step(Phrase::TimeNext, "N", icon::NEXT, |run| run.skip(Stride::Election, Direction::Forward)) }
+        </div>
+    }
+}
+
+fn slow_down(page: &PageHandle) -> Html {
+    let onchange = page.on(|page, event: Event| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
             page.run.set_clock(|clock| clock.slow_down = input.checked());
         }
     });
-    let (is_folded, is_recorded) = (props.quiet && !page.time_controls, page.run.is_recorded());
-    // Each button keeps its place in the markup, so that unfolding moves no focus.
-    let optional = |html: Html| if is_folded { Html::default() } else { html };
     html! {
-        <div class={classes!("transport", is_folded.then_some("quiet"), is_recorded.then_some("recorded"))} role="group"
-            aria-label={lang.say(Phrase::TimeLabel)}>
-            <div class="moves">
-                { optional(button(small, Phrase::TimeRestart, "Home", icon::START, RunHandle::restart)) }
-                { optional(button(small, Phrase::TimePrevious, "B", icon::PREVIOUS, previous)) }
-                { optional(button(small, Phrase::TimeStepBack, ",", icon::STEP_BACK, step_back)) }
-                { button("solid", play, "Space", play_icon, toggle) }
-                { optional(button(small, Phrase::TimeStep, ".", icon::STEP, step)) }
-                { optional(button(small, Phrase::TimeNext, "N", icon::NEXT, next)) }
-            </div>
-            <div class="when">
-                <output class="clock" aria-live="off"
-                    aria-label={lang.say(if is_recorded { Phrase::RecordedTime } else { Phrase::TimeNow })}>
-                    <span ref={props.clock.clone()}></span>
-                </output>
-                if let Some(state) = props.state.as_ref().filter(|_| !is_folded) {
-                    <span class="chip">{ state }</span>
-                }
-            </div>
-            if is_recorded && !is_folded {
-                { provenance_legend(lang) }
-            }
-            if !is_folded {
-                <div class="pace">
-                    { speed(page) }
-                    if !is_recorded {
-                        <label class="check">
-                            <input type="checkbox" checked={page.run.clock().slow_down} onchange={slow_down} />
-                            <span>{ lang.say(Phrase::TimeSlowDown) }<span class="rest">
-                                { lang.say(Phrase::TimeWhileFlying) }</span></span>
-                        </label>
-                    }
-                </div>
-            }
-            <div class="more">
-                if props.quiet {
-                    <button type="button" class="unfold" aria-expanded={page.time_controls.to_string()}
-                        aria-label={lang.say(Phrase::RecordedControls)} title={lang.say(Phrase::RecordedControls)}
-                        onclick={page.press(Change::TimeControls(!page.time_controls))}>
-                        { icon::DOWN.node() }<span>{ lang.say(Phrase::RecordedControls) }</span>
-                    </button>
-                }
-                if !is_folded {
-                    { timeline_options::view(page) }
-                }
-            </div>
-        </div>
+        <label class="check">
+            <input type="checkbox" checked={page.run.clock().slow_down} {onchange} />
+            <span>{ page.lang.say(Phrase::TimeSlowDown) }<span class="rest">
+                { page.lang.say(Phrase::TimeWhileFlying) }</span></span>
+        </label>
     }
+}
+
+fn speed_text(speed_milli: u32) -> String {
+    Number::thousandths(speed_milli.into()).to_string()
 }
 
 fn provenance_legend(lang: Lang) -> Html {
@@ -128,6 +180,8 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
         () if !run.playing() => lang.owned(Phrase::TimePaused),
         () if run.is_held() => lang.owned(Phrase::TimeHeld),
         () if prefers_less_motion() => lang.owned(Phrase::TimeInSteps),
+        // The phase bar shows the pace.
+        () if run.real_time_speed().is_none() => return None,
         () if stretch > 1 => Phrase::TimeSlowed.with("n", stretch).text(lang),
         () if haste > 1 => Phrase::TimeHurried.with("n", haste).text(lang),
         () => return None,
@@ -161,7 +215,7 @@ fn speed(page: &PageHandle) -> Html {
     let (lang, speed) = (page.lang, page.run.clock().speed_milli());
     let place = SPEEDS.iter().position(|known| *known >= speed);
     let place = place.unwrap_or(SPEEDS.len() - 1);
-    let said = Number::thousandths(speed.into()).to_string();
+    let said = speed_text(speed);
     let oninput = page.on(|page, event: InputEvent| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         // The value of a range is a number written by the browser.

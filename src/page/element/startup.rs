@@ -5,7 +5,6 @@ use std::num::NonZeroU32;
 use std::rc::Rc;
 
 use monscope_core::mon::Time;
-use monscope_core::player::Clock;
 use monscope_core::player::api::calls::{Call, Problem};
 use monscope_core::scenario::links::share_link::read_in_part;
 use monscope_core::scenario::{DocError, Place, gallery};
@@ -97,9 +96,7 @@ impl Page {
             run.story().restore_bookmark(&EntryState::current().lesson);
         }
         run.set_src(host.get_attribute("src").map(Into::into));
-        if let Some(speed) = asked.options.speed_milli {
-            run.set_clock(|clock| clock.set_speed_milli(speed));
-        }
+        run.set_real_time_speed(asked.options.speed_milli);
         if let Some(at) = asked.options.at {
             run.story().skip_questions_before(at);
             run.go_to_moment(at, asked.options.events);
@@ -202,8 +199,7 @@ impl Page {
         let (now, then) = (&asked.options, &before.options);
         run.set_autoplay_disabled(now.autoplay == Some(false));
         if now.speed_milli != then.speed_milli {
-            let usual = || Clock::default().speed_milli();
-            run.set_clock(|clock| clock.set_speed_milli(now.speed_milli.unwrap_or_else(usual)));
+            run.set_real_time_speed(now.speed_milli);
         }
         let at = now.at.unwrap_or(at);
         if loaded && at > Time::ZERO || now.at != then.at {

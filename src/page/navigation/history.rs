@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use monscope_core::mon::Time;
-use monscope_core::player::{Clock, Player};
+use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::case::Symptom;
@@ -100,14 +100,13 @@ impl Entry {
             self.run.changed = self.original.as_ref() != Some(&self.run.scenario);
         }
         let (at, events) = run.target_moment();
-        let speed = run.clock().speed_milli();
         self.run.src = run.src().map(|src| src.to_string());
         self.run.simulation = page.case.simulation_label(run.revision().loads).map(str::to_owned);
         self.run.position = PageOptions {
             at: Some(at),
             events,
             autoplay: Some(run.playing()),
-            speed_milli: (speed != Clock::default().speed_milli()).then_some(speed),
+            speed_milli: run.real_time_speed(),
             waits_at_notes: Some(run.story().pauses_at_notes()),
             ..PageOptions::default()
         };

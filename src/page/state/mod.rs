@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 pub use experiments::Experiment;
 pub use run::{Held, Pace, RunHandle, Subscription, use_run, use_run_at};
-pub use ui_state::{Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
+pub use ui_state::{Axis, Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
 
 /// What every part of the page works with: the run, and the state of the page around it.
 #[derive(Clone, PartialEq)]

@@ -23,6 +23,17 @@ pub enum View {
     Troubleshoot,
 }
 
+/// How the timeline maps time to its width.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Axis {
+    /// One round of an election.
+    #[default]
+    Phases,
+    /// The whole run, with quiet periods shortened.
+    Compressed,
+    ToScale,
+}
+
 /// What a click on a monitor or link does.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum Tool {
@@ -116,8 +127,7 @@ pub struct Ui {
     pub event: Option<EventId>,
     /// Whether the panels and menus describe the second run of a comparison.
     pub inspects_second: bool,
-    /// Is every second of the strip as wide as any other?
-    pub real_time: bool,
+    pub axis: Axis,
     pub stops: bool,
     pub settings: bool,
     /// The open tab of the Experiments sheet.
@@ -167,7 +177,7 @@ pub enum Change {
     Select(Option<MonId>),
     SelectEvent(Option<EventId>),
     InspectSecond(bool),
-    RealTime(bool),
+    Axis(Axis),
     Stops(bool),
     Settings(bool),
     Experiment(Option<Experiment>),
@@ -227,7 +237,7 @@ impl Reducible for Ui {
             Change::InspectSecond(second) => {
                 (ui.inspects_second, ui.event, ui.menu, ui.picked) = (second, None, None, Vec::new());
             }
-            Change::RealTime(real_time) => ui.real_time = real_time,
+            Change::Axis(axis) => ui.axis = axis,
             Change::Stops(stops) => ui.stops = stops,
             Change::Settings(settings) => (ui.settings, ui.experiment, ui.menu) = (settings, None, None),
             Change::Experiment(experiment) => (ui.experiment, ui.settings, ui.menu) = (experiment, false, None),
@@ -294,7 +304,7 @@ impl Reducible for Ui {
                     theme: ui.theme,
                     parts: ui.parts,
                     tab: ui.tab,
-                    real_time: ui.real_time,
+                    axis: ui.axis,
                     by_itself: ui.by_itself,
                     explains: ui.explains,
                     every_step: ui.every_step,

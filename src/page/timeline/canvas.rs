@@ -1,5 +1,6 @@
 //! The strip behind its canvases: what it knows, where somebody looks, and what has to be painted again.
 
+use monscope_core::internal::PhaseBar;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::sim::EventId;
@@ -49,6 +50,8 @@ pub(super) struct Mode {
     /// For one of two compared runs: where the scale that they share ends.
     pub aligned_end: Option<Time>,
     pub is_second: bool,
+    /// The phase bar is the axis.
+    pub by_phase: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -81,6 +84,8 @@ pub(super) struct Board {
     /// Which run the facts are of.
     version: Option<((u32, u32), u32)>,
     pub view: Viewport,
+    /// The axis, if it is the phase bar. It replaces the viewport.
+    bar: Option<PhaseBar>,
     follows: bool,
     now: Time,
     /// Whether all of a recording stays in view when the size or the scale changes.
@@ -121,6 +126,7 @@ impl Board {
             facts: Facts::new(Vec::new(), Folding::default()),
             version: None,
             view: Viewport { real_time: false, zoom: ZOOM_ONE, left: 0 },
+            bar: None,
             follows: true,
             now: Time::ZERO,
             is_fitted: false,
@@ -173,7 +179,7 @@ impl Board {
     fn style(&self) -> Style {
         match self.parts.lanes.size.1 {
             _ if self.mode.aligned_end.is_some() => Style::Aligned { has_axis: self.mode.is_second && !self.is_bare() },
-            _ if self.facts.is_recorded() || self.is_bare() => Style::Full,
+            _ if self.facts.is_recorded() || self.is_bare() || self.bar.is_some() => Style::Full,
             _ if self.mode.presents => Style::Bar,
             ..MIN_FULL_HEIGHT => Style::Compact,
             _ => Style::Full,
@@ -193,7 +199,8 @@ impl Board {
     pub(super) fn strip<'a>(&'a self, source: &'a dyn Source) -> Strip<'a> {
         let (width, height) = self.parts.lanes.size;
         let room = Room { width, height, text: self.text, bare: self.is_bare() };
-        let strip = Strip::new(source, &self.facts, self.scale(source), self.view.left, room, self.lang);
+        let left = if self.bar.is_some() { 0 } else { self.view.left };
+        let strip = Strip::new(source, &self.facts, self.scale(source), left, room, self.lang);
         strip.styled(self.style()).hiding_forecast(self.mode.is_locked)
     }
 
@@ -201,7 +208,7 @@ impl Board {
     fn seen(&self) -> Option<(Window, f32)> {
         let Viewport { real_time, zoom, left } = self.view;
         let window = Window { real_time, zoom, left: Some(left) };
-        (!self.is_overview() && self.width() > 0.0).then(|| (window, still::width(self.width())))
+        (!self.is_overview() && self.bar.is_none() && self.width() > 0.0).then(|| (window, still::width(self.width())))
     }
 
     pub(super) fn width(&self) -> f32 {
@@ -209,6 +216,9 @@ impl Board {
     }
 
     fn scale<'a>(&'a self, source: &dyn Source) -> Scale<'a> {
+        if let Some(bar) = &self.bar {
+            return bar.scale(self.facts.folding(), self.width(), source.end());
+        }
         match self.style() {
             Style::Full => Scale::new(self.facts.folding(), !self.view.real_time, self.view.zoom, source.end()),
             Style::Aligned { .. } => {
@@ -219,6 +229,26 @@ impl Board {
     }
 
     // -- moving
+
+    /// Whether the axis is the phase bar, which cannot be zoomed or panned.
+    pub(super) const fn has_fixed_axis(&self) -> bool {
+        self.bar.is_some()
+    }
+
+    fn update_bar(&mut self, run: &RunHandle) {
+        // The axis must not change under the pointer.
+        if self.mode.is_dragged && self.bar.is_some() {
+            return;
+        }
+        let bar = self.mode.by_phase.then(|| run.phases(|phases, player| PhaseBar::of(player, phases)));
+        if bar.is_none() && self.bar.is_some() {
+            (self.view.zoom, self.follows, self.now) = (ZOOM_ONE, true, Time::ZERO);
+        }
+        if bar != self.bar {
+            self.bar = bar;
+            self.painted = None;
+        }
+    }
 
     /// Changes the scale; the present keeps its place, if it is in sight.
     pub(super) fn set_real_time(&mut self, source: &dyn Source, real_time: bool) {
@@ -299,6 +329,7 @@ impl Board {
         if lanes.follow_screen() | whole.follow_screen() {
             self.stale();
         }
+        self.update_bar(run);
         let revision = run.revision();
         let version = ((revision.loads, revision.sources), run.with_player(Player::forks));
         run.with_source(|source| {
@@ -333,7 +364,7 @@ impl Board {
     /// Keeps the present in sight: page by page, so that nothing has to be painted anew at every frame.
     fn go_along(&mut self, source: &dyn Source, playing: bool) {
         let width = self.width();
-        if width <= 0.0 {
+        if width <= 0.0 || self.has_fixed_axis() {
             return;
         }
         let now = source.now();
@@ -451,6 +482,8 @@ impl Board {
                     0.0
                 } else if after - before < GROWS && painted.known + 40 > wanted.known {
                     width
+                } else if self.has_fixed_axis() {
+                    0.0
                 } else {
                     strip.live_from(painted.until) - LIVE
                 }

@@ -11,12 +11,13 @@ mod pointer;
 use std::rc::Rc;
 
 use monscope_core::mon::MonId;
+use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::MonScene;
 use monscope_core::view::log::short_name;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use super::state::{PageHandle, use_page, use_run};
+use super::state::{Axis, PageHandle, View, use_page, use_run};
 use difference::DifferenceMarker;
 use pointer::{Hands, Watches};
 
@@ -86,6 +87,16 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             <div class="tip" hidden=true></div>
         </div>
     }
+}
+
+/// Whether the phase bar is the timeline's axis. Recordings have no phases, and compared runs share a linear scale.
+pub fn has_phase_axis(page: &PageHandle) -> bool {
+    let is_compared = page.view == View::Run && page.run.comparison(|_| ()).is_some();
+    page.axis == Axis::Phases
+        && page.parts.has(Panel::Timeline)
+        && !page.run.is_recorded()
+        && !is_compared
+        && !page.presents
 }
 
 fn names(page: &PageHandle) -> Html {

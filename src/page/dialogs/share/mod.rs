@@ -6,7 +6,7 @@ mod embed;
 use std::num::NonZeroU32;
 
 use monscope_core::mon::Time;
-use monscope_core::player::{Clock, Player};
+use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
 use monscope_core::scenario::links::page_options::{Named, PANELS, PageOptions};
 use monscope_core::sim::EventId;
@@ -101,7 +101,6 @@ fn is_imported(page: &PageHandle) -> bool {
 
 /// What a link to this moment says: of a built-in scenario as it is, the name alone.
 fn wishes(page: &PageHandle) -> PageOptions {
-    let speed = page.run.clock().speed_milli();
     page.run.with_player(|player| {
         let entry = player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays);
         let seed = player.scenario().seed;
@@ -118,7 +117,7 @@ fn wishes(page: &PageHandle) -> PageOptions {
             waits_at_notes: tells.then_some(true),
             // It stays until somebody has seen it, as a run does that waits at its notes.
             autoplay: (!tells).then_some(false),
-            speed_milli: (speed != Clock::default().speed_milli()).then_some(speed),
+            speed_milli: page.run.real_time_speed(),
             show: page.parts.named.clone(),
             // The first one opens by itself.
             panel: panels::in_address(page.tab).filter(|_| page.tab != panels::PANELS[0].id),

@@ -90,6 +90,7 @@ impl Inner {
             let run = match previous {
                 Some(run) => {
                     run.0.player.replace(new);
+                    run.0.phases.take();
                     run.0.scene.take();
                     run.0.update_revision(|revision| revision.loads += 1);
                     run

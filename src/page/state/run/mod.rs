@@ -3,6 +3,7 @@
 //! The run lives outside yew. The frame loop advances it and notifies its subscribers, each at its own [`Pace`].
 
 mod comparison;
+mod phases;
 mod playback;
 mod previous;
 mod refresh_rate;
@@ -15,6 +16,7 @@ mod subscription;
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
 
+use monscope_core::internal::Phases;
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
 use monscope_core::player::{Clock, Player};
@@ -64,6 +66,8 @@ struct Inner {
     this: Weak<Self>,
     role: Role,
     player: RefCell<Player>,
+    /// Derived on first use.
+    phases: RefCell<Option<Phases>>,
     /// The recording that is shown instead of the player.
     replay: RefCell<Option<Replay>>,
     playback: Rc<Playback>,
@@ -113,6 +117,7 @@ impl RunHandle {
             role,
             section: Cell::new(authored_section(player.scenario())),
             player: RefCell::new(player),
+            phases: RefCell::new(None),
             replay: RefCell::new(None),
             replay_section: Cell::new(None),
             playback,
@@ -141,7 +146,13 @@ impl RunHandle {
     pub fn scene(&self) -> Rc<Scene> {
         self.with_source(|source| match &mut *self.0.scene.borrow_mut() {
             Some((version, scene)) if *version == source.version() => scene.clone(),
-            cached => cached.insert((source.version(), Rc::new(source.scene()))).1.clone(),
+            cached => {
+                let mut scene = source.scene();
+                if !self.is_recorded() {
+                    scene.focus = self.phases(Phases::focus);
+                }
+                cached.insert((source.version(), Rc::new(scene))).1.clone()
+            }
         })
     }
 
@@ -324,7 +335,8 @@ impl Inner {
     }
 
     fn after_load(&self) {
-        *self.scene.borrow_mut() = None;
+        self.scene.take();
+        self.phases.take();
         self.update_revision(|revision| revision.loads += 1);
         self.after_seek();
     }
@@ -397,6 +409,9 @@ impl Inner {
 
     /// Plays for `real_us` microseconds of wall-clock time. Returns whether there is a new picture.
     fn play(&self, clock: &mut Clock, real_us: u64, in_steps: bool) -> bool {
+        if !self.is_recorded() && !self.playback.is_real_time.get() {
+            return self.play_phases(clock, real_us, in_steps);
+        }
         match self.second().filter(|_| !self.is_recorded()) {
             _ if in_steps => return self.with_source_mut(|source| source.advance_in_steps(clock, real_us)),
             Some(second) => {

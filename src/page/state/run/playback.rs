@@ -5,6 +5,7 @@ use std::rc::{Rc, Weak};
 
 use gloo_render::{AnimationFrame, request_animation_frame};
 
+use monscope_core::internal::PhaseClock;
 use monscope_core::player::Clock;
 
 use super::refresh_rate::RefreshSchedule;
@@ -39,6 +40,9 @@ pub(super) trait Driven {
 #[derive(Default)]
 pub(super) struct Playback {
     pub clock: RefCell<Clock>,
+    /// Whether `clock` drives a simulation. Otherwise `phase_clock` does, and only the speed of `clock` applies.
+    pub is_real_time: Cell<bool>,
+    pub phase_clock: RefCell<PhaseClock>,
     pub playing: Cell<bool>,
     pub is_off_screen: Cell<bool>,
     /// The number of `Held` guards.

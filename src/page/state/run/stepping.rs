@@ -33,7 +33,7 @@ impl RunHandle {
         }
     }
 
-    fn pause_for_step(&self) {
+    pub(super) fn pause_for_step(&self) {
         let Self(first) = self.first();
         first.abort_seek();
         first.playback.playing.set(false);

@@ -21,11 +21,12 @@ use yew::prelude::*;
 
 use super::canvas::{Board, Mode, Parts};
 
+use super::has_phase_axis;
 use super::marker::Marker;
 use super::pinch::Fingers;
 use crate::page::browser::{SizeWatch, listen, put_at};
 use crate::page::stage::canvas::Canvas;
-use crate::page::state::{Change, Pace, RunHandle, Subscription, Theme, UiHandle, View};
+use crate::page::state::{Axis, Change, Pace, PageHandle, RunHandle, Subscription, Theme, UiHandle, View};
 
 /// A press that moves less than this is a click, in pixels.
 const CLICK: f32 = 4.0;
@@ -138,7 +139,7 @@ impl Hands {
             self.read_theme();
         }
         self.run.with_source(|source| {
-            self.board.borrow_mut().set_real_time(source, ui.real_time);
+            self.board.borrow_mut().set_real_time(source, ui.axis == Axis::ToScale);
             // While it has the focus each change is read out: then it waits until time does.
             let now = if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged.into() };
             let told = self.told.replace(now) != now;
@@ -188,6 +189,7 @@ impl Hands {
             is_dragged: matches!(self.grip.get(), Some(Grip::Travels(_))),
             aligned_end: self.run.comparison(Comparison::end).filter(|_| self.ui.borrow().view == View::Run),
             is_second: self.run.is_second(),
+            by_phase: has_phase_axis(&PageHandle::new(&self.run, &self.ui.borrow())),
         });
         let shown = self.hover.get().map(|found| found.event).or(self.ui.borrow().event);
         self.run.with_player(|player| board.set_kin(player, shown));
@@ -389,11 +391,13 @@ impl Hands {
             return;
         }
         let (x, _) = Self::place(&self.whole, mouse);
-        self.view(|board, source| {
-            if let Some(at) = board.time_of_whole(x) {
-                board.show(source, at, 0.5);
-            }
-        });
+        let Some(at) = self.board.borrow().time_of_whole(x) else { return };
+        if !self.board.borrow().has_fixed_axis() {
+            self.view(|board, source| board.show(source, at, 0.5));
+        } else if !self.run.story().question_open() {
+            // The phase bar always shows the current round.
+            self.run.go_to(at.min(self.run.with_source(|source| source.end())));
+        }
     }
 
     fn on_wheel(&self, event: &Event, mouse: &MouseEvent, x: f32) {
@@ -402,7 +406,7 @@ impl Hands {
         };
         let lanes = &self.lanes;
         // In somebody's page the wheel scrolls that page, until the strip was clicked.
-        if !self.has_focus() && !mouse.ctrl_key() && scrolls(lanes) {
+        if !self.has_focus() && !mouse.ctrl_key() && scrolls(lanes) || self.board.borrow().has_fixed_axis() {
             return;
         }
         event.prevent_default();
@@ -417,6 +421,9 @@ impl Hands {
     }
 
     fn view(&self, change: impl FnOnce(&mut Board, &dyn Source)) {
+        if self.board.borrow().has_fixed_axis() {
+            return;
+        }
         self.run.with_source(|source| change(&mut self.board.borrow_mut(), source));
         self.paint();
     }

@@ -1,0 +1,80 @@
+//! The phase bar, and the sentence that describes the current phase.
+
+use monscope_core::internal::{Claim, PhaseBar, PhaseKind, PhaseSegment, Strings, phase_name};
+use monscope_core::mon::Kind;
+use monscope_core::view::draw::glyph;
+use monscope_core::view::wording::{Lang, Role};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::browser::{icon, use_element};
+use super::stage::svg;
+use super::state::{Pace, RunHandle, use_run_at};
+
+#[derive(PartialEq, Properties)]
+pub struct PhaseProps {
+    pub run: RunHandle,
+    pub lang: Lang,
+}
+
+#[component]
+pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
+    let claim = use_run_at(Pace::Countdown, run, |run| run.phases(|phases, player| Claim::of(player, phases)));
+    let line = run.with_player(|player| claim.sentence(player, *lang));
+    let runs = line.0.into_iter().map(|part| match part.role {
+        Role::Strong => html! { <b>{ part.text }</b> },
+        Role::Tone(tone) => html! { <span class={["c-", tone.name()].concat()}>{ part.text }</span> },
+        Role::Plain | Role::Dim => part.text.into(),
+    });
+    html! {
+        <div class="phase-sentence" role="note" aria-label={lang.say(Strings::PhasesSentence)}>
+            <span>{ for runs }</span>
+        </div>
+    }
+}
+
+#[component]
+pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
+    let (bar, is_locked) = use_run_at(Pace::Countdown, run, |run| {
+        (run.phases(|phases, player| PhaseBar::of(player, phases)), run.story().question_open())
+    });
+    let root = use_node_ref();
+    let columns: String =
+        bar.segments.iter().map(|segment| format!("minmax(0, {}fr) ", (segment.share * 1e4) as u32)).collect();
+    // The content security policy forbids a style attribute.
+    use_element(&root, columns.clone(), move |root: Element| {
+        let _ = root.unchecked_into::<HtmlElement>().style().set_property("grid-template-columns", &columns);
+    });
+    let button = |segment: &PhaseSegment| {
+        let (index, run) = (segment.index, run.clone());
+        let (is_past, is_current) = (index < bar.current, index == bar.current);
+        let length = (is_past && !segment.kind.is_steady()).then(|| lang.span_fine(segment.end.since(segment.start)));
+        html! {
+            <button key={index} type="button" class={is_past.then_some("past")}
+                aria-current={is_current.then_some("step")} disabled={is_locked}
+                onclick={move |_| run.go_to_phase(index)}>
+                { symbol(segment.kind) }<b>{ lang.say(phase_name(segment.kind)) }</b>
+                if let Some(length) = length { { " " }<span>{ length }</span> }
+            </button>
+        }
+    };
+    html! {
+        <div class={classes!("phase-bar", bar.is_long_run.then_some("long-run"))} ref={root} role="group"
+            aria-label={lang.say(Strings::PhasesLabel)}>{ for bar.segments.iter().map(button) }</div>
+    }
+}
+
+fn symbol(kind: PhaseKind) -> Html {
+    let message = match kind {
+        PhaseKind::Quorum | PhaseKind::Blocked => return Html::default(),
+        PhaseKind::Detect | PhaseKind::Wait => return icon::NEXT.node(),
+        PhaseKind::Probe => Kind::Probe,
+        PhaseKind::Propose => Kind::Propose,
+        PhaseKind::Vote => Kind::Ack,
+        PhaseKind::Victory => Kind::Victory,
+        PhaseKind::Recover => Kind::Collect,
+        PhaseKind::Commit => Kind::Commit,
+    };
+    svg::glyph(glyph::of(message), "14")
+}

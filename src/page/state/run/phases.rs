@@ -1,0 +1,84 @@
+//! The phases of the run, and playback that follows them.
+
+use monscope_core::internal::{PhaseClock, Phases};
+use monscope_core::mon::MonId;
+use monscope_core::player::{Clock, Player};
+use monscope_core::view::Direction;
+
+use super::{Inner, RunHandle};
+
+impl RunHandle {
+    /// Reads the phases of the simulation, brought up to date with the player.
+    pub fn phases<T>(&self, read: impl FnOnce(&Phases, &Player) -> T) -> T {
+        let player = self.0.player.borrow();
+        // In a nested call, the outer one has already done this.
+        if let Ok(mut phases) = self.0.phases.try_borrow_mut() {
+            phases.get_or_insert_with(|| Phases::of(&player)).update(&player);
+        }
+        match &*self.0.phases.borrow() {
+            Some(phases) => read(phases, &player),
+            None => read(&Phases::of(&player), &player),
+        }
+    }
+
+    /// In a partition, makes the phases describe the side of `monitor`.
+    pub fn follow_side(&self, monitor: MonId) {
+        self.0.with_phases_mut(|_, phases| phases.follow(Some(monitor)));
+        self.0.after_command();
+    }
+
+    /// Pauses at the start of the phase at `index`.
+    pub fn go_to_phase(&self, index: usize) {
+        self.seek_phase(|player, phases| phases.seek(index, player));
+    }
+
+    /// Pauses at the start of the next or previous phase.
+    pub fn skip_phase(&self, direction: Direction) {
+        self.seek_phase(|player, phases| match direction {
+            Direction::Forward => phases.seek_next(player),
+            Direction::Back => phases.seek_previous(player),
+        });
+    }
+
+    fn seek_phase(&self, seek: impl FnOnce(&mut Player, &mut Phases)) {
+        self.pause_for_step();
+        self.0.with_phases_mut(seek);
+        self.0.after_seek();
+    }
+
+    /// The value of the `speed` option: the speed in thousandths of real time, or `None` if playback follows the phases.
+    pub fn real_time_speed(&self) -> Option<u32> {
+        self.0.playback.is_real_time.get().then(|| self.clock().speed_milli())
+    }
+
+    pub fn set_real_time_speed(&self, speed_milli: Option<u32>) {
+        self.0.playback.is_real_time.set(speed_milli.is_some());
+        self.set_clock(|clock| {
+            *clock = Clock::default();
+            speed_milli.into_iter().for_each(|speed| clock.set_speed_milli(speed));
+        });
+    }
+}
+
+impl Inner {
+    /// Plays for `real_us` microseconds of wall-clock time. Returns whether there is a new picture.
+    pub(super) fn play_phases(&self, clock: &Clock, real_us: u64, in_steps: bool) -> bool {
+        let mut phase_clock = self.playback.phase_clock.borrow_mut();
+        phase_clock.hurries = clock.hurries;
+        let play = if in_steps { PhaseClock::play_in_steps } else { PhaseClock::play };
+        let mut play = |player: &mut Player, phases: &mut Phases, second: Option<(&mut Player, &mut Phases)>| {
+            play(&mut phase_clock, real_us, clock.speed_milli(), (player, phases), second)
+        };
+        self.with_phases_mut(|player, phases| match self.second() {
+            Some(second) => second.0.with_phases_mut(|other, others| play(player, phases, Some((other, others)))),
+            None => play(player, phases, None),
+        })
+    }
+
+    fn with_phases_mut<T>(&self, change: impl FnOnce(&mut Player, &mut Phases) -> T) -> T {
+        let (mut player, mut phases) = (self.player.borrow_mut(), self.phases.borrow_mut());
+        let phases = phases.get_or_insert_with(|| Phases::of(&player));
+        phases.update(&player);
+        change(&mut player, phases)
+    }
+}
