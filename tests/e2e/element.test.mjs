@@ -49,6 +49,7 @@ test("attributes say what is shown, and changes are followed while it lives", ()
     assert.deepEqual(await seen(), { at: 5_000, seed: 9, title: "A link that is broken one way" });
     assert.equal(await page.region.getAttribute("data-theme"), "dark");
     assert.equal(await page.page.getByRole("banner").count(), 0, "no bar");
+    await page.openTimeControls();
     assert.match(await page.page.getByRole("slider", { name: "Speed" }).getAttribute("aria-valuetext"), /0\.05/);
 
     await ask(page, (element) => element.setAttribute("theme", "light"));

@@ -107,6 +107,7 @@ test("a message comes twice, or now", () =>
 test("a tool tip says more than a key", () =>
   withPage({}, async (page) => {
     await at(page);
+    await page.openTimeControls();
     await page.button("Stop when …").click();
     const tips = await page.region.locator("[title]").evaluateAll((all) => all.map((control) => control.title));
     const killTip = "Kill (K): Click a running monitor to kill it, or a stopped one to restart it.";

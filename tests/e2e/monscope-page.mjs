@@ -247,13 +247,21 @@ export class MonscopePage {
 
   // -- what a person does
 
-  /** What takes minutes of virtual time passes in a moment: highest speed, never slowed down. */
-  async hurry() {
-    await this.region.getByRole("slider", { name: "Speed" }).press("End");
-    await this.region.getByRole("checkbox", { name: "slow down for messages" }).uncheck();
+  /** Unfolds the controls that step by event, and set the speed and the timeline's scale. */
+  async openTimeControls() {
+    const toggle = this.button("Time controls");
+    if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.press("Enter");
+    await this.region.getByRole("slider", { name: "Speed" }).waitFor();
   }
 
-  
+  /** What takes minutes of virtual time passes in a moment: highest speed, never slowed down. */
+  async hurry() {
+    await this.openTimeControls();
+    const realTime = this.button("Real time");
+    if ((await realTime.getAttribute("aria-pressed")) === "false") await realTime.click();
+    await this.region.getByRole("checkbox", { name: "slow down for messages" }).uncheck();
+    await this.region.getByRole("slider", { name: "Speed" }).press("End");
+  }
 
   /** Drops a file of that text on the page. */
   async drop(text, name = "dropped.json") {

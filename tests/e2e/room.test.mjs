@@ -139,7 +139,7 @@ test("every control has its room while it says more", () =>
       await page.expectMonitor("a", "down");
       await page.tool("Undo: kill mon.a");
       await check(`${width}: with something to take back`);
-      await page.open("?scenario=leader-dies&seed=21&t=19300&autoplay=0");
+      await page.open("?scenario=leader-dies&seed=21&t=19300&autoplay=0&speed=1");
       await page.region.press("Space");
       await page.expectVisible(page.region.getByText(/^slowed \d+×/));
       await check(`${width}: while time is slowed down`);

@@ -158,13 +158,21 @@ export const STATES = [
     name: "break points",
     part: ".time",
     enter: async (page) => {
+      await page.openTimeControls();
       await page.button("Stop when …").click();
       await page.region.getByRole("combobox", { name: "Stop when …" }).fill("two_leaders");
       await page.button("Add").click();
       await page.region.getByRole("button", { name: "Remove two_leaders" }).waitFor();
     },
   },
-  { name: "the panels beside break points", part: ".tabs", enter: (page) => page.button("Stop when …").click() },
+  {
+    name: "the panels beside break points",
+    part: ".tabs",
+    enter: async (page) => {
+      await page.openTimeControls();
+      await page.button("Stop when …").click();
+    },
+  },
   {
     name: "a loop, and a run that was left",
     part: ".time",

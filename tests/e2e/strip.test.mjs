@@ -7,8 +7,13 @@ import { harness } from "./harness.mjs";
 const withPage = harness();
 
 /** The page at an instant of the scenario in which the leader is killed at 12 s. */
-async function at(page, ms, query = "") {
+async function at(page, ms, query = "", scale = "Compressed") {
   await page.open(`?scenario=leader-dies&seed=21&t=${ms}&autoplay=0${query}`);
+  if (scale !== "Phases") {
+    await page.openTimeControls();
+    await page.button(scale).click();
+    await page.settle();
+  }
   const strip = page.region.getByRole("slider", { name: "Timeline" });
   await strip.waitFor();
   const clock = async () => parseFloat(await page.region.getByRole("status", { name: "Virtual time" }).textContent());
@@ -35,6 +40,38 @@ test("the strip goes by keyboard, says where it is, and comes back to the same p
     await keys.press("End");
     assert.equal(await clock(), 25);
     await page.until(async () => (await painted()) === before, "going back and forth changes nothing");
+    page.assertNoComplaints();
+  }));
+
+test("a failover plays by phase, and the bar and the buttons move through it", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?mode=sandbox&t=11600&autoplay=0");
+    const bar = page.region.getByRole("group", { name: "Phases" });
+    const sentence = page.region.getByRole("note", { name: "Current phase" });
+    const expectPhase = async (name, text) => {
+      await page.expectVisible(bar.locator("[aria-current=step]", { hasText: name }));
+      await page.expectVisible(sentence.filter({ hasText: text }));
+    };
+    await page.monitor("a").press("k");
+    await expectPhase("Detect", "has not detected the fault yet");
+    await page.button("Play").click();
+    await page.advance(7_000);
+    await expectPhase("Wait", "mon.b has a majority, but no vote from mon.a");
+    await page.advance(1_000);
+    assert.equal(await page.region.getByRole("button", { name: /^mon\.b, .*leader/ }).count(), 1, "crowned after 8 s");
+
+    await bar.getByRole("button", { name: /^Propose/ }).click();
+    await expectPhase("Propose", "proposes itself as leader in epoch 5");
+    await page.button("Next phase").click();
+    await expectPhase("Vote", "Each monitor acks the lowest-ranked candidate");
+    await page.button("Previous phase").click();
+    await expectPhase("Propose", "epoch 5");
+
+    await bar.getByRole("button", { name: /^Detect/ }).click();
+    await page.button("Real time").click();
+    await page.button("Play").click();
+    await page.advance(2_000);
+    assert.ok(Math.abs((await page.now()) - 13_600) <= 200, "a second takes a second");
     page.assertNoComplaints();
   }));
 
@@ -267,13 +304,13 @@ test("a section is played again and again", () =>
 for (const colorScheme of ["light", "dark"]) {
   test(`on a telephone the lanes lie under the thumb and take it along (${colorScheme})`, () =>
     withPage({ viewport: { width: 360, height: 740 }, hasTouch: true, colorScheme }, async (page) => {
-      const { strip, clock, box } = await at(page, 25_000);
+      const { strip, clock, box } = await at(page, 25_000, "", "Phases");
       assert.ok(box.height >= 40 && box.y > 740 / 2, JSON.stringify(box));
       assert.equal(await page.overhang(), 0);
       await page.page.touchscreen.tap(box.x + box.width / 2, box.y + 1);
       assert.ok((await clock()) < 25);
       assert.equal(await strip.getAttribute("aria-valuemax"), "25000");
-      for (const name of ["Step back one event", "Step forward one event", "Play", "Go to the next election event"]) {
+      for (const name of ["Previous phase", "Play", "Next phase", "Real time", "Time controls"]) {
         const button = await page.button(name).boundingBox();
         assert.ok(button.width >= 44 && button.height >= 44, name);
         assert.ok(button.x >= 0 && button.x + button.width <= 360 && button.y + button.height <= 740, name);
@@ -284,10 +321,10 @@ for (const colorScheme of ["light", "dark"]) {
 
 test("a story folds the time controls behind one button, which keeps the focus", () =>
   withPage({}, async (page) => {
-    await at(page, 22_500, "&notes=wait");
+    await at(page, 22_500, "&notes=wait", "Phases");
     const transport = page.region.getByRole("group", { name: "Time", exact: true });
     const toggle = page.button("Time controls");
-    assert.equal(await transport.getByRole("button").count(), 2, "Play and the toggle");
+    assert.equal(await transport.getByRole("button").count(), 5, "Previous, Play, Next, Real time and the toggle");
     assert.equal(await transport.getByRole("slider").count(), 0);
     await toggle.press("Enter");
     await transport.getByRole("slider", { name: "Speed" }).waitFor();
@@ -329,6 +366,7 @@ test("an open question covers the timeline from the playhead on, at any size, an
       const [lanes, covered, playhead] = await Promise.all(parts.map((part) => part.boundingBox()));
       assert.deepEqual([covered.y, covered.height], [lanes.y, lanes.height]);
       assert.ok(Math.abs(covered.x - playhead.x) <= 2 && covered.x < lanes.x + lanes.width / 2);
+      assert.equal(await page.region.getByRole("group", { name: "Phases" }).getByText("Victory").count(), 0);
       assert.equal(Math.round(covered.x + covered.width), Math.round(lanes.x + lanes.width));
       await page.page.mouse.click(lanes.x + 4, lanes.y + lanes.height - 10);
       assert.equal(await page.now(), 12_000);

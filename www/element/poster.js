@@ -11,7 +11,7 @@ const OUTLINE = `
   </section>
   <div class="stage" aria-hidden="true"><div class="ring"></div></div>
   <aside aria-hidden="true"></aside><div class="tools"></div>
-  <div class="time"><div class="transport"></div><div class="strip"></div></div>
+  <div class="time by-phase"><div class="phase-row"></div><div class="phase-bar"></div><div class="strip"></div></div>
   <p class="loading" role="status"></p>`;
 const MODES = ["learn", "stories", "sandbox", "troubleshoot"];
 /** The texts that are needed before the wasm has loaded. `modes` is in the order of `MODES`. */
@@ -148,9 +148,11 @@ export class Poster {
     dataset.layout = hasPanels ? "both" : "stage";
     if (theme) dataset.theme = theme;
     dataset.column = tells ? "story" : "sandbox";
-    if (show !== null && !show.includes("timeline")) dataset.time = "row";
-    view.querySelector(".transport").classList.toggle("quiet", tells);
-    view.querySelector(".time").classList.toggle("folded", tells);
+    if (show !== null && !show.includes("timeline")) {
+      dataset.time = "row";
+      view.querySelector(".time").classList.remove("by-phase");
+      view.querySelector(".phase-bar").remove();
+    }
     view.onclick = (event) => this.#queueClick(event, LABELS[language].loading);
     if (!hasPanels) view.querySelector("aside").remove();
     if (!hasPanels) view.querySelector(".tools").remove();

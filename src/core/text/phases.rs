@@ -55,6 +55,8 @@ phrases! {
     PhasesLabel = "Phases",
     PhasesPrevious = "Previous phase",
     PhasesNext = "Next phase",
+    PhasesHelp = "previous or next phase",
+    PhasesSpeedIs = "{n} times the usual pace",
     PhasesSentence = "Current phase",
     PhasesRealTime = "Real time",
     PhasesRealTimeHint = "Play at the speed of the simulated clock instead of phase by phase",

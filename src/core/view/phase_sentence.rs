@@ -114,10 +114,9 @@ impl Claim {
             Phrase::Mon.with("mon", name).text(lang)
         };
         let about = |phrase: Phrase, mon| phrase.with("mon", name(mon));
-        // Rounded up, so that a timer that is still running never shows as zero.
-        let timed = |phrase, mon, left: &Span| {
-            about(phrase, mon).with("left", lang.span_left(Span(left.0.next_multiple_of(100_000))))
-        };
+        // A timer that is still running never shows as zero.
+        let timed =
+            |phrase, mon, left: &Span| about(phrase, mon).with("left", lang.span_left(Span(left.0.max(100_000))));
         let (said, tone) = match self {
             Self::Leading { mon, total: 1, .. } => (about(Strings::ClaimLeadingAlone, mon), Tone::Leader),
             Self::Leading { mon, size, total } => (

@@ -224,7 +224,8 @@ fn speed(page: &PageHandle) -> Html {
             page.run.set_clock(|clock| clock.set_speed_milli(*speed));
         }
     });
-    let text = Phrase::TimeSpeedIs.with("n", &said).text(lang);
+    let is_real_time = page.run.is_recorded() || page.run.real_time_speed().is_some();
+    let text = if is_real_time { Phrase::TimeSpeedIs } else { Strings::PhasesSpeedIs }.with("n", &said).text(lang);
     html! {
         <label class="speed">
             <span>{ lang.say(Phrase::TimeSpeedLabel) }<b>{ said }</b></span>

@@ -1,5 +1,6 @@
 //! The keys, and how to read the picture.
 
+use monscope_core::internal::Strings;
 use monscope_core::text::glossary::TERMS;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
@@ -12,8 +13,9 @@ use crate::page::widgets::Window;
 pub const PRESENT_KEY: &str = "V";
 pub const PASTE_KEY: &str = "O";
 
-const KEYS: [(&str, Phrase); 17] = [
+const KEYS: [(&str, Phrase); 18] = [
     ("Space", Phrase::HelpPlay),
+    ("Shift+B Shift+N", Strings::PhasesHelp),
     (", .", Phrase::HelpStep),
     ("B N", Phrase::HelpNext),
     ("M", Phrase::HelpMarks),
