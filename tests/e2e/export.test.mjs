@@ -132,7 +132,7 @@ test("a picture that moves is a file of its own, for light pages and dark ones",
   }));
 
 for (const [run, search, count] of [
-  ["a story: one of each note", "?scenario=leader-dies&autoplay=0", 9],
+  ["a story: one of each note", "?scenario=leader-dies&autoplay=0", 11],
   ["any other run: one of each deed and each leader", address("title Mine\nmonitors 3\nat 12s kill 0\n"), 2],
 ]) {
   test(`slides of ${run}`, () =>
@@ -146,7 +146,8 @@ for (const [run, search, count] of [
         execFileSync("python3", ["-m", "zipfile", "-e", name, "."], { cwd: folder });
         const pictures = (await readdir(folder)).filter((file) => file.endsWith(".png")).sort();
         const stem = name.replace(".zip", "");
-        assert.deepEqual(pictures, Array.from({ length: Number(count) }, (_, nth) => `${stem}-0${nth + 1}.png`));
+        const nameOf = (_, nth) => `${stem}-${String(nth + 1).padStart(2, "0")}.png`;
+        assert.deepEqual(pictures, Array.from({ length: Number(count) }, nameOf));
         for (const picture of pictures) {
           const png = await readFile(path.join(folder, picture));
           // A PNG says its sides here.

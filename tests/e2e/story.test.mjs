@@ -39,9 +39,9 @@ test("time stops at each note until its reader goes on", () =>
     await page.until(async () => (await page.now()) === 19_300, "a clicker's key goes on, too");
     await back.click();
     await page.until(async () => (await page.now()) === 12_000, "and back");
-    await step(6).click();
+    await step(9).click();
     await page.until(async () => (await page.now()) === 25_000, "a dot leads to its note");
-    assert.equal(await story.locator("[aria-current=step]").getAttribute("aria-label"), "Step 6 of 9");
+    assert.equal(await story.locator("[aria-current=step]").getAttribute("aria-label"), "Step 9 of 11");
     page.assertNoComplaints();
   }));
 
@@ -49,7 +49,7 @@ test("the last note offers two stories to go on with", () =>
   withPage({}, async (page) => {
     await page.open(STORY);
     const { step, button, note } = storyOf(page);
-    await step(9).click();
+    await step(11).click();
     await button(/^Related: /).waitFor();
     await button("Next: A peon dies").click();
     await note.getByText("mon.e").waitFor();
@@ -71,7 +71,7 @@ for (const lang of ["en", "zh"]) {
     withPage({ viewport: { width: 1366, height: 768 } }, async (page) => {
       await page.open(`${STORY}&lang=${lang}`);
       const dots = page.page.locator("[part=story]").getByRole("list").getByRole("button");
-      assert.equal(await dots.count(), 9);
+      assert.equal(await dots.count(), 11);
       for (const dot of await dots.all()) {
         await dot.click();
         await dot.and(page.page.locator("[aria-current]")).waitFor();
@@ -140,7 +140,7 @@ test("a story goes on by itself once there was time to read", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open(STORY);
     const { step, story } = storyOf(page);
-    await step(7).click();
+    await step(9).click();
     await story.getByLabel("autoplay").check();
     await page.until(async () => (await page.now()) === 40_000, "the note is short");
   }));

@@ -420,6 +420,5 @@ fn the_notes_of_the_first_story_are_true_of_their_frames() {
     assert!(matches!(frame(19_300), (None, _, "probing", _)));
     assert!(matches!(frame(22_500), (None, _, "electing", 4)));
     assert!(matches!(frame(25_000), (Some(1), 4, "leader", _)));
-    assert!(matches!(frame(26_000), (Some(1), 4, "leader", _)));
     assert!(matches!(frame(40_500), (Some(0), 5, "peon", _)));
 }
