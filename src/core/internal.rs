@@ -15,5 +15,6 @@ pub use crate::text::strings::Strings;
 pub use crate::view::case::private::{masked_files, real_names};
 pub use crate::view::comparison_bounds::{blocked_text, stopped_at};
 pub use crate::view::draw::xml::escape_xml;
+pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
 pub use crate::view::phase_sentence::Claim;

@@ -61,14 +61,18 @@ test("what somebody does is told with what will come of it", () =>
     const why = panel(page, "Why");
     await why.getByRole("heading", { name: "you killed mon.a" }).waitFor();
     const said = new RegExp(
-      String.raw`^The other monitors will detect the loss of \d?mon\.a in 7\.4 s, ` +
-        String.raw`and \d?mon\.b will become the leader 5\.1 s after that\.$`,
+      String.raw`^The other monitors will detect the loss of \d?mon\.a at 19\.3 s, ` +
+        String.raw`and \d?mon\.b will become the leader at 24\.4 s\.$`,
     );
     assert.match((await why.locator(".answer").innerText()).replaceAll("\n", ""), said);
     await why.getByRole("heading", { name: /Effects\s*none yet/ }).waitFor();
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(25_000));
     await page.expectVerdict("mon.b leads");
     assert.match(await why.locator(".answer").innerText(), /mon\.b is the leader because/);
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(24_350));
+    await page.button("Play").click();
+    await why.getByText("Pause playback to see the latest event").waitFor();
+    assert.equal(await why.getByRole("heading").count(), 0, "no earlier event is explained during playback");
     page.assertNoComplaints();
   }));
 
@@ -215,8 +219,8 @@ test("a cluster says what a loss would come to, and each answer can be opened", 
     const whatIf = panel(page, "What if");
     await page.expectVisible(whatIf.getByText("You can lose one more monitor and keep a quorum."));
     const row = whatIf.getByRole("row", { name: /^mon\.a/ });
-    await page.expectVisible(row.getByText("1 2 3"));
-    assert.match(await row.innerText(), /mon\.a\s*leader\s+b\s+1 2 3\s+1\d\.\d s/);
+    await page.expectVisible(row.getByText("b c d"));
+    assert.match(await row.innerText(), /mon\.a\s*leader\s+b\s+b c d\s+1\d\.\d s/);
     const pairName = "Open the simulation in which the cluster loses mon.b and mon.d: no leader, 2 left";
     const pair = whatIf.getByRole("button", { name: pairName });
     await page.expectVisible(pair);

@@ -117,7 +117,7 @@ fn who_steps_hears_where_they_are_and_what_happened() {
         "19.319 seconds. mon.e: no lease for 10 s.",
         "19.467 seconds. mon.c: propose 5 from b, acked.",
         "19.494 seconds. mon.b: ack 5 from e, 2 of 3 votes.",
-        "24.438 seconds. mon.b: victory 6: quorum 1 2 3 4.",
+        "24.438 seconds. mon.b: victory 6: quorum b c d e.",
         "24.489 seconds. mon.e: victory 6 from b, now a peon 5 → 6. mon.b leads in epoch 6. Quorum b c d e. \
          mon.a is out of quorum.",
     ] {

@@ -115,8 +115,8 @@ fn the_death_of_a_leader_is_told_with_its_waits() {
     assert!(split.ends_with("because the monitors that can reach each other do not form a majority (3 of 4)."));
 }
 
-/// What is said of the future of an act, and who leads then and when.
-fn foretold(mut player: Player, action: Action) -> (String, Option<(MonId, Span)>) {
+/// The forecast after an action, and the next leader with the time of its victory.
+fn foretold(mut player: Player, action: Action) -> (String, Option<(MonId, Time)>) {
     player.apply(action).expect("it can be done");
     let begun = player.now();
     let ahead = Ahead::of(&player, Lang::En).expect("somebody has acted");
@@ -129,8 +129,10 @@ fn foretold(mut player: Player, action: Action) -> (String, Option<(MonId, Span)
         }
         let now = player.world().serving();
         if let Some(leader) = now.filter(|_| before != now) {
-            assert_eq!(ahead.say(player.now(), Lang::En), None, "it has come");
-            return (said, Some((leader, player.now().since(begun))));
+            let mut victories = player.known_marks().iter().filter(|mark| mark.kind == EventKind::Victory);
+            let won = victories.find(|mark| mark.mon == Some(leader) && mark.at >= begun).expect("it has won");
+            assert_eq!(ahead.say(won.at, Lang::En), None, "the forecast ends when the winner is crowned");
+            return (said, Some((leader, won.at)));
         }
     }
     (said, None)
@@ -142,7 +144,7 @@ fn what_will_come_of_an_act_does() {
     let (said, _) = foretold(at("leader-dies", 11_900), kill(0));
     assert_eq!(
         said,
-        "The other monitors will detect the loss of mon.a in 7.4 s, and mon.b will become the leader 5.1 s after that."
+        "The other monitors will detect the loss of mon.a at 19.3 s, and mon.b will become the leader at 24.4 s."
     );
     let mut told = 0;
     for entry in GALLERY {
@@ -151,14 +153,17 @@ fn what_will_come_of_an_act_does() {
                 let player = at(entry.slug, 8_000);
                 let names = player.clone();
                 let (said, comes) = foretold(player, action);
-                let Some((leader, span)) = comes else {
+                let Some((leader, won_at)) = comes else {
                     assert!(said.contains("for now") || said.contains("For now"), "{}: {said}", entry.slug);
                     continue;
                 };
-                let sum: f64 = lengths(&said).iter().sum();
-                let seconds = span.0 as f64 / 1e6;
+                let seconds = won_at.0 as f64 / 1e6;
                 assert!(said.contains(&name(&names, leader)), "{}: {said}", entry.slug);
-                assert!((sum - seconds).abs() < 0.2, "{}: {said}, not {seconds}", entry.slug);
+                let is_true = match lengths(&said).last() {
+                    Some(at) => (at - seconds).abs() < 0.06,
+                    None => said.contains("short election") && seconds < 9.0,
+                };
+                assert!(is_true, "{}: {said}, not {seconds}", entry.slug);
                 told += 1;
             }
         }

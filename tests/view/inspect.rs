@@ -45,7 +45,7 @@ fn a_peon_still_believes_in_a_leader_that_is_gone() {
     let view = of(&player, 3);
     assert_eq!(view.about.text(), "rank 3 · 10.0.0.4:6789 · peon");
     assert_eq!(belief(&view, "leader"), ("mon.a", "none".into()));
-    assert_eq!(belief(&view, "quorum"), ("0 1 2 3 4", "none".into()));
+    assert_eq!(belief(&view, "quorum"), ("a b c d e", "none".into()));
     let lease = view.timers.iter().find(|timer| timer.name == "lease timer");
     let lease = lease.expect("a peon waits for a lease");
     assert!(lease.left.is_some_and(|left| left < 700));

@@ -59,7 +59,7 @@ fn a_death_is_told_line_by_line() {
     println!("{}", told.join("\n"));
     let has = |text: &str| assert!(told.iter().any(|line| line.contains(text)), "no line says: {text}");
     has("0.000  script: start");
-    has("victory 4: quorum 0 1 2 3 4");
+    has("victory 4: quorum a b c d e");
     has("12.000 a you: kill mon.a");
     has("no lease for 10 s");
     has("acked");

@@ -9,6 +9,7 @@ mod inspect;
 mod layout;
 mod log;
 mod menus;
+mod narration;
 mod outage;
 mod overlays;
 mod sentences;

@@ -97,8 +97,7 @@ phrases! {
     VerdictProbing = "{count} monitors are probing; an election needs {need} of {all}.",
     VerdictProbingOne = "One monitor is probing; an election needs {need} of {all}.",
     VerdictUnnoticed = "The peons of mon.{mon} will not detect the failure until their lease timeouts fire.",
-    VerdictWon = "mon.{mon} won the election in epoch {epoch}; its victory message has reached {have} of {all} \
-        monitors.",
+    VerdictWon = "mon.{mon} won the election in epoch {epoch}. Victory messages delivered: {have} of {all}.",
     VerdictWithout = "mon.{mon} is the leader in epoch {epoch}, but its quorum is missing {mons}.",
     VerdictTwoLeaders = "There are two leaders, but neither has its whole quorum.",
     VerdictLeaders = "{count} monitors are acting as leader, but each is missing quorum members.",
@@ -228,8 +227,8 @@ phrases! {
     AnswerAlive = "{mon} is the leader because it has the lowest rank among the running monitors.",
     AnswerAllowed = "{mon} is the leader because it has the lowest rank among the monitors allowed to lead.",
     AnswerInQuorum = "{mon} is the leader because it has the lowest rank in its quorum: {why}.",
-    AnswerConnected = "{mon} is the leader because a majority voted for it. Monitors prefer the candidate with the \
-        best connection score; ties go to the lowest rank.",
+    AnswerConnected = "{mon} is the leader because it has the best connection score ({score}). Ties go to the lowest \
+        rank.",
     AnswerDown = "{mon} is down",
     AnswerPaused = "{mon} is paused",
     AnswerExited = "{mon} was told to leave the quorum",
@@ -266,11 +265,11 @@ phrases! {
     NoneProbing = "the monitors are still probing for each other",
 
     // The forecast after an action.
-    AheadMissed = "The other monitors will detect the loss of {mon} in {wait}, and {next} will become the leader \
-        {later} after that.",
-    AheadNoticed = "The monitors will detect the failure in {wait}, and {next} will be re-elected {later} after that.",
-    AheadLeads = "{next} will become the leader in {wait}.",
-    AheadAgain = "There will be an election, and {next} will be re-elected in {wait}.",
+    AheadMissed = "The other monitors will detect the loss of {mon} at {at} s, and {next} will become the leader at \
+        {end} s.",
+    AheadNoticed = "The monitors will detect the failure at {at} s, and {next} will be re-elected at {end} s.",
+    AheadLeads = "{next} will become the leader at {end} s.",
+    AheadAgain = "{next} will be re-elected at {end} s.",
     AheadSame = "Nothing changes for now: {next} remains the leader.",
     AheadNone = "For now, map updates are blocked because {why}.",
 
@@ -425,4 +424,17 @@ phrases! {
     BrokenQuorumsMeet = "two quorums have no member in common",
     BrokenScores = "its scores are out of range, or have reverted to an older version",
     BrokenAssertion = "an assertion failed unexpectedly",
+
+    @internal
+    VerdictBothWon = "{mons} both won epoch {epoch}",
+    VerdictOnlyQuorum = "Only mon.{mon} has its whole quorum: {quorum}.",
+    AnswerConnectedOver = "{mon} is the leader because it has the best connection score ({score}): {why}. Ties go to \
+        the lowest rank.",
+    AnswerScore = "{mon} has {score}",
+    AnswerOutscored = "{mon} is the leader because it won the last election. Its connection score is now {score}, and \
+        {why}, but scores count only during an election.",
+    AheadLeadsSoon = "{next} will become the leader after a short election.",
+    AheadAgainSoon = "{next} will be the leader again after a short election.",
+    WhyPlaying = "Pause playback to see the latest event and its causes.",
+    WhyWon = "{mon} won the election in epoch {epoch}",
 }

@@ -144,7 +144,7 @@ impl Aloud {
     }
 }
 
-/// `mon.b leads in epoch 6. Quorum 1 2 3 4. mon.a is outside it.`
+/// `mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.`
 fn who_leads(scene: &Scene, now: Time, lang: Lang) -> String {
     let verdict = verdict(scene, now, lang);
     let sentence = |line: &Line| {

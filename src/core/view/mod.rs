@@ -18,6 +18,7 @@ pub mod job;
 pub mod log;
 pub mod manual;
 pub mod menu;
+pub(crate) mod narration;
 pub mod note;
 pub(crate) mod phase_bar;
 pub(crate) mod phase_sentence;

@@ -6,6 +6,7 @@ use super::wording::template::push_fixed;
 use super::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::mon::{Kind, MonId, Rank, Span, Time};
 use crate::scenario::{Action, Address, By, Deed, How, Share, StateName};
+use crate::text::Strings;
 
 /// A first election that takes longer than this counts as an outage.
 pub(super) const MAX_STARTUP: Time = Time(15_000_000);
@@ -40,8 +41,9 @@ pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
         ..Verdict::default()
     };
     if let Some(leader) = scene.leader.and_then(|id| scene.mon(id)) {
-        verdict.headline = look.line_of(Phrase::VerdictLeader, leader);
-        verdict.line = look.quorum(leader);
+        (verdict.headline, verdict.line) = look
+            .double_victory(leader)
+            .unwrap_or_else(|| (look.line_of(Phrase::VerdictLeader, leader), look.quorum(leader)));
         return verdict;
     }
     let since = scene.unwritable_since.filter(|t| *t > Time::ZERO);
@@ -116,6 +118,19 @@ fn number(n: Option<u32>) -> String {
 impl Look<'_> {
     fn line_of(&self, phrase: Phrase, mon: &MonScene) -> Line {
         phrase.with("mon", &mon.name).with("epoch", number(mon.epoch)).toned_line(Tone::Leader, self.lang)
+    }
+
+    /// The headline and the line below it, if another monitor has won the leader's epoch too.
+    fn double_victory(&self, leader: &MonScene) -> Option<(Line, Line)> {
+        let epoch = leader.epoch?;
+        let has_won = |m: &&MonScene| m.state == Some(StateName::Leader) && m.epoch == Some(epoch);
+        let winners: Vec<&MonScene> = self.scene.monitors.iter().filter(has_won).collect();
+        (winners.len() == 2).then(|| {
+            let headline = Strings::VerdictBothWon.with("mons", self.names(&winners)).with("epoch", u64::from(epoch));
+            let quorum = self.scene.names_of(leader.quorum);
+            let line = Strings::VerdictOnlyQuorum.with("mon", &leader.name).with("quorum", quorum);
+            (headline.line(self.lang), line.line(self.lang))
+        })
     }
 
     /// The quorum, who is outside it, and a leader that does not know it has lost.
@@ -215,11 +230,12 @@ impl Look<'_> {
         } else {
             Phrase::VerdictWithout
         };
-        let all = leader.quorum.len();
+        // The winner sends no victory message to itself.
+        let all = leader.quorum.len().saturating_sub(1);
         phrase
             .with("mon", &leader.name)
             .with("epoch", number(leader.epoch))
-            .with("have", (all - missing.len()) as u64)
+            .with("have", all.saturating_sub(missing.len()) as u64)
             .with("all", all as u64)
             .with("mons", self.names(&missing))
             .line(self.lang)

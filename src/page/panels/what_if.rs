@@ -248,7 +248,12 @@ impl Answers<'_> {
 
     fn survives(&self, answer: &Answer) -> Html {
         let (leader, quorum) = match answer.run.leads {
-            Some((leader, quorum)) => (self.page.name(leader), quorum.to_string()),
+            Some((leader, quorum)) => {
+                let scene = self.page.run.scene();
+                let member = |rank| scene.monitors.iter().find(|mon| mon.rank == Some(rank));
+                let names: Vec<&str> = quorum.iter().filter_map(member).map(|mon| mon.name.as_str()).collect();
+                (self.page.name(leader), names.join(" "))
+            }
             None => (String::new(), String::new()),
         };
         let px = |span: Span| (span.0.min(AXIS.0) * AXIS_PX / AXIS.0).to_string();

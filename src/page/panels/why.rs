@@ -1,6 +1,7 @@
 //! Why: who leads and why; then the selected event, or the latest of interest: what happened, what led to it, what came
 //! of it, and every step of the decision.
 
+use monscope_core::internal::Strings;
 use monscope_core::mon::{Branch, Time};
 use monscope_core::sim::EventId;
 use monscope_core::view::why::{
@@ -40,6 +41,12 @@ pub fn asked(page: &PageHandle) -> Option<EventId> {
     })
 }
 
+/// Whether playback has passed the explained event. Election events come too quickly to read an explanation of each.
+fn is_outdated(page: &PageHandle) -> bool {
+    let latest = || page.run.with_player(|player| player.latest_of_interest().map(|event| event.id));
+    page.event.is_none() && page.run.playing() && page.run.revision().explained != latest()
+}
+
 pub fn show(page: &PageHandle, event: EventId) {
     page.run.go_to_event(event);
     page.dispatch(Change::SelectEvent(Some(event)));
@@ -49,7 +56,8 @@ pub fn show(page: &PageHandle, event: EventId) {
 fn WhyView() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
-    let event = asked(page);
+    let is_outdated = is_outdated(page);
+    let event = asked(page).filter(|_| !is_outdated);
     // The same event, explained once.
     let told = {
         let (run, lang) = (page.run.clone(), page.lang);
@@ -64,6 +72,15 @@ fn WhyView() -> Html {
     let all_causes = use_state(|| None::<EventId>);
 
     let way = use_state(Vec::<Followed>::new);
+    let short = in_short(page, ahead.as_ref().as_ref());
+    if is_outdated {
+        return html! {
+            <div class="panel why">
+                { answered(page, &short) }
+                <p class="since">{ page.lang.say(Strings::WhyPlaying) }</p>
+            </div>
+        };
+    }
     let Some(told) = &*told else {
         return html! {
             <div class="panel why"><p class="dim">{ page.lang.say(Phrase::WhyNothing) }</p></div>
@@ -87,7 +104,6 @@ fn WhyView() -> Html {
         })
     };
     let effects = page.run.with_player(|player| effects(player, told.event, page.lang));
-    let short = in_short(page, ahead.as_ref().as_ref());
     let before = [short.sentence.as_str(), " ", &short.more].concat();
     html! {
         <div class="panel why">
@@ -114,7 +130,7 @@ fn WhyView() -> Html {
     }
 }
 
-/// The panel folded to one sentence, beside a story.
+/// The folded panel beside a story. It has a sentence only once the notes no longer explain the run.
 #[component]
 pub fn Summary() -> Html {
     let page = &use_page();
@@ -126,7 +142,9 @@ pub fn Summary() -> Html {
     });
     html! {
         <div class="panel why summary">
-            <p class="answer">{ prose::view(page, &in_short(page, ahead.as_ref().as_ref()).sentence) }</p>
+            if !page.run.story().is_followed() {
+                <p class="answer">{ prose::of_run(page, &in_short(page, ahead.as_ref().as_ref()).sentence) }</p>
+            }
             <button type="button" class="quiet" onclick={page.press(Change::Explain)}>
                 { page.lang.say(Phrase::WhyExplain) }</button>
         </div>
@@ -136,9 +154,9 @@ pub fn Summary() -> Html {
 fn answered(page: &PageHandle, InShort { sentence, more }: &InShort) -> Html {
     html! {
         <>
-            <p class="answer">{ prose::view(page, sentence) }</p>
+            <p class="answer">{ prose::of_run(page, sentence) }</p>
             if !more.is_empty() {
-                <p class="since">{ prose::view(page, more) }</p>
+                <p class="since">{ prose::of_run(page, more) }</p>
             }
         </>
     }

@@ -1,8 +1,10 @@
 //! What an author says: monitors with their discs, commands, and words that explain themselves.
 
+use monscope_core::internal::{highlighted_monitor, icon_state};
 use monscope_core::mon::MonId;
 use monscope_core::scenario::gallery;
 use monscope_core::text::glossary::Term;
+use monscope_core::view::Scene;
 use monscope_core::view::note::{Piece, pieces};
 use monscope_core::view::wording::Phrase;
 use web_sys::Element;
@@ -12,18 +14,10 @@ use super::svg::state_class;
 use crate::page::browser::{into_sight, use_element};
 use crate::page::state::{PageHandle, RunHandle, use_page};
 
-/// The monitor that the story speaks of: the first that its note names.
+/// The monitor that the story's current step is about.
 pub fn told(run: &RunHandle) -> Option<MonId> {
-    let scene = run.scene();
-    let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
-    let first = |text: &str| {
-        pieces(text, &names).into_iter().find_map(|piece| match piece {
-            Piece::Mon(mon, _) => Some(mon),
-            _ => None,
-        })
-    };
-    let tells = run.story().is_followed() && !run.is_recorded();
-    run.with_player(|player| first(&player.note().filter(|_| tells)?.text))
+    let scene = (run.story().is_followed() && !run.is_recorded()).then(|| run.scene())?;
+    run.story().with_lesson(|lesson, player| highlighted_monitor(lesson, player, &scene))
 }
 
 /// What the author says now.
@@ -32,16 +26,25 @@ pub fn note(page: &PageHandle) -> Option<String> {
     note.filter(|_| !page.run.is_recorded())
 }
 
+/// An author's text, which can be about either run of a comparison.
 pub fn view(page: &PageHandle, text: &str) -> Html {
+    with_icons(page, text, page.run.second().map(|second| second.scene()).as_deref())
+}
+
+/// A text that is about the run of `page` only.
+pub fn of_run(page: &PageHandle, text: &str) -> Html {
+    with_icons(page, text, None)
+}
+
+fn with_icons(page: &PageHandle, text: &str, compared: Option<&Scene>) -> Html {
     let scene = page.run.scene();
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
     let piece = |piece: Piece<'_>| match piece {
         Piece::Text(words) => html! { { words.to_owned() } },
         Piece::Code(words) => html! { <b class="command-name">{ words.to_owned() }</b> },
         Piece::Mon(mon, words) => {
-            let mon = scene.mon(mon);
-            let state = mon.and_then(|mon| mon.state).map(state_class);
-            let rank = mon.and_then(|mon| mon.rank).map(|rank| rank.0.to_string());
+            let state = icon_state(mon, &scene, compared).map(state_class);
+            let rank = scene.mon(mon).and_then(|mon| mon.rank).map(|rank| rank.0.to_string());
             html! {
                 <span class={classes!("named", state)}>
                     <i aria-hidden="true" data-rank={rank}></i><b>{ words.to_owned() }</b></span>

@@ -368,7 +368,6 @@ impl Board {
             return;
         }
         let now = source.now();
-        let moved = std::mem::replace(&mut self.now, now) != now;
         if let Some(end) = self.mode.aligned_end {
             self.view.zoom = Scale::filling(self.facts.folding(), false, width - 8.0, end);
             self.view.left = 0;
@@ -382,6 +381,8 @@ impl Board {
             }
             return;
         }
+        // Only a view that scrolls notes the time, so that it catches up when a comparison or an overview ends.
+        let moved = std::mem::replace(&mut self.now, now) != now;
         let x = self.strip(source).x(now);
         if self.follows && moved {
             let most = if playing && !self.facts.is_recorded() { width * 0.92 } else { width };

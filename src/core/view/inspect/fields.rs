@@ -5,7 +5,7 @@ use crate::mon::monmap::MonMap;
 use crate::mon::paxos::Phase;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
 use crate::player::Player;
-use crate::scenario::{By, Scripted};
+use crate::scenario::{Action, By, Scripted};
 use crate::sim::Event;
 use crate::view::wording::template::decimal;
 use crate::view::wording::{Lang, Line, Phrase, Role, hundredths, thousandths};
@@ -33,6 +33,32 @@ impl Names<'_> {
     pub fn rank(&self, map: &MonMap, rank: Rank) -> Option<String> {
         let owner = self.player.world().owner(map.addr(rank)?)?;
         Some(self.mon(owner))
+    }
+
+    /// The monitors with these ranks in `map`, without `mon.`: `b c d e`.
+    pub(in crate::view) fn ranks(&self, map: &MonMap, ranks: RankSet) -> String {
+        let owner = |rank| self.player.world().owner(map.addr(rank)?);
+        self.short_list(ranks.iter().map(owner))
+    }
+
+    /// The quorum of a victory, by the ranks that the monitors had at that time.
+    pub(in crate::view) fn quorum_of(&self, victory: &Event) -> String {
+        let changes_ranks = |entry: &Scripted| matches!(entry.action, Action::Add(_) | Action::Remove(_));
+        let scenario = self.player.scenario();
+        if scenario.is_new() || self.player.script().iter().any(changes_ranks) {
+            // This replays part of the run, so it is done only when necessary.
+            let winner = victory.cause.and_then(|cause| self.player.look(cause));
+            return match winner {
+                Some(winner) => self.ranks(&winner.after.monmap, victory.quorum),
+                None => self.short_list(victory.quorum.iter().map(|_| None)),
+            };
+        }
+        let by_rank = scenario.by_rank();
+        self.short_list(victory.quorum.iter().map(|rank| by_rank.get(rank.index()).copied()))
+    }
+
+    pub(in crate::view) fn short_list(&self, mons: impl Iterator<Item = Option<MonId>>) -> String {
+        mons.map(|mon| mon.map_or("?", |mon| name(self.player, mon))).collect::<Vec<_>>().join(" ")
     }
 
     pub fn name(&self, name: i64) -> String {

@@ -209,13 +209,13 @@ impl Inspector<'_> {
     }
 
     fn quorum(&self) -> Belief {
-        let say = |quorum: RankSet| {
-            if quorum.is_empty() { self.lang.owned(Phrase::InspectNone) } else { quorum.to_string() }
+        let say = |m: Option<&Monitor>| match m.filter(|m| !m.quorum.is_empty()) {
+            Some(m) => self.names.ranks(&m.monmap, m.quorum),
+            None => self.lang.owned(Phrase::InspectNone),
         };
         let world = self.player().world();
         let leader = world.leader().map(|leader| world.monitor(leader));
-        let truth = leader.map_or(RankSet::EMPTY, |leader| leader.quorum);
-        self.belief(Phrase::InspectQuorum, say(self.m.quorum), &say(truth), "")
+        self.belief(Phrase::InspectQuorum, say(Some(self.m)), &say(leader), "")
     }
 
     fn newest_epoch(&self) -> Belief {

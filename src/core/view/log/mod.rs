@@ -8,7 +8,7 @@ use std::num::NonZeroU32;
 
 use super::draw::glyph;
 use super::draw::glyph::{Glyph, Paint};
-use super::inspect::fields::Names;
+use super::inspect::fields::{Names, name};
 use super::verdict::{Telling, action};
 use super::wording::template::decimal;
 use super::wording::{Lang, Line, Phrase, Role, thousandths};
@@ -170,7 +170,7 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
     LogLine {
         at: Phrase::LogAt.with("at", thousandths(event.at.0)).text(lang),
         event: event.id,
-        mon: event.mon.map(|mon| (teller.name(mon), state_after(event))),
+        mon: event.mon.map(|mon| (short_name(player, mon), state_after(event))),
         icon: icon(event),
         words,
         branches: branches(event),
@@ -250,13 +250,8 @@ struct LineWriter<'a> {
 }
 
 impl LineWriter<'_> {
-    /// A letter names itself; where names are long, ranks stand for all of them.
-    fn name(&self, mon: MonId) -> String {
-        short_name(self.player, mon)
-    }
-
-    fn peer(&self) -> String {
-        self.event.peer.map_or_else(String::new, |peer| self.name(peer))
+    fn peer(&self) -> &str {
+        self.event.peer.map_or("", |peer| name(self.player, peer))
     }
 
     fn words(&self) -> Line {
@@ -276,7 +271,9 @@ impl LineWriter<'_> {
             EventKind::Timecheck => return timecheck(self.player, event, self.lang),
             EventKind::Send | EventKind::State | EventKind::Epoch => return Line::default(),
         };
-        let (message, quorum) = (message(self.lang, event), event.quorum.to_string());
+        let message = message(self.lang, event);
+        let names = Names { player: self.player, lang: self.lang };
+        let quorum = if event.kind == EventKind::Victory { names.quorum_of(event) } else { String::new() };
         phrase
             .with("message", &message)
             .with("peer", self.peer())

@@ -130,8 +130,11 @@ pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
     with_overlays(base_label(mon, detail, around), mon, detail, around)
 }
 
-/// Only the name, the state and the overlays: timers and votes would give away the answer to an open question.
+/// The name, the state, the votes and the overlays. Timers and hints would give away the answer to an open question.
 pub(super) fn label_for_question(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
+    if mon.state == Some(StateName::Electing) {
+        return label(&MonScene { timer: None, ..mon.clone() }, detail, around);
+    }
     let mut label = Label::default();
     base_label(mon, detail, around).lines.into_iter().take(2).for_each(|line| label.add(line.name, line.line));
     with_overlays(label, mon, detail, around)

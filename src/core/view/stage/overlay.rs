@@ -1,5 +1,6 @@
 //! The facts that overlays show, and how they are read from a player.
 
+pub(in crate::view) use super::overlay_drawing::score_text;
 use crate::mon::{ClockOffset, LeaseState, MonId, Monitor, Rank, Time, Timer};
 use crate::player::Player;
 use crate::scenario::{Action, Overlay};
@@ -68,11 +69,10 @@ impl MonitorOverlay {
             committed: store.last_committed,
             accepted: store.uncommitted().map(|value| value.version),
         };
-        let tracker = monitor.elector.modern().filter(|_| overlays.contains(Overlay::Scores));
         Self {
             paxos: overlays.contains(Overlay::Paxos).then(paxos),
             lease: overlays.contains(Overlay::Leases).then(|| lease_state(player, monitor)),
-            score: tracker.map(|it| ten_thousandths(it.logic.peer_tracker.total(monitor.rank).0.billionths())),
+            score: overlays.contains(Overlay::Scores).then(|| total_score(monitor)).flatten(),
             clock: clocks_set(player).any(|mon| mon == monitor.id).then_some(monitor.clock),
         }
     }
@@ -116,6 +116,11 @@ impl ClusterOverlay {
     pub fn footer_rows(&self) -> u8 {
         u8::from(self.monmap.is_some()) + u8::from(self.clock_warning.is_some())
     }
+}
+
+/// A monitor's total connection score as it knows it, in ten-thousandths. `None` in Luminous.
+pub(in crate::view) fn total_score(monitor: &Monitor) -> Option<u32> {
+    Some(ten_thousandths(monitor.elector.modern()?.logic.peer_tracker.total(monitor.rank).0.billionths()))
 }
 
 fn clocks_set(player: &Player) -> impl Iterator<Item = MonId> {

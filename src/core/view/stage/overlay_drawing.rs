@@ -65,7 +65,7 @@ pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) ->
 }
 
 /// Trailing zeros are dropped: scores differ in the fourth decimal, but most are exactly 1.
-pub(super) fn score_text(ten_thousandths: u32) -> String {
+pub(in crate::view) fn score_text(ten_thousandths: u32) -> String {
     let mut text = String::new();
     push_fixed(&mut text, ten_thousandths.into(), 4);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()

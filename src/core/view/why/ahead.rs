@@ -1,10 +1,11 @@
 //! What will come of what somebody has just done, and when: the same run, played ahead.
 
-use crate::mon::{MonId, Span, Time, Timer};
+use crate::mon::{MonId, Span, State, Time, Timer};
 use crate::player::Player;
 use crate::sim::EventKind;
+use crate::text::Strings;
 use crate::view::inspect::fields::Names;
-use crate::view::wording::{Lang, Phrase};
+use crate::view::wording::{Lang, Phrase, tenths};
 
 use super::answer::{LONG, Look};
 
@@ -30,7 +31,8 @@ pub struct Ahead {
 }
 
 impl Ahead {
-    /// What will come of the latest act of a person; `None`: nobody has just acted.
+    /// What will come of the latest act of a person; `None` if there is no recent action, or if a leader resumes
+    /// without an election.
     pub fn of(player: &Player, lang: Lang) -> Option<Self> {
         let now = player.now();
         let done_at = player.last_by_user()?.at;
@@ -49,8 +51,19 @@ impl Ahead {
         let last = future.world().serving();
         let again = next.is_some_and(|(_, next)| led == Some(next));
         let (end, phrase) = match next {
-            Some((at, _)) if again => (at, Phrase::AheadAgain),
-            Some((at, _)) => (at, Phrase::AheadLeads),
+            Some((serves_at, winner)) => {
+                // The picture crowns the winner at its victory, before its peons follow it.
+                let mut victories = future.known_marks().iter().filter(|it| it.kind == EventKind::Victory);
+                let won_at = victories.find(|it| it.mon == Some(winner) && it.at <= serves_at)?.at;
+                let has_led = again || player.world().monitor(winner).state == State::Leader;
+                let phrase = match (has_led, won_at.since(now) < LONG) {
+                    (true, true) => Strings::AheadAgainSoon,
+                    (true, false) => Phrase::AheadAgain,
+                    (false, true) => Strings::AheadLeadsSoon,
+                    (false, false) => Phrase::AheadLeads,
+                };
+                (won_at, phrase)
+            }
             None if last.is_some() => (now + CALM, Phrase::AheadSame),
             None => (now + CALM, Phrase::AheadNone),
         };
@@ -76,18 +89,17 @@ impl Ahead {
         })
     }
 
-    /// What of it is still to come; `None`: nothing.
+    /// The part of the forecast that is still to come. It names clock times, not durations, because playback skips
+    /// waits and slows down elections.
     pub fn say(&self, now: Time, lang: Lang) -> Option<String> {
         let noticed = self.noticed.filter(|(at, _)| *at > now);
         let (at, phrase) = noticed.unwrap_or((self.end, self.phrase));
-        let [wait, later] = [at.since(now), self.end.since(at)]
-            .map(|span| if span < LONG { lang.span(span) } else { lang.span_whole(span) });
         (now < self.end).then(|| {
             phrase
                 .with("mon", self.led.as_str())
                 .with("next", &self.next)
-                .with("wait", &wait)
-                .with("later", &later)
+                .with("at", tenths(at.0))
+                .with("end", tenths(self.end.0))
                 .with("why", &self.why)
                 .text(lang)
         })

@@ -4,8 +4,10 @@ use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer
 use crate::player::Player;
 use crate::scenario::Strategy;
 use crate::sim::{Event, EventKind, World};
+use crate::text::Strings;
 use crate::view::gather;
 use crate::view::inspect::fields::Names;
+use crate::view::stage::overlay::{score_text, total_score};
 use crate::view::verdict::{Startup, startup};
 use crate::view::wording::{Lang, Phrase, tenths};
 
@@ -73,7 +75,7 @@ impl Look<'_> {
         let barred = map.disallowed_leaders();
         let phrase = match () {
             () if map.len() == 1 => Phrase::AnswerOnly,
-            () if map.rules.strategy == Strategy::Connectivity => Phrase::AnswerConnected,
+            () if map.rules.strategy == Strategy::Connectivity => return self.leads_by_score(leader, &passed),
             () if passed.is_empty() => Phrase::AnswerLowest,
             () if passed.iter().all(|mon| !self.world.process(*mon).up) => Phrase::AnswerAlive,
             () if lower.iter().all(|rank| barred.contains(rank)) => Phrase::AnswerAllowed,
@@ -83,6 +85,27 @@ impl Look<'_> {
         let why = self.names.lang.list(&why.collect::<Vec<_>>());
         let mon = self.names.mon(leader.id);
         phrase.with("mon", &mon).with("why", &why).text(self.names.lang)
+    }
+
+    /// Explains the leader by the scores that the overlay shows. `passed` are the monitors with lower ranks.
+    fn leads_by_score(&self, leader: &Monitor, passed: &[MonId]) -> String {
+        let lang = self.names.lang;
+        let eligible = self.ranked(leader, without(leader.quorum, leader.monmap.disallowed_leaders()));
+        let score = |mon: MonId| total_score(self.world.monitor(mon)).unwrap_or_default();
+        let describe = |mon: &MonId| match eligible.contains(mon) {
+            true => {
+                Strings::AnswerScore.with("mon", self.names.mon(*mon)).with("score", score_text(score(*mon))).text(lang)
+            }
+            false => self.passed_over(*mon, leader),
+        };
+        let own = score(leader.id);
+        let would_win = |mon: &&MonId| score(**mon) > own || score(**mon) == own && passed.contains(mon);
+        let (phrase, why) = match eligible.iter().find(would_win) {
+            Some(rival) => (Strings::AnswerOutscored, describe(rival)),
+            None if passed.is_empty() => (Phrase::AnswerConnected, String::new()),
+            None => (Strings::AnswerConnectedOver, lang.list(&passed.iter().map(describe).collect::<Vec<_>>())),
+        };
+        phrase.with("mon", self.names.mon(leader.id)).with("score", score_text(own)).with("why", why).text(lang)
     }
 
     /// Why a monitor of a lower rank doesn't lead: `mon.a is paused`.

@@ -1,5 +1,6 @@
 //! The causes of an event, back to what somebody did; and what came of it.
 
+use crate::mon::branches::VOTE;
 use crate::mon::{Branch, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind};
@@ -48,7 +49,26 @@ pub(super) fn causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
         }
         (like, effect) = (Some(cause), cause);
     }
+    // The chain says why the winner had to wait. The acks say why it won.
+    for ack in counted_acks(names.player, event) {
+        let place = causes.partition_point(|cause| cause.event > ack.id);
+        if causes.get(place).is_none_or(|cause| cause.event != ack.id) {
+            causes.insert(place, told(names, ack, false));
+        }
+    }
     causes
+}
+
+/// Whether a candidate's election timer fired while it had a majority.
+pub(super) fn is_timeout_victory(event: &Event) -> bool {
+    event.kind == EventKind::Timer && matches!(event.branch(), Some(Branch::Expire1 | Branch::AEnd1))
+}
+
+/// The acks that a candidate counted between setting its election timer and winning when that fired.
+fn counted_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item = &'p Event> {
+    let armed = event.cause.filter(|_| is_timeout_victory(event));
+    let since = armed.map(|armed| player.known_between(armed.get(), event.id.get())).unwrap_or_default();
+    since.iter().filter(|it| it.mon == event.mon && it.branch().is_some_and(|branch| branch.outcome() == VOTE))
 }
 
 /// What followed from an event at once, as far as it is known, and who won in the end; the first one first.
@@ -139,10 +159,8 @@ fn words(names: Names<'_>, event: &Event, missing: bool) -> String {
         (EventKind::Deliver, _) if missing => Phrase::WhyThrewAway,
         (EventKind::Deliver, _) => Phrase::WhyGot,
         (EventKind::Drop, _) => Phrase::WhyWasLost,
-        (EventKind::Timer, Some(Timer::Election)) => match event.branch() {
-            Some(Branch::Expire1 | Branch::AEnd1) => Phrase::WhyWaitedVotes,
-            _ => Phrase::WhyWaited,
-        },
+        _ if is_timeout_victory(event) => Phrase::WhyWaitedVotes,
+        (EventKind::Timer, Some(Timer::Election)) => Phrase::WhyWaited,
         _ => Phrase::WhyDid,
     };
     let armed = event.cause.and_then(|cause| names.player.known_event(cause));

@@ -35,6 +35,7 @@ use crate::player::Player;
 use crate::sim::trace::Loss;
 use crate::sim::world::Watched;
 use crate::sim::{Event, EventId, EventKind};
+use crate::text::Strings;
 use values::Values;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -156,6 +157,10 @@ fn head(names: Names<'_>, event: &Event) -> Head {
         EventKind::Send => Phrase::WhySent,
         EventKind::User => {
             return Head { before: names.deed(event), ..Head::default() };
+        }
+        EventKind::Timer if causes::is_timeout_victory(event) => {
+            let before = Strings::WhyWon.with("mon", &who).with("epoch", u64::from(event.epoch)).text(lang);
+            return Head { before, ..Head::default() };
         }
         _ => {
             let what = log::line(player, event, lang).words.text();

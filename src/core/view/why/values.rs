@@ -3,7 +3,7 @@
 use crate::mon::branches::{ValueInfo, ValueKind};
 use crate::mon::decision::{Step, Value};
 use crate::mon::message::{Body, ProbeOp};
-use crate::mon::{Monitor, Rank, RankSet, Span};
+use crate::mon::{MonId, Monitor, Rank, RankSet, Span};
 use crate::scenario::Strategy;
 use crate::sim::Event;
 use crate::sim::world::Watched;
@@ -162,7 +162,11 @@ impl Values<'_> {
                 if set.is_empty() {
                     return lang.owned(Phrase::WhyNobody);
                 }
-                set.to_string()
+                if name == "outside_quorum" {
+                    // Ceph keeps this set by name, not by rank.
+                    return self.names.short_list(set.iter().map(|bit| Some(MonId(bit.0))));
+                }
+                self.names.ranks(&self.watched.before.monmap, set)
             }
             // Not a score: it may not lead.
             ValueKind::Score if value == DISALLOWED => lang.owned(Phrase::WhyDisallowed),

@@ -9,6 +9,7 @@ use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::rc::{Rc, Weak};
 
+use monscope_core::internal::conceal_answer;
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Look;
@@ -238,7 +239,10 @@ impl Inner {
     /// Called every frame while time passes, and whenever the picture changed.
     fn paint(&self) {
         let run = &self.run;
-        let (scene, now) = (run.scene(), run.now());
+        let (mut scene, now) = (run.scene(), run.now());
+        if run.story().question_open() {
+            conceal_answer(Rc::make_mut(&mut scene));
+        }
         let Ok(mut state) = self.state.try_borrow_mut() else {
             return;
         };

@@ -58,7 +58,7 @@ pub struct Revision {
     pub redraws: u32,
     /// The last event that the log shows as having happened.
     pub last_logged: u32,
-    /// The event to explain if none is selected. It lags during playback, to leave time for reading.
+    /// The event to explain if none is selected. Commands update it; playback does not.
     pub explained: Option<EventId>,
 }
 
@@ -465,13 +465,10 @@ impl Driven for Inner {
             return self.after_command();
         }
         let has_new_event = self.with_source(|source| source.version()) != self.drawn_version.get();
-        match self.playback.schedule.due(frame.now_ms, frame.elapsed_ms) {
+        match self.playback.schedule.due(frame.now_ms) {
             Due::Countdowns { text } => self.redraw(text),
-            Due::Log { why } => {
+            Due::Log => {
                 self.each_run(Self::update_log);
-                if why {
-                    self.each_run(Self::update_explained);
-                }
                 self.update_revision(|revision| revision.redraws += 1);
                 self.notify(Pace::Text);
                 self.redraw_cluster();
