@@ -69,7 +69,9 @@ impl Inner {
         let mut play = |player: &mut Player, phases: &mut Phases, second: Option<(&mut Player, &mut Phases)>| {
             play(&mut phase_clock, real_us, clock.speed_milli(), (player, phases), second)
         };
-        self.with_phases_mut(|player, phases| match self.second() {
+        // This reads the player, so it must come before the mutable borrow.
+        let second = self.second();
+        self.with_phases_mut(|player, phases| match second {
             Some(second) => second.0.with_phases_mut(|other, others| play(player, phases, Some((other, others)))),
             None => play(player, phases, None),
         })
