@@ -38,7 +38,7 @@ fn a_failover_has_all_seven_phases() {
     assert_eq!(kinds("monitors 5\nat 12s partition a b | c d e", 12, 60), failover);
     // With every vote in, the winner does not wait.
     assert_eq!(kinds("monitors 5\nat 12s kill a\nat 40s restart a", 40, 60), [Probe, Propose, Vote, Victory, Recover]);
-    assert_eq!(kinds("monitors 3\nat 12s commit", 12, 60), [Commit]);
+    assert_eq!(kinds("monitors 3\nat 12s commit 1", 12, 60), [Commit]);
 }
 
 #[test]
@@ -82,10 +82,10 @@ fn seconds_to_victory(monitors: usize, seed: u64, action: &str) -> f64 {
 #[test]
 fn a_new_leader_is_crowned_after_about_eight_seconds() {
     for action in ["kill a", "partition a b | c d e", "quorum exit a"] {
-        for seed in 0..10 {
-            let seconds = seconds_to_victory(5, seed, action);
-            assert!((6.0..9.0).contains(&seconds), "{action}, seed {seed}: {seconds} s");
-        }
+        let mut seconds: Vec<f64> = (0..10).map(|seed| seconds_to_victory(5, seed, action)).collect();
+        seconds.sort_by(f64::total_cmp);
+        // With some seeds, the first round after a partition fails.
+        assert!((7.5..8.2).contains(&seconds[5]) && seconds[0] > 7.5 && seconds[9] < 10.0, "{action}: {seconds:?}");
     }
     assert!((7.0..8.0).contains(&seconds_to_victory(31, 0, "kill a")));
 }

@@ -5,8 +5,9 @@ use std::path::Path;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use monscope_core::internal::{PhaseClock, Phases};
 use monscope_core::mon::Time;
-use monscope_core::player::{Clock, Player};
+use monscope_core::player::Player;
 use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::scenario::{Scenario, gallery, read};
 use monscope_core::view::draw::film::{Act, Colours, Film, Track, svg};
@@ -131,14 +132,16 @@ fn on_the_page_it_keeps_the_time_of_the_page() {
     const FRAME_MS: u32 = 16;
     let scenario = gallery::first();
     let film = film(&scenario, &Shot { as_on_page: true, notes: false, ..shot(&scenario) });
-    let (mut player, mut clock, mut passed_ms) = (Player::new(scenario), Clock::default(), 0);
+    let mut player = Player::new(scenario);
+    let (mut phases, mut clock, mut frames) = (Phases::of(&player), PhaseClock::default(), vec![0.0]);
     for (shown, [at, _]) in film.clock.0 {
-        while passed_ms + FRAME_MS <= shown {
-            clock.play(u64::from(FRAME_MS) * 1_000, &mut player);
-            passed_ms += FRAME_MS;
+        let frame = (shown / FRAME_MS) as usize;
+        while frames.len() < frame + 2 {
+            clock.play(u64::from(FRAME_MS) * 1_000, 1_000, (&mut player, &mut phases), None);
+            frames.push(player.now().0 as f32 / 1_000.0);
         }
-        let off = player.now().0 as f32 / 1_000.0 - at;
-        assert!(off.abs() <= 20.0, "after {shown} ms: {off} ms");
+        let page = frames[frame] - 20.0..=frames[frame + 1] + 20.0;
+        assert!(page.contains(&at), "after {shown} ms: {at} ms, but the page is in {page:?}");
     }
 }
 

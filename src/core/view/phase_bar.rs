@@ -66,7 +66,7 @@ impl PhaseBar {
         let mut rounds: Vec<u32> = known.filter(|phase| !phase.kind.is_steady()).map(|phase| phase.round).collect();
         rounds.dedup();
         Self {
-            candidate: shown.clone().rev().find_map(|index| all[index].candidate),
+            candidate: shown.clone().find_map(|index| all[index].candidate),
             segments: shown.map(segment).collect(),
             current,
             is_long_run: rounds.len() > FEW_ROUNDS,

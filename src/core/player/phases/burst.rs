@@ -19,7 +19,7 @@ impl Step {
 }
 
 /// Whether a message of this kind keeps a burst going. Leases and pings never stop, so they do not.
-pub(super) const fn is_notable(kind: Kind) -> bool {
+pub(crate) const fn is_notable(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }
 

@@ -12,6 +12,7 @@ use std::ops::Range;
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::sim::{Trace, World};
+pub(crate) use burst::is_notable;
 use reader::Reader;
 
 /// How far the copy runs ahead of the player. The first limit that is reached applies.
@@ -180,9 +181,14 @@ impl Phases {
 
 /// The side of the partition that holds `followed`, or else the most running monitors. Empty without a partition.
 fn followed_side(world: &World, followed: Option<MonId>) -> &[MonId] {
+    let sides = world.partition();
+    let is_placed = |mon| sides.iter().any(|side| side.contains(&mon));
     let running = |side: &[MonId]| side.iter().filter(|mon| world.process(**mon).up).count();
     let is_followed = |side: &[MonId]| followed.is_some_and(|mon| side.contains(&mon));
+    // A monitor that is on no side can reach them all, so they hold their elections together.
+    if world.monitors().iter().any(|it| world.process(it.id).up && !is_placed(it.id)) {
+        return &[];
+    }
     // Of equal sides, `max_by_key` picks the last.
-    let sides = world.partition().iter().rev();
-    sides.max_by_key(|side| (is_followed(side), running(side))).map_or(&[], Vec::as_slice)
+    sides.iter().rev().max_by_key(|side| (is_followed(side), running(side))).map_or(&[], Vec::as_slice)
 }

@@ -1,5 +1,4 @@
-//! A stretch of a run as a film: what the page would show, with flights slowed, long waits shortened, and a stop at
-//! each note for as long as its words take to read.
+//! Part of a run as an animation: what the page would show, phase by phase, with a pause to read each note.
 
 mod layers;
 mod moment;
@@ -11,7 +10,8 @@ use super::draw::film::Film;
 use super::note::reading_ms;
 use super::wording::Lang;
 use crate::mon::{Span, Time};
-use crate::player::{Clock, Player};
+use crate::player::Player;
+use crate::player::phases::{Phases, is_notable};
 use crate::scenario::{Action, Scenario};
 pub use moment::busiest;
 use pace::Pace;
@@ -54,7 +54,7 @@ pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
     player.advance_to(last);
     let mut rest = last;
     while let Some(next) = player.next_at().filter(|next| *next <= last + AFTERWARDS) {
-        if pace::flight_watched(&player).is_some() {
+        if player.world().wire().flying().any(|flight| flight.due.is_some() && is_notable(flight.message.body.kind())) {
             rest = next;
         }
         player.advance_to(next);
@@ -73,7 +73,7 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
     let mut player = Player::new(scenario.clone());
     player.advance_to(shot.from);
     let mut recorder = Recorder::new(&player, shot);
-    let mut pace = Pace::default();
+    let (mut pace, mut phases) = (Pace::default(), Phases::of(&player));
     recorder.record(&player);
     if shot.notes
         && let Some(note) = player.note_in(shot.lang)
@@ -85,7 +85,8 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
         let next_note = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
         let next = [player.next_at(), next_note].into_iter().flatten().min();
         let next = next.unwrap_or(shot.to).min(shot.to);
-        pace.pass(next.since(player.now()), pace::flight_watched(&player));
+        phases.update(&player);
+        pace.pass(next.since(player.now()), &player, &phases);
         player.advance_to(next);
         recorder.record(&player);
         if shot.notes && next_note == Some(next) {
@@ -93,25 +94,5 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
             pace.hold(player.note_in(shot.lang).map_or(0, reading_ms));
         }
     }
-    let times = if shot.as_on_page { as_on_page(scenario, recorder.steps()) } else { pace.develop() };
-    recorder.develop(&times)
-}
-
-/// When the page would show these instants, in milliseconds from the first one.
-fn as_on_page(scenario: &Scenario, steps: &[Time]) -> Vec<u32> {
-    const FRAME_US: u64 = 16_000;
-    let mut player = Player::new(scenario.clone());
-    player.advance_to(steps.first().copied().unwrap_or_default());
-    let mut clock = Clock::default();
-    let (mut shown_us, mut before) = (0, player.now());
-    let mut show = |step: &Time| {
-        while player.now() < *step {
-            before = player.now();
-            clock.play(FRAME_US, &mut player);
-            shown_us += FRAME_US;
-        }
-        let (late, frame) = (player.now().since(*step).0, player.now().since(before).0.max(1));
-        ((shown_us - FRAME_US.min(shown_us) * late / frame) / 1_000) as u32
-    };
-    steps.iter().map(&mut show).collect()
+    recorder.develop(&pace.times(!shot.as_on_page))
 }

@@ -203,10 +203,6 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    pub fn steps(&self) -> &[Time] {
-        &self.steps
-    }
-
     /// The film, when each step is shown at this of its milliseconds.
     pub fn develop(self, times: &[u32]) -> Film {
         let end = times.last().copied().unwrap_or_default();
