@@ -32,12 +32,16 @@ const IN_PAGE: Arrows = &[
     ("stage", &["browser", "state", "widgets"]),
     ("phases", &["browser", "stage", "state"]),
     ("timeline", &["browser", "stage", "state", "widgets"]),
-    ("panels", &["browser", "stage", "state", "widgets"]),
+    ("sequence", &["browser", "stage", "state"]),
+    ("panels", &["browser", "sequence", "stage", "state", "widgets"]),
     ("experiments", &["browser", "state", "widgets"]),
     ("story", &["browser", "stage", "state", "widgets"]),
     ("troubleshoot", &["browser", "panels", "stage", "state", "widgets"]),
     ("navigation", &["browser", "state", "story", "troubleshoot"]),
-    ("dialogs", &["browser", "navigation", "panels", "stage", "state", "timeline", "troubleshoot", "widgets"]),
+    (
+        "dialogs",
+        &["browser", "navigation", "panels", "sequence", "stage", "state", "timeline", "troubleshoot", "widgets"],
+    ),
 ];
 
 const WEB_CRATES: &[&str] = &["gloo", "js-sys", "serde-wasm-bindgen", "wasm-bindgen", "web-sys", "yew"];

@@ -18,3 +18,6 @@ pub use crate::view::draw::xml::escape_xml;
 pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
 pub use crate::view::phase_sentence::Claim;
+pub use crate::view::sequence::{
+    Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
+};

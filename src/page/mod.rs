@@ -15,6 +15,7 @@ mod experiments;
 mod navigation;
 mod panels;
 mod phases;
+mod sequence;
 mod stage;
 mod state;
 mod story;

@@ -43,6 +43,7 @@ export const STATES = [
     search: "?scenario=broken-link-connectivity&t=40000&autoplay=0",
     enter: (page) => page.panel("Inspect"),
   },
+  { name: "the sequence diagram", part: ".sequence", enter: (page) => page.panel("Sequence") },
   { name: "the log", part: ".log", enter: (page) => page.panel("Log") },
   {
     name: "what a loss would come to",

@@ -274,3 +274,24 @@ test("on a phone each panel gets 300 px, and nothing scrolls sideways", () =>
     }
     page.assertNoComplaints();
   }));
+
+test("the sequence diagram follows the clock, seeks, expands and is exported", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=leader-dies&t=15000&autoplay=0&panel=sequence");
+    const row = (name) => panel(page, "Sequence").getByRole("button", { name });
+    const current = (name) => row(name).and(page.region.locator("[aria-current]"));
+    await current(/until mon\.b's lease timeout fires/).waitFor();
+    await row(/ack 5 from mon\.d to mon\.b; 3 of 5 votes/).click();
+    await current(/ack 5 from mon\.d/).waitFor();
+    await clock(page).getByText("19.400").waitFor();
+    await row(/Paxos: 3 collect/).press("Enter");
+    await current(/Paxos: 3 collect/).waitFor();
+    await row(/collect from mon\.b/).waitFor();
+    await page.button("Share").click();
+    const [download] = await Promise.all([
+      page.page.waitForEvent("download"),
+      page.region.getByRole("menuitem", { name: "Sequence diagram (SVG)" }).click(),
+    ]);
+    assert.equal(download.suggestedFilename(), "leader-dies-sequence.svg");
+    page.assertNoComplaints();
+  }));

@@ -19,7 +19,7 @@ const LABELS = {
   en: { modes: ["Learn", "Stories", "Sandbox", "Troubleshoot"], loading: "Loading…", start: "Start" },
   zh: { modes: ["课程", "故事", "沙盒", "故障排查"], loading: "正在加载…", start: "开始" },
 };
-const PANELS = /why|inspect|log|what/;
+const PANELS = /why|sequence|inspect|log|what/;
 
 /**
  * What is to be seen, as far as that can be told before the cluster is there.

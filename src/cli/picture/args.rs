@@ -11,6 +11,7 @@ const AFTER_HELP: &str = "\
 Examples:
   monscope picture leader-dies --at 25s -o election.svg
   monscope picture leader-dies --moving --notes -o story.svg
+  monscope picture leader-dies --sequence -o sequence.svg
   monscope picture scenario.txt --steps slides --theme dark";
 
 #[derive(Default, clap::Args)]
@@ -27,7 +28,7 @@ pub(crate) struct Args {
     /// Size in pixels; --whole makes the image taller [default: 864x564 for an image]
     #[arg(long, value_name = "WxH", value_parser = parse_size)]
     pub(super) size: Option<(u16, u16)>,
-    /// Width in pixels; the height is scaled to match [default: 680 for an animation]
+    /// Width in pixels; the height is scaled to match [default: 680 for an animation, 700 for --sequence]
     #[arg(long, value_name = "N", value_parser = value_parser!(u16).range(160..=4096))]
     pub(super) width: Option<u16>,
     /// Color theme [default: auto for an animation, otherwise light]
@@ -45,6 +46,9 @@ pub(crate) struct Args {
     /// Draw only the timeline
     #[arg(long, help_heading = "Images")]
     pub(super) strip: bool,
+    /// Draw a sequence diagram of an election, or of the rounds between --from and --to
+    #[arg(long, help_heading = "Images", conflicts_with_all = ["whole", "strip", "moving", "steps", "for_page"])]
+    pub(super) sequence: bool,
     /// Draw an animation
     #[arg(long, help_heading = "Animations and slides")]
     pub(super) moving: bool,
@@ -78,6 +82,7 @@ pub(super) enum Theme {
 pub(super) enum Kind {
     Animation,
     Slides,
+    Sequence,
     Sample,
     Whole,
     Timeline,
@@ -89,6 +94,7 @@ impl Args {
         match self {
             Self { moving: true, .. } | Self { for_page: true, .. } => Kind::Animation,
             Self { steps: Some(_), .. } => Kind::Slides,
+            Self { sequence: true, .. } => Kind::Sequence,
             _ if self.sample().is_some() => Kind::Sample,
             Self { whole: true, .. } => Kind::Whole,
             Self { strip: true, .. } => Kind::Timeline,
@@ -107,12 +113,13 @@ impl Args {
     /// An option that does not apply causes a warning, not an error, because earlier versions of monscope accepted any
     /// combination of options.
     pub(super) fn unused_options(&self) -> Vec<String> {
-        use Kind::{Animation, Cluster, Sample, Slides, Timeline, Whole};
+        use Kind::{Animation, Cluster, Sample, Sequence, Slides, Timeline, Whole};
         let kind = self.kind();
         let context = match kind {
             Animation if self.for_page => "with `--for-page`",
             Animation => "with `--moving`",
             Slides => "with `--steps`",
+            Sequence => "with `--sequence`",
             Sample => "on a layout sample",
             Whole => "with `--whole`",
             Timeline => "with `--strip`",
@@ -120,8 +127,8 @@ impl Args {
         };
         // Each option, whether it was given, and whether it applies.
         let options = [
-            ("--at", self.at.is_some(), !matches!(kind, Slides | Sample) && !self.for_page),
-            ("--size", self.size.is_some(), kind != Slides),
+            ("--at", self.at.is_some(), !matches!(kind, Slides | Sample | Sequence) && !self.for_page),
+            ("--size", self.size.is_some(), !matches!(kind, Slides | Sequence)),
             ("--width", self.width.is_some(), kind != Slides),
             ("--theme", self.theme.is_some(), !self.for_page),
             ("--theme auto", self.theme == Some(Theme::Auto), kind == Animation),
@@ -130,15 +137,15 @@ impl Args {
             ("--whole", self.whole, kind == Whole),
             ("--strip", self.strip, kind == Timeline),
             ("--steps", self.steps.is_some(), kind == Slides),
-            ("--from", self.from.is_some(), matches!(kind, Animation | Slides)),
-            ("--to", self.to.is_some(), matches!(kind, Animation | Slides)),
+            ("--from", self.from.is_some(), matches!(kind, Animation | Slides | Sequence)),
+            ("--to", self.to.is_some(), matches!(kind, Animation | Slides | Sequence)),
         ];
         let unused = options.iter().filter(|(_, given, applies)| *given && !applies);
         let mut warnings: Vec<_> = unused.map(|(name, ..)| format!("`{name}` has no effect {context}")).collect();
         if self.monitors.is_some() && kind != Sample {
             warnings.push("`--monitors` has no effect: the scenario sets the number of monitors".into());
         }
-        if self.size.is_some() && self.width.is_some() && kind != Slides {
+        if self.size.is_some() && self.width.is_some() && !matches!(kind, Slides | Sequence) {
             let (unused, used) = if kind == Animation { ("--size", "--width") } else { ("--width", "--size") };
             warnings.push(format!("`{unused}` has no effect with `{used}`"));
         }

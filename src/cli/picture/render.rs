@@ -1,5 +1,6 @@
 //! Turns a scenario and picture options into SVG.
 
+use monscope_core::internal::{Sequence, SequenceLayout, SequenceOptions};
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -20,6 +21,7 @@ const IMAGE_SIZE: (f32, f32) = (864.0, 564.0);
 /// Keeps the cluster legible when only a small width is given.
 const MIN_SCALED_HEIGHT: f32 = 280.0;
 const ANIMATION_WIDTH: u16 = 680;
+const SEQUENCE_WIDTH: u16 = 700;
 const PREVIEW_WIDTH: u16 = 760;
 
 /// The recorder keeps the position of every monitor's timer and every message at every step, so this bounds its memory.
@@ -41,6 +43,9 @@ impl<'a> Renderer<'a> {
     pub fn picture(&mut self) -> Result<String> {
         if self.args.kind() == Kind::Animation {
             return self.animation();
+        }
+        if self.args.kind() == Kind::Sequence {
+            return self.sequence();
         }
         let image = self.image();
         Ok(self.to_svg(&image))
@@ -92,6 +97,28 @@ impl<'a> Renderer<'a> {
         }
     }
 
+    fn sequence(&mut self) -> Result<String> {
+        let Args { from, to, width, .. } = *self.args;
+        let start = from.unwrap_or(Time::ZERO);
+        to.map_or(Ok(()), |to| check_period(start, to))?;
+        let sequence = Sequence::of_scenario(self.scenario, from, to);
+        if sequence.is_empty() {
+            let period = match to {
+                Some(to) => format!("between {start} s and {to} s"),
+                None => format!("in the 10 minutes after {start} s"),
+            };
+            return Err(Error::new(format!("there is no election {period}"))
+                .help("choose another period with `--from` and `--to`"));
+        }
+        let width = f32::from(width.unwrap_or(SEQUENCE_WIDTH));
+        let options = SequenceOptions { width, text_scale: FONT_SCALE, lang: self.lang, expanded: None };
+        let layout = SequenceLayout::new(&sequence, &options);
+        if layout.size.0 > width {
+            self.warnings.push(format!("`--width` is too small; using {} pixels", layout.size.0));
+        }
+        Ok(layout.to_svg(still::title(self.scenario, self.lang), self.lang, &theme::palette(self.args.is_dark())))
+    }
+
     fn animation(&mut self) -> Result<String> {
         let shot = self.requested_shot()?;
         if self.args.at.is_some_and(|at| at != shot.still) {
@@ -138,10 +165,7 @@ impl<'a> Renderer<'a> {
     fn requested_shot(&self) -> Result<Shot> {
         let (start, end) = film::whole_story(self.scenario);
         let (from, to) = (self.args.from.unwrap_or(start), self.args.to.unwrap_or(end));
-        if to <= from {
-            return Err(Error::new(format!("the end time ({to} s) is not after the start time ({from} s)"))
-                .help("set them with `--from` and `--to`"));
-        }
+        check_period(from, to)?;
         Ok(self.shot(from, to, self.args.at.unwrap_or_else(|| film::busiest(self.scenario)).clamp(from, to)))
     }
 
@@ -155,6 +179,14 @@ impl<'a> Renderer<'a> {
         let width = width.into();
         Shot { from, to, still, notes, as_on_page: for_page, width, height, text: FONT_SCALE, lang: self.lang }
     }
+}
+
+fn check_period(from: Time, to: Time) -> Result<()> {
+    if to <= from {
+        return Err(Error::new(format!("the end time ({to} s) is not after the start time ({from} s)"))
+            .help("set them with `--from` and `--to`"));
+    }
+    Ok(())
 }
 
 /// The timeline up to one second after the player's current time.

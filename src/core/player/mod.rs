@@ -369,6 +369,16 @@ impl Player {
         future
     }
 
+    /// A copy of the run at some point before an event, which records the events from there on.
+    pub(crate) fn replay_before(&self, event: u32) -> Self {
+        self.replay(self.history.latest(|frame| frame.world.last_event() < event), Trace::default())
+    }
+
+    /// The time of the unanswered question that the run cannot pass.
+    pub(crate) const fn question_time(&self) -> Option<Time> {
+        self.stops.question
+    }
+
     /// The run as it was at a keyframe, to go on from there; it knows no names.
     fn replay(&self, from: &Keyframe, trace: Trace) -> Self {
         let mut past = Self::bare(Scenario::of(0), from.world.clone(), self.timeline.clone());

@@ -10,7 +10,8 @@ use crate::compat::text::override_english;
 macro_rules! catalogs {
     ($tag:literal) => {
         catalogs!($tag: branches ceph cli clock comparison diagnosis document experiment experiment_forms files findings
-            gallery glossary lesson logs outcomes overlays page paste phases recorded run settings steps troubleshoot)
+            gallery glossary lesson logs outcomes overlays page paste phases recorded run sequence settings steps
+            troubleshoot)
     };
     ($tag:literal: $($file:ident)+) => {
         LazyLock::new(|| catalog::load(&[$(include_str!(concat!("locales/", $tag, "/", stringify!($file), ".txt"))),+]))

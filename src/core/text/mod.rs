@@ -53,6 +53,7 @@ mod paste;
 mod phases;
 mod recorded;
 mod run;
+mod sequence;
 mod settings;
 mod steps;
 pub(crate) mod strings;
@@ -74,6 +75,7 @@ pub use crate::compat::text::{TABLES, translation};
 pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("page", page::ALL),
     ("run", run::ALL),
+    ("sequence", sequence::ALL),
     ("settings", settings::ALL),
     ("files", files::ALL),
     ("diagnosis", diagnosis::ALL),

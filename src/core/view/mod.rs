@@ -24,6 +24,7 @@ pub(crate) mod phase_bar;
 pub(crate) mod phase_sentence;
 pub mod recorded;
 mod recording;
+pub(crate) mod sequence;
 mod source;
 pub mod stage;
 pub mod still;

@@ -6,6 +6,7 @@ mod inspect;
 mod log;
 pub mod recorded_log;
 pub mod reference;
+mod sequence;
 pub mod settings;
 
 pub mod what_if;
@@ -33,7 +34,7 @@ pub struct PanelEntry {
     pub view: fn(&PageHandle) -> Html,
 }
 
-pub const PANELS: [&PanelEntry; 4] = [&why::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
+pub const PANELS: [&PanelEntry; 5] = [&why::PANEL, &sequence::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
 
 /// Under the stage the tools are a panel, too. They stand beside it, and come forward.
 const TOOLS: &str = "tools";

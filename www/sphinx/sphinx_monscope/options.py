@@ -6,7 +6,7 @@ from collections.abc import Callable
 from decimal import Decimal, InvalidOperation
 from difflib import get_close_matches
 
-PARTS = ("stage", "transport", "timeline", "why", "inspect", "log")
+PARTS = ("stage", "transport", "timeline", "why", "inspect", "log", "sequence")
 THEMES = ("auto", "light", "dark")
 SPEED_RANGE = "a number from 0.01 to 100, with at most three decimal places"
 TEN_DAYS_MS = 10 * 24 * 3600 * 1000

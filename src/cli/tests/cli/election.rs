@@ -49,8 +49,9 @@ fn both_languages_show_every_scenario_in_the_same_order() -> io::Result<()> {
     let [english, chinese] =
         LANGUAGES.map(|(_, suffix)| sections(suffix).into_iter().map(|(_, name)| name).collect::<Vec<_>>());
     assert_eq!(english, chinese);
-    // A scenario and one image for each language.
-    assert_eq!(fs::read_dir(Path::new(DOCS).join("election"))?.count(), english.len() * (1 + LANGUAGES.len()));
+    // Each section has a scenario and one image for each language. The overview has only the images.
+    let expected = english.len() * (1 + LANGUAGES.len()) + LANGUAGES.len();
+    assert_eq!(fs::read_dir(Path::new(DOCS).join("election"))?.count(), expected);
     Ok(())
 }
 
@@ -96,6 +97,20 @@ fn the_figures_are_up_to_date() -> io::Result<()> {
             }
             assert!(read(&image) == svg, "docs/{image} is out of date: run `make figures`");
         }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_figures_of_the_overview_are_up_to_date() -> io::Result<()> {
+    for (lang, suffix) in LANGUAGES {
+        let svg = run_in_docs(&format!("picture leader-dies --sequence --lang {lang}"));
+        let image = format!("election/sequence{suffix}.svg");
+        if env::var_os("UPDATE").is_some() {
+            fs::write(Path::new(DOCS).join(&image), &svg)?;
+        }
+        assert!(read(&format!("election{suffix}.md")).contains(&format!("]({image})")), "{image} is not used");
+        assert!(read(&image) == svg, "docs/{image} is out of date: run `make figures`");
     }
     Ok(())
 }

@@ -31,6 +31,17 @@ fn every_option_changes_the_result_or_gets_a_warning() -> io::Result<()> {
 }
 
 #[test]
+fn a_sequence_diagram_has_the_requested_period_and_width() {
+    let svg = stdout("picture leader-dies --sequence --from 19.39s --to 20s --width 360");
+    assert!(svg.contains(r#"width="360""#) && svg.contains(">ack 5</text>"));
+    assert!(!svg.contains("propose 5") && !svg.contains("victory"));
+    let warnings = run("picture leader-dies --sequence --at 1s --size 500x400 --notes").stderr;
+    for option in ["--at", "--size", "--notes"] {
+        assert!(warnings.contains(&format!("`{option}` has no effect with `--sequence`")), "{warnings}");
+    }
+}
+
+#[test]
 fn images_and_animations_have_the_requested_size() {
     for kind in ["", "--notes", "--moving", "--moving --notes"] {
         let svg = stdout(&format!("picture cold-start --size 600x500 {kind}"));

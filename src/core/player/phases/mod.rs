@@ -173,6 +173,11 @@ impl Phases {
             ..self.phases.partition_point(|phase| phase.round <= round)
     }
 
+    /// The side of a partition that the phases describe. Empty without a partition.
+    pub(crate) fn side_in<'a>(&self, world: &'a World) -> &'a [MonId] {
+        followed_side(world, self.followed)
+    }
+
     pub fn focus(&self, player: &Player) -> Focus {
         let Phase { kind, candidate, epoch, .. } = self.phases[self.current(player)];
         Focus { phase: Some(kind), candidate, epoch, side: followed_side(&player.world, self.followed).to_vec() }

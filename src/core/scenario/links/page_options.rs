@@ -26,6 +26,7 @@ pub enum Panel {
     Why,
     Inspect,
     Log,
+    Sequence,
 }
 
 pub const PANELS: &[(&str, Panel)] = &[
@@ -35,6 +36,7 @@ pub const PANELS: &[(&str, Panel)] = &[
     ("why", Panel::Why),
     ("inspect", Panel::Inspect),
     ("log", Panel::Log),
+    ("sequence", Panel::Sequence),
 ];
 
 named! {

@@ -5,14 +5,16 @@ mod file;
 mod print;
 mod trace;
 
+use monscope_core::internal::{SequenceLayout, SequenceOptions, Strings};
 use monscope_core::view::draw::{Palette, svg};
-use monscope_core::view::still::{Picture, Still, Window, picture_of};
+use monscope_core::view::still::{Picture, Still, Window, picture_of, run_name, title};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::browser::{prefers_less_motion, write_to_clipboard};
+use crate::page::sequence::current_sequence;
 use crate::page::stage::canvas::{painted, text_scale, theme_of};
 use crate::page::state::{Change, Notice, RunHandle, UiHandle};
 
@@ -23,6 +25,7 @@ use trace::Made;
 enum Deed {
     Svg,
     Png,
+    Sequence,
     Moving,
     Steps,
     Trace,
@@ -31,9 +34,10 @@ enum Deed {
     CopyScenario,
 }
 
-const DEEDS: [(Deed, Phrase); 8] = [
+const DEEDS: [(Deed, Phrase); 9] = [
     (Deed::Svg, Phrase::ExportSvg),
     (Deed::Png, Phrase::ExportPng),
+    (Deed::Sequence, Strings::SequenceExport),
     (Deed::Moving, Phrase::ExportMoving),
     (Deed::Steps, Phrase::ExportSteps),
     (Deed::Scenario, Phrase::ExportScenario),
@@ -79,6 +83,7 @@ async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
                 None => saved(false),
             }
         }
+        Deed::Sequence => save_sequence(&run, &ui, &page).and_then(saved),
         Deed::Moving | Deed::Steps => {
             say(&ui, Phrase::ExportDrawing, false);
             let is_saved = drawn::save(&run, &ui, deed == Deed::Moving, &page).await.is_some();
@@ -107,6 +112,22 @@ async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
         Ok(phrase) => phrase.into_iter().for_each(|phrase| say(&ui, phrase, false)),
         Err(phrase) => say(&ui, phrase, true),
     }
+}
+
+const SEQUENCE_WIDTH: f32 = 700.0;
+
+/// Saves the diagram of the current election. `Ok(false)` if the browser refuses.
+fn save_sequence(run: &RunHandle, ui: &UiHandle, page: &Element) -> Result<bool, Phrase> {
+    let sequence = current_sequence(run);
+    if sequence.is_empty() {
+        return Err(Strings::SequenceEmpty);
+    }
+    let (theme, lang) = (theme_of(page).unwrap_or_default(), ui.lang);
+    let options = SequenceOptions { width: SEQUENCE_WIDTH, text_scale: text_scale(&theme.font), lang, expanded: None };
+    let layout = SequenceLayout::new(&sequence, &options);
+    let (text, name) =
+        run.with_player(|player| (layout.to_svg(title(player.scenario(), lang), lang, &theme), run_name(player, lang)));
+    Ok(file::save(text, "image/svg+xml", &format!("{name}-sequence.svg")))
 }
 
 fn say(ui: &UiHandle, phrase: Phrase, bad: bool) {

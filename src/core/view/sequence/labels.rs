@@ -1,0 +1,185 @@
+//! The text of a diagram: its labels, and its text alternative.
+
+use super::rounds::MAX_ROUNDS;
+use super::rows::{Content, Family, Fate, GapEnd, Message, Monitors, Row, Sequence};
+use crate::mon::{Kind, MonId, Span, Time, Timer};
+use crate::scenario::Action;
+use crate::text::{Lang, Phrase, Strings};
+use crate::view::draw::glyph;
+use crate::view::verdict::{self, Telling};
+use crate::view::wording::{Line, Role, thousandths};
+
+/// A longer list of monitors is replaced by its length.
+const MAX_NAMES: usize = 5;
+
+#[derive(Clone, Copy)]
+pub(super) struct Labels<'a> {
+    pub sequence: &'a Sequence,
+    pub lang: Lang,
+}
+
+impl<'a> Labels<'a> {
+    pub fn short_name(self, monitor: MonId) -> &'a str {
+        self.sequence.participants.get(monitor.index()).map_or("?", |participant| &participant.name)
+    }
+
+    pub fn name(self, monitor: MonId) -> String {
+        Phrase::Mon.with("mon", self.short_name(monitor)).text(self.lang)
+    }
+
+    fn names(self, monitors: &Monitors) -> String {
+        if monitors.len() > MAX_NAMES {
+            return self.count(Strings::SequenceMonitors, monitors.len());
+        }
+        self.lang.list(&monitors.iter().map(|monitor| self.name(*monitor)).collect::<Vec<_>>())
+    }
+
+    pub fn count(self, phrase: Phrase, count: usize) -> String {
+        phrase.with("count", count as u64).text(self.lang)
+    }
+
+    pub fn time(self, at: Time) -> String {
+        Phrase::Seconds.with("n", thousandths(at.0)).text(self.lang)
+    }
+
+    pub fn action(self, action: &Action) -> String {
+        verdict::action(action, &|monitor| self.short_name(*monitor), Telling::Command, self.lang)
+    }
+
+    pub fn exit(self, monitor: MonId) -> String {
+        Strings::SequenceExit.with("mon", self.name(monitor)).text(self.lang)
+    }
+
+    /// `propose 5`, or `29 × ack 5` for merged acks.
+    pub fn message(self, message: &Message) -> String {
+        let kind = self.lang.kind(message.kind);
+        let has_epoch = glyph::shows_epoch(message.kind) && message.epoch > 0;
+        let text = if has_epoch { format!("{kind} {}", message.epoch) } else { kind.to_owned() };
+        if message.is_merged() { format!("{} × {text}", message.transfers.len()) } else { text }
+    }
+
+    pub fn gap(self, span: Span, end: &GapEnd) -> Line {
+        let text = match end {
+            GapEnd::Timer { monitor, timer, missing } => {
+                let phrase = if missing.is_empty() { Strings::SequenceGapTimer } else { Strings::SequenceGapVotes };
+                let phrase = phrase.with("mon", self.name(*monitor)).with("timer", timer_name(*timer));
+                phrase.with("missing", self.names(missing))
+            }
+            GapEnd::Arrival(monitor, kind) => {
+                Strings::SequenceGapArrival.with("mon", self.name(*monitor)).with("kind", self.lang.kind(*kind))
+            }
+            GapEnd::Other => Strings::SequenceGapOther.into(),
+        };
+        let mut line = Line::default();
+        line.push(Role::Strong, &self.lang.span(span));
+        line.push(Role::Plain, &[" ", &text.text(self.lang)].concat());
+        line
+    }
+
+    /// `16 probes (4 lost), 12 replies`
+    pub fn group(self, family: Family, messages: &[usize]) -> String {
+        let mut fates: Vec<(Kind, Vec<Fate>)> = Vec::new();
+        for message in messages.iter().map(|index| &self.sequence.messages[*index]) {
+            let copies = message.transfers.iter().map(|transfer| transfer.fate);
+            match fates.iter_mut().find(|(kind, _)| *kind == message.kind) {
+                Some((_, known)) => known.extend(copies),
+                None => fates.push((message.kind, copies.collect())),
+            }
+        }
+        let tally = |(kind, fates): &(Kind, Vec<Fate>)| {
+            let phrase = match (kind, fates.len()) {
+                (Kind::Probe, 2..) => Strings::SequenceProbes,
+                (Kind::ProbeReply, 2..) => Strings::SequenceReplies,
+                _ => Strings::SequenceCount,
+            };
+            let mut text = phrase.with("count", fates.len() as u64).with("kind", self.lang.kind(*kind)).text(self.lang);
+            let failures = [(Fate::Lost, Strings::SequenceLostCount), (Fate::Undelivered, Strings::SequenceHeldCount)];
+            for (fate, phrase) in failures {
+                let count = fates.iter().filter(|it| **it == fate).count();
+                if count > 0 {
+                    text = phrase.with("messages", text).with("count", count as u64).text(self.lang);
+                }
+            }
+            text
+        };
+        let counts = fates.iter().map(tally).collect::<Vec<_>>().join(", ");
+        match family {
+            Family::Probe => counts,
+            Family::Paxos => Strings::SequencePaxos.with("counts", counts).text(self.lang),
+            Family::OtherCandidates => Strings::SequenceOtherVotes.with("counts", counts).text(self.lang),
+        }
+    }
+
+    pub fn quorum(self, members: &Monitors) -> String {
+        let names: Vec<_> = members.iter().map(|member| self.short_name(*member)).collect();
+        Strings::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
+    }
+
+    /// What the diagram leaves out.
+    pub fn notes(self) -> Vec<String> {
+        let Sequence { omits_earlier, omits_later, is_truncated, ref hidden, .. } = *self.sequence;
+        let notes = [
+            (omits_earlier, self.count(Strings::SequenceOmitsEarlier, MAX_ROUNDS)),
+            (omits_later && !is_truncated, self.count(Strings::SequenceOmitsLater, MAX_ROUNDS)),
+            (is_truncated, self.lang.owned(Strings::SequenceTruncated)),
+            (!hidden.is_empty(), Strings::SequenceHidden.with("mons", self.names(hidden)).text(self.lang)),
+        ];
+        notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note).collect()
+    }
+
+    pub fn describe_row(self, row: &Row) -> String {
+        let text = match &row.content {
+            Content::Message(index) => return self.describe_message(&self.sequence.messages[*index]),
+            Content::Action(action) => self.action(action),
+            Content::Exit(monitor) => self.exit(*monitor),
+            Content::Gap { span, end } => self.gap(*span, end).text(),
+            Content::Group(family, messages) => self.group(*family, messages),
+            Content::Quorum(members) => self.quorum(members),
+        };
+        self.timed(row.at, text)
+    }
+
+    pub fn describe_message(self, message: &Message) -> String {
+        let receivers = |fate: Option<Fate>| -> Monitors {
+            message.transfers.iter().filter(|it| fate.is_none_or(|fate| it.fate == fate)).map(|it| it.to).collect()
+        };
+        let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
+        let phrase = if message.transfers.is_empty() { Strings::SequenceWinsAlone } else { Strings::SequenceSends };
+        let sent = phrase.with("from", self.names(&senders)).with("message", self.message(message));
+        let mut parts = vec![sent.with("to", self.names(&receivers(None))).text(self.lang)];
+        for (fate, phrase) in [
+            (Fate::Lost, Strings::SequenceLostTo),
+            (Fate::Undelivered, Strings::SequenceHeldTo),
+            (Fate::Unanswered, Strings::SequenceNoAckFrom),
+        ] {
+            let monitors = receivers(Some(fate));
+            if !monitors.is_empty() && !message.is_merged() {
+                parts.push(phrase.with("mons", self.names(&monitors)).text(self.lang));
+            }
+        }
+        parts.extend(message.votes.as_ref().map(|votes| {
+            let phrase = Strings::SequenceVotes.with("count", votes.voters.len() as u64);
+            phrase.with("total", votes.electorate.len() as u64).with("needed", votes.majority() as u64).text(self.lang)
+        }));
+        self.timed(message.at, parts.join("; "))
+    }
+
+    fn timed(self, at: Time, text: String) -> String {
+        Strings::SequenceRow.with("at", self.time(at)).with("text", text).text(self.lang)
+    }
+}
+
+const fn timer_name(timer: Timer) -> Phrase {
+    match timer {
+        Timer::Probe => Strings::SequenceTimerProbe,
+        Timer::Election => Phrase::TimerElection,
+        Timer::Collect => Strings::SequenceTimerCollect,
+        Timer::LeaseRenew => Strings::SequenceTimerRenew,
+        Timer::LeaseAck => Strings::SequenceTimerLeaseAck,
+        Timer::LeaseTimeout => Strings::SequenceTimerLease,
+        Timer::Accept => Strings::SequenceTimerAccept,
+        Timer::Sync => Strings::SequenceTimerSync,
+        Timer::Ping => Strings::SequenceTimerPing,
+        Timer::Recovery => Strings::SequenceTimerRecovery,
+    }
+}

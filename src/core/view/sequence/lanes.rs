@@ -1,0 +1,111 @@
+//! Assigns monitors to lifelines. Where there is too little room, monitors with the same role share one.
+
+use super::rows::{Content, Monitors, Sequence};
+use crate::mon::{Kind, MonId, State};
+
+const MIN_SPACING: f32 = 50.0;
+const MAX_SPACING: f32 = 180.0;
+
+/// Voters, monitors that are down, and the rest.
+const SHARED_LANES: usize = 3;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum LaneRole {
+    Own(MonId),
+    Voter,
+    Down,
+    Other,
+}
+
+#[derive(Debug)]
+pub(super) struct Lane {
+    pub role: LaneRole,
+    pub members: Vec<MonId>,
+    pub x: f32,
+}
+
+impl Lane {
+    pub fn single(&self) -> Option<MonId> {
+        self.members.first().copied().filter(|_| self.members.len() == 1)
+    }
+
+    /// The state of the members, if they all have the same one.
+    pub fn state(&self, states: &[State]) -> Option<State> {
+        let mut all = self.members.iter().map(|member| states.get(member.index()).copied());
+        let first = all.next()?;
+        first.filter(|_| all.all(|state| state == first))
+    }
+}
+
+#[derive(Debug)]
+pub(super) struct Lanes {
+    pub all: Vec<Lane>,
+    pub spacing: f32,
+}
+
+impl Lanes {
+    /// Spreads the lifelines between `left` and `right`, in order of rank.
+    pub fn new(sequence: &Sequence, left: f32, right: f32) -> Self {
+        let capacity = ((right - left) / MIN_SPACING) as usize + 1;
+        let mut monitors: Vec<_> = (0..sequence.participants.len()).map(|index| MonId(index as u8)).collect();
+        monitors.sort_by_key(|monitor| sequence.participants[monitor.index()].rank.unwrap_or(u8::MAX));
+        let (candidates, voters) = roles(sequence);
+        let candidates = &candidates[..candidates.len().min(capacity.saturating_sub(SHARED_LANES))];
+        let is_down = |monitor: MonId| sequence.rows.iter().all(|row| row.states[monitor.index()] == State::Down);
+        let mut all: Vec<Lane> = Vec::new();
+        for &monitor in &monitors {
+            let role = match monitor {
+                _ if monitors.len() <= capacity || candidates.contains(&monitor) => LaneRole::Own(monitor),
+                _ if voters.contains(&monitor) => LaneRole::Voter,
+                _ if is_down(monitor) => LaneRole::Down,
+                _ => LaneRole::Other,
+            };
+            match all.iter_mut().find(|lane| lane.role == role) {
+                Some(lane) => lane.members.push(monitor),
+                None => all.push(Lane { role, members: vec![monitor], x: 0.0 }),
+            }
+        }
+        let gaps = all.len().saturating_sub(1) as f32;
+        // A shared lifeline has a longer heading.
+        let right = if all.len() < monitors.len() { right - 16.0 } else { right };
+        let spacing = ((right - left) / gaps.max(1.0)).min(MAX_SPACING);
+        let first = (left + right - spacing * gaps) / 2.0;
+        for (index, lane) in all.iter_mut().enumerate() {
+            lane.x = (first + spacing * index as f32).round();
+        }
+        Self { all, spacing }
+    }
+
+    fn of(&self, monitor: MonId) -> Option<&Lane> {
+        self.all.iter().find(|lane| lane.members.contains(&monitor))
+    }
+
+    pub fn x(&self, monitor: MonId) -> f32 {
+        self.of(monitor).map_or(0.0, |lane| lane.x)
+    }
+
+    pub fn is_shared(&self, monitor: MonId) -> bool {
+        self.of(monitor).is_some_and(|lane| lane.members.len() > 1)
+    }
+
+    /// The leftmost and rightmost lifeline of some monitors.
+    pub fn extent(&self, monitors: impl IntoIterator<Item = MonId>) -> (f32, f32) {
+        let places = monitors.into_iter().map(|monitor| self.x(monitor));
+        places.fold((f32::MAX, f32::MIN), |(left, right), x| (left.min(x), right.max(x)))
+    }
+}
+
+/// The leading candidates, the latest first, and the monitors that acked them.
+fn roles(sequence: &Sequence) -> (Vec<MonId>, Monitors) {
+    let (mut candidates, mut voters) = (Vec::new(), Monitors::new());
+    for row in sequence.rows.iter().rev() {
+        let Content::Message(index) = row.content else { continue };
+        let message = &sequence.messages[index];
+        if message.is_emphasized && message.kind == Kind::Ack {
+            voters.extend(message.transfers.iter().map(|transfer| transfer.from));
+        } else if message.is_emphasized && !candidates.contains(&message.sender) {
+            candidates.push(message.sender);
+        }
+    }
+    (candidates, voters)
+}

@@ -1,0 +1,456 @@
+//! Arranges a diagram for a width: the heading, the epoch bands, the lifelines, the rows and the legend.
+
+use std::collections::BTreeSet;
+
+use super::labels::Labels;
+use super::lanes::{LaneRole, Lanes};
+use super::messages::{Arrows, fate_mark};
+use super::rows::{Content, Family, Fate, Monitors, Row, Sequence, SequenceTarget};
+use crate::mon::{Kind, MonId, State, Time};
+use crate::scenario::Action;
+use crate::text::{Lang, Phrase, Strings};
+use crate::view::draw::text_width::{text_width, wrapped};
+use crate::view::draw::xml::escape_xml;
+use crate::view::draw::{Anchor, Form, Palette, Pen, Shape, Type, glyph, svg};
+use crate::view::phase_bar::phase_name;
+use crate::view::still::Picture;
+use crate::view::wording::Line;
+
+const MIN_WIDTH: f32 = 300.0;
+/// A narrower diagram has no times and phase names.
+const WIDE_FROM: f32 = 560.0;
+const HEADER_HEIGHT: f32 = 60.0;
+const LINE_HEIGHT: f32 = 16.0;
+const FONT_SIZE: f32 = 12.0;
+/// The most messages that an expanded group shows.
+const MAX_EXPANDED: usize = 40;
+
+const TEXT: Type = Type::new("ink-2", FONT_SIZE);
+const CHEVRON: &str = "M-4-2L0 2L4-2";
+
+/// How to draw a diagram.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SequenceOptions {
+    pub width: f32,
+    /// The width of the font, relative to the assumed one.
+    pub text_scale: f32,
+    pub lang: Lang,
+    /// The events of the expanded rows. `None` for an image, in which rows cannot be expanded.
+    pub expanded: Option<BTreeSet<u32>>,
+}
+
+/// The area of a row, or of one message in an expanded row.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SequenceArea {
+    /// The index of the row.
+    pub row: usize,
+    /// `None` if the row cannot be expanded.
+    pub is_expanded: Option<bool>,
+    pub top: f32,
+    pub height: f32,
+    pub target: SequenceTarget,
+    pub description: String,
+}
+
+/// A diagram as a display list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SequenceLayout {
+    pub size: (f32, f32),
+    /// The names of the monitors, which the page keeps in view.
+    pub header: Vec<Shape>,
+    pub header_height: f32,
+    pub body: Vec<Shape>,
+    pub areas: Vec<SequenceArea>,
+    /// What the diagram leaves out.
+    pub notes: Vec<String>,
+}
+
+impl SequenceLayout {
+    pub fn new(sequence: &Sequence, options: &SequenceOptions) -> Self {
+        let width = options.width.max(MIN_WIDTH);
+        let is_wide = width >= WIDE_FROM;
+        let (left, right) = if is_wide { (104.0, width - 80.0) } else { (52.0, width - 6.0) };
+        let (lane_left, lane_right) = if is_wide { (left + 36.0, right - 26.0) } else { (left + 16.0, right - 20.0) };
+        let lanes = Lanes::new(sequence, lane_left, lane_right);
+        let labels = Labels { sequence, lang: options.lang };
+        let mut canvas = Canvas {
+            labels,
+            lanes: &lanes,
+            options,
+            arrows: Arrows::new(labels, &lanes, (left, right), options.text_scale, is_wide),
+            width,
+            is_wide,
+            left,
+            right,
+            y: HEADER_HEIGHT,
+            shapes: Vec::new(),
+            areas: Vec::new(),
+        };
+        let (bands, lifelines) = canvas.rows();
+        canvas.legend();
+        let body = [bands, lifelines, std::mem::take(&mut canvas.arrows.shapes), std::mem::take(&mut canvas.shapes)];
+        Self {
+            size: (width, canvas.y.ceil()),
+            header: canvas.header(),
+            header_height: HEADER_HEIGHT,
+            body: body.concat(),
+            areas: canvas.areas,
+            notes: labels.notes(),
+        }
+    }
+
+    /// The diagram as a file, with its text alternative.
+    pub fn to_svg(&self, run_title: &str, lang: Lang, palette: &Palette) -> String {
+        let title = Strings::SequenceFileTitle.with("title", run_title).text(lang);
+        let picture = Picture::new(self.size, title, [&self.header[..], &self.body].concat());
+        let lines = self.areas.iter().map(|area| &area.description).chain(&self.notes);
+        let description = lines.map(|line| escape_xml(line)).collect::<Vec<_>>().join("\n");
+        let file = svg::file(&picture.shapes, picture.size, &picture.title, palette);
+        file.replacen("</title>", &format!("</title><desc>{description}</desc>"), 1)
+    }
+}
+
+struct Canvas<'a> {
+    labels: Labels<'a>,
+    lanes: &'a Lanes,
+    options: &'a SequenceOptions,
+    arrows: Arrows<'a>,
+    width: f32,
+    is_wide: bool,
+    /// The edges of the area between the margins.
+    left: f32,
+    right: f32,
+    /// The top of the next row.
+    y: f32,
+    shapes: Vec<Shape>,
+    areas: Vec<SequenceArea>,
+}
+
+impl Canvas<'_> {
+    fn measure(&self, text: &str, is_bold: bool) -> f32 {
+        text_width(text, FONT_SIZE, is_bold, self.options.text_scale)
+    }
+
+    fn wrap(&self, line: &Line, width: f32) -> Vec<Line> {
+        wrapped(line, width, FONT_SIZE, self.options.text_scale)
+    }
+
+    /// Writes lines of text from `top` downward.
+    fn write(&mut self, lines: Vec<Line>, x: f32, top: f32, style: Type) {
+        for (index, line) in lines.into_iter().enumerate() {
+            self.shapes.push(Shape::text(line, (x, top + 12.0 + LINE_HEIGHT * index as f32), style));
+        }
+    }
+
+    /// The left edge and width of a box that covers `extent`, is at least `width` wide, and fits between the margins.
+    fn span(&self, extent: (f32, f32), width: f32) -> (f32, f32) {
+        let width = width.max(extent.1 - extent.0 + 40.0).min(self.right - self.left);
+        (((extent.0 + extent.1 - width) / 2.0).min(self.right - width).max(self.left), width)
+    }
+
+    fn header(&self) -> Vec<Shape> {
+        let Labels { sequence, lang } = self.labels;
+        let states: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
+        let mut shapes = Vec::new();
+        for lane in &self.lanes.all {
+            let name = match (lane.single(), lane.role) {
+                (Some(monitor), _) => self.labels.name(monitor),
+                (_, LaneRole::Voter) => self.labels.count(Strings::SequenceVoters, lane.members.len()),
+                (_, LaneRole::Down) => self.labels.count(Strings::SequenceDown, lane.members.len()),
+                _ => self.labels.count(Strings::SequenceOthers, lane.members.len()),
+            };
+            let room = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
+            // The prefix `mon.` and the role are the first to go.
+            let short =
+                lane.single().map_or_else(|| lane.members.len().to_string(), |it| self.labels.short_name(it).into());
+            let name = if self.measure(&name, true) <= room { name } else { self.shorten(&short, room) };
+            let style = Type::new("ink", FONT_SIZE).weight(600).anchor(Anchor::Middle);
+            shapes.push(Shape::text(Line::plain(name), (lane.x, 19.0), style));
+            let state = lane.state(&states);
+            shapes.extend(lifeline(state, lane.x, 40.0, HEADER_HEIGHT));
+            let [edge, fill, ink] = hues(state);
+            shapes.push(Shape::circle(Pen::fill(fill).edged(edge, 2.0), (lane.x, 40.0), 12.0));
+            let rank = match lane.single() {
+                Some(monitor) => sequence.participants[monitor.index()].rank.map(|rank| rank.to_string()),
+                None => Some("…".to_owned()),
+            };
+            let rank = rank.map_or_else(|| lang.plain(Phrase::PageNone), Line::plain);
+            shapes.push(Shape::text(rank, (lane.x, 44.0), Type { hue: ink, ..style }));
+        }
+        shapes
+    }
+
+    /// Removes characters from the start, because host names tend to differ at the end.
+    fn shorten(&self, name: &str, room: f32) -> String {
+        let mut tails =
+            name.char_indices().map(|(at, _)| if at == 0 { name.to_owned() } else { format!("…{}", &name[at..]) });
+        tails.find(|tail| self.measure(tail, true) <= room).unwrap_or_default()
+    }
+
+    /// Draws the rows, and returns what lies behind them: the epoch bands and the lifelines.
+    fn rows(&mut self) -> (Vec<Shape>, Vec<Shape>) {
+        let sequence = self.labels.sequence;
+        let (mut bands, mut changes) = (Vec::new(), Vec::new());
+        let (mut index, mut last_phase) = (0, None);
+        for band in sequence.rows.chunk_by(|a, b| a.epoch == b.epoch) {
+            let top = self.y;
+            self.y += if self.is_wide && band[0].phase.is_some() { 20.0 } else { 4.0 };
+            for row in band {
+                let y = self.row(index, row);
+                changes.push((y, &row.states));
+                if let Some(phase) = row.phase.filter(|phase| self.is_wide && last_phase != Some(*phase))
+                    && y > top + 36.0
+                {
+                    self.write(vec![self.labels.lang.plain(phase_name(phase))], 12.0, y - 8.0, TEXT.weight(600));
+                    last_phase = Some(phase);
+                }
+                index += 1;
+            }
+            self.y = (self.y + 4.0).max(top + 48.0);
+            bands.extend(self.band(band[0].epoch, top));
+        }
+        let initial: Vec<_> = sequence.participants.iter().map(|participant| participant.state).collect();
+        let mut lifelines = Vec::new();
+        for lane in &self.lanes.all {
+            let (mut top, mut state) = (HEADER_HEIGHT, lane.state(&initial));
+            for (y, next) in changes.iter().map(|(y, states)| (*y, lane.state(states))) {
+                if next != state {
+                    lifelines.extend(lifeline(state, lane.x, top, y));
+                    (top, state) = (y, next);
+                }
+            }
+            lifelines.extend(lifeline(state, lane.x, top, self.y));
+        }
+        (bands, lifelines)
+    }
+
+    /// The background of the rows from `top` on, with their epoch. An odd epoch means that an election is in progress.
+    fn band(&self, epoch: u32, top: f32) -> Vec<Shape> {
+        let (hue, ink) = if epoch % 2 == 1 { ("electing", "electing-ink") } else { ("leader", "leader-ink") };
+        let boxed = |radius, pen, at| Shape::new(Form::Boxes(radius), pen, vec![at]);
+        let mut shapes = vec![
+            boxed(0.0, Pen::fill(hue).opacity(0.06), [0.0, top, self.width, self.y - top]),
+            Shape::line(Pen::line(hue, 1.0).opacity(0.3), (0.0, top), (self.width, top)),
+        ];
+        let style = Type::new(ink, FONT_SIZE).weight(600).anchor(Anchor::Middle);
+        let word = self.labels.lang.say(Strings::SequenceEpoch);
+        if self.is_wide {
+            let text = format!("{word} {epoch}");
+            let width = self.measure(&text, true) + 16.0;
+            shapes.push(boxed(11.0, Pen::fill(hue).opacity(0.14), [10.0, top + 6.0, width, 22.0]));
+            shapes.push(Shape::text(Line::plain(text), (10.0 + width / 2.0, top + 21.0), style));
+        } else {
+            shapes.push(boxed(8.0, Pen::fill(hue).opacity(0.14), [4.0, top + 5.0, 44.0, 37.0]));
+            shapes.push(Shape::text(Line::plain(word), (26.0, top + 20.0), style));
+            shapes.push(Shape::text(Line::plain(epoch.to_string()), (26.0, top + 36.0), Type { size: 14.0, ..style }));
+        }
+        shapes
+    }
+
+    /// Draws a row below the previous one, and returns the height at which it takes effect.
+    fn row(&mut self, index: usize, row: &Row) -> f32 {
+        let top = self.y;
+        let is_group = matches!(row.content, Content::Group(..));
+        let is_expanded =
+            self.options.expanded.as_ref().filter(|_| is_group).map(|rows| rows.contains(&row.event.get()));
+        let y = match &row.content {
+            Content::Action(Action::Kill(monitors)) if matches!(monitors[..], [it] if !self.lanes.is_shared(it)) => {
+                self.kill(monitors[0])
+            }
+            Content::Action(action) => self.banner(&self.labels.action(action), &action.monitors().collect()),
+            Content::Exit(monitor) => self.banner(&self.labels.exit(*monitor), &Monitors::from([*monitor])),
+            Content::Gap { span, end } => self.gap(&self.labels.gap(*span, end)),
+            Content::Message(message) => self.message(*message),
+            Content::Group(family, messages) => self.group(*family, messages, is_expanded),
+            Content::Quorum(members) => self.quorum(members),
+        };
+        if !row.is_gap() {
+            self.time(row.at, y);
+        }
+        let (height, target, description) = (self.y - top, row.target(), self.labels.describe_row(row));
+        self.areas.push(SequenceArea { row: index, is_expanded, top, height, target, description });
+        if let (Content::Group(_, messages), Some(true)) = (&row.content, is_expanded) {
+            self.expand(index, messages);
+        }
+        y
+    }
+
+    fn time(&mut self, at: Time, y: f32) {
+        if self.is_wide {
+            self.write(vec![Line::plain(self.labels.time(at))], self.width - 10.0, y - 8.0, TEXT.anchor(Anchor::End));
+        }
+    }
+
+    fn expand(&mut self, row: usize, messages: &[usize]) {
+        for &index in messages.iter().take(MAX_EXPANDED) {
+            let (top, message) = (self.y, &self.labels.sequence.messages[index]);
+            let y = self.message(index);
+            self.time(message.at, y);
+            let (target, description) = (
+                SequenceTarget { at: message.at, event: message.event.get(), is_gap: false },
+                self.labels.describe_message(message),
+            );
+            let height = self.y - top;
+            self.areas.push(SequenceArea { row, is_expanded: None, top, height, target, description });
+        }
+        if messages.len() > MAX_EXPANDED {
+            self.gap(&Line::plain(self.labels.count(Strings::SequenceMoreRows, messages.len() - MAX_EXPANDED)));
+        }
+    }
+
+    fn message(&mut self, index: usize) -> f32 {
+        let message = &self.labels.sequence.messages[index];
+        let is_tall = message.kind == Kind::Victory || message.kind == Kind::Ack && message.is_emphasized;
+        self.y += if is_tall { 40.0 } else { 32.0 };
+        let y = self.y - if is_tall { 13.0 } else { 9.0 };
+        self.arrows.draw(index, y);
+        y
+    }
+
+    fn kill(&mut self, monitor: MonId) -> f32 {
+        let (x, y) = (self.lanes.x(monitor), self.y + 17.0);
+        self.shapes.push(Shape::circle(Pen::fill("bg").edged("fault", 1.0), (x, y), 9.0));
+        self.shapes.push(Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]));
+        let text = self.labels.lang.plain(Strings::SequenceKilled);
+        let fits = x + 13.0 + self.measure(&text.text(), true) <= self.right;
+        let (x, anchor) = if fits { (x + 13.0, Anchor::Start) } else { (x - 13.0, Anchor::End) };
+        self.write(vec![text], x, y - 8.0, Type::new("fault-ink", FONT_SIZE).weight(600).anchor(anchor));
+        self.y += 34.0;
+        y
+    }
+
+    /// Draws centered text in a rounded box over the lifelines of `monitors`, or over all of them.
+    fn pill(&mut self, text: &str, monitors: &Monitors, pens: &[Pen], ink: &'static str) -> f32 {
+        let all = || self.lanes.all.iter().map(|lane| lane.members[0]);
+        let extent =
+            if monitors.is_empty() { self.lanes.extent(all()) } else { self.lanes.extent(monitors.iter().copied()) };
+        let (left, width) = self.span(extent, self.measure(text, true) + 24.0);
+        // `wrap` measures regular text, which is narrower.
+        let lines = self.wrap(&Line::plain(text), (width - 16.0) / 1.1);
+        let (top, height) = (self.y + 5.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
+        self.shapes
+            .extend(pens.iter().map(|pen| Shape::new(Form::Boxes(13.0), *pen, vec![[left, top, width, height]])));
+        self.write(lines, left + width / 2.0, top + 5.0, Type::new(ink, FONT_SIZE).weight(600).anchor(Anchor::Middle));
+        self.y += height + 10.0;
+        top + height / 2.0
+    }
+
+    fn banner(&mut self, text: &str, monitors: &Monitors) -> f32 {
+        self.pill(text, monitors, &[Pen::fill("bg").edged("ink-3", 1.0)], "ink")
+    }
+
+    fn quorum(&mut self, members: &Monitors) -> f32 {
+        let named = self.labels.quorum(members);
+        let fits = self.measure(&named, true) + 24.0 <= self.right - self.left;
+        let text = if fits { named } else { self.labels.count(Strings::SequenceQuorumOf, members.len()) };
+        self.pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
+    }
+
+    /// A strip with torn edges, which interrupts the lifelines.
+    fn gap(&mut self, text: &Line) -> f32 {
+        let width = self.right - self.left;
+        let lines = self.wrap(text, width - 12.0);
+        let (top, height) = (self.y + 7.0, 12.0 + LINE_HEIGHT * lines.len() as f32);
+        let teeth = (width / 12.0) as usize;
+        let step = svg::number(width / teeth as f32 / 2.0);
+        let edge = format!("l{step} -3 {step} 3").repeat(teeth);
+        self.shapes.push(Shape::filled_box("bg", [self.left, top - 1.5, width, height]));
+        let places = vec![[self.left, top, 0.0, 1.0], [self.left, top + height, 0.0, 1.0]];
+        self.shapes.push(Shape::new(Form::Path(format!("M0 0{edge}").into()), Pen::line("edge", 0.75), places));
+        self.write(lines, self.left + width / 2.0, top + 4.5, TEXT.anchor(Anchor::Middle));
+        self.y += height + 12.0;
+        top + height / 2.0
+    }
+
+    fn group(&mut self, family: Family, messages: &[usize], is_expanded: Option<bool>) -> f32 {
+        let all = || messages.iter().map(|index| &self.labels.sequence.messages[*index]);
+        let ends = all().flat_map(|message| &message.transfers).flat_map(|transfer| [transfer.from, transfer.to]);
+        let text = self.labels.group(family, messages);
+        let padding = if is_expanded.is_some() { 52.0 } else { 36.0 };
+        let (left, width) = self.span(self.lanes.extent(ends), self.measure(&text, false) + padding + 1.0);
+        let lines = self.wrap(&Line::plain(text), width - padding);
+        let (top, height) = (self.y + 6.0, 10.0 + LINE_HEIGHT * lines.len() as f32);
+        let y = top + height / 2.0;
+        let icon = glyph::of(all().next().map_or(Kind::Probe, |message| message.kind));
+        self.shapes.push(Shape::new(
+            Form::Boxes(4.0),
+            Pen::fill("bg").edged("edge", 1.0),
+            vec![[left, top, width, height]],
+        ));
+        self.shapes.push(Shape::path(icon.pen(), icon.path, [left + 14.0, y, 0.0, 0.75]));
+        self.write(lines, left + 27.0, top + 5.0, TEXT);
+        if let Some(is_expanded) = is_expanded {
+            let place = [left + width - 14.0, y, if is_expanded { 180.0 } else { 0.0 }, 1.0];
+            self.shapes.push(Shape::path(Pen::line("ink-2", 1.75).round(), CHEVRON, place));
+        }
+        self.y += height + 12.0;
+        y
+    }
+
+    fn legend(&mut self) {
+        let Labels { sequence, lang } = self.labels;
+        let is_used = |fate| sequence.messages.iter().flat_map(|it| &it.transfers).any(|it| it.fate == fate);
+        let mut entries = vec![
+            (None, Strings::SequenceSent),
+            (Some(Fate::Received), Strings::SequenceReceived),
+            (Some(Fate::Unanswered), Strings::SequenceNoAck),
+            (Some(Fate::Lost), Strings::SequenceLost),
+        ];
+        entries.extend(is_used(Fate::Undelivered).then_some((Some(Fate::Undelivered), Strings::SequenceHeld)));
+        let mut x = 12.0;
+        self.y += 10.0;
+        for (fate, phrase) in entries {
+            let width = 16.0 + self.measure(lang.say(phrase), false);
+            if x + width > self.width - 8.0 {
+                (x, self.y) = (12.0, self.y + LINE_HEIGHT + 2.0);
+            }
+            let y = self.y + 8.0;
+            self.shapes.push(match fate {
+                Some(fate) => fate_mark(fate, "electing", (x + if fate < Fate::Lost { 9.0 } else { 5.0 }, y), 1.0),
+                None => Shape::circle(Pen::fill("electing"), (x + 5.0, y), 4.0),
+            });
+            self.write(vec![lang.plain(phrase)], x + 16.0, self.y, TEXT);
+            x += width + 16.0;
+        }
+        self.y += LINE_HEIGHT + 4.0;
+        for note in [lang.owned(Strings::SequenceOrder)].into_iter().chain(self.labels.notes()) {
+            let lines = self.wrap(&Line::plain(note), self.width - 24.0);
+            let height = LINE_HEIGHT * lines.len() as f32;
+            self.write(lines, 12.0, self.y, TEXT);
+            self.y += height + 2.0;
+        }
+        self.y += 8.0;
+    }
+}
+
+/// The edge, fill and text color of a state. `None` is for monitors in different states.
+const fn hues(state: Option<State>) -> [&'static str; 3] {
+    match state {
+        Some(State::Leader) => ["leader", "leader", "on-leader"],
+        Some(State::Peon) => ["peon", "peon-soft", "peon-ink"],
+        Some(State::Electing) => ["electing", "electing-soft", "electing-ink"],
+        Some(State::Probing) => ["probing", "probing-soft", "probing-ink"],
+        Some(State::Synchronizing) => ["sync", "sync-soft", "sync-ink"],
+        Some(State::Down) => ["down", "down-soft", "down-ink"],
+        None => ["ink-3", "bg", "ink-2"],
+    }
+}
+
+/// Each state has its own kind of line, so that color is not the only cue.
+fn lifeline(state: Option<State>, x: f32, top: f32, bottom: f32) -> Option<Shape> {
+    let [hue, ..] = hues(state);
+    let pen = match state {
+        _ if bottom <= top => return None,
+        Some(State::Electing) => {
+            let pen = Pen::fill("bg").edged(hue, 1.0);
+            return Some(Shape::new(Form::Boxes(0.0), pen, vec![[x - 4.0, top, 8.0, bottom - top]]));
+        }
+        Some(State::Leader) => Pen::line(hue, 9.0),
+        Some(State::Peon) => Pen::line(hue, 4.0),
+        Some(State::Probing) => Pen::line(hue, 3.0).dotted(6.0),
+        Some(State::Synchronizing) => Pen::line(hue, 4.0).dashed(7.0, 3.0),
+        Some(State::Down) => Pen::line(hue, 1.0).dashed(2.0, 4.0),
+        None => Pen::line(hue, 2.0),
+    };
+    Some(Shape::line(pen, (x, top), (x, bottom)))
+}

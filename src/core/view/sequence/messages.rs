@@ -1,0 +1,205 @@
+//! Draws messages: a dot at the sender, a mark at each receiver, a label, and the votes that an ack adds up to.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::labels::Labels;
+use super::lanes::Lanes;
+use super::rows::{Fate, Message, Transfer, Votes};
+use crate::mon::Kind;
+use crate::view::draw::svg::tenths;
+use crate::view::draw::text_width::text_width;
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type, glyph};
+use crate::view::wording::Line;
+
+/// An arrowhead that points to the right, with its tip at the origin.
+const HEAD: &str = "M0 0L-8-4V4Z";
+const PAUSE: &str = "M-2-4V4M2-4V4";
+/// The distance from a lifeline to the tip of an arrow, and to a proposal that bends down beside it.
+const TIP_OFFSET: f32 = 5.0;
+const BEND_OFFSET: f32 = 19.0;
+/// With more monitors, the votes are one bar.
+const MAX_VOTE_BOXES: usize = 9;
+
+/// The mark for what became of a copy. `direction` is 1 for a message that travels to the right, and otherwise −1.
+pub(super) fn fate_mark(fate: Fate, hue: &'static str, (x, y): Point, direction: f32) -> Shape {
+    let head = |pen| Shape::path(pen, HEAD, [x, y, if direction < 0.0 { 180.0 } else { 0.0 }, 1.0]);
+    match fate {
+        Fate::Received => head(Pen::fill(hue)),
+        Fate::Unanswered => head(Pen::fill("bg").edged(hue, 1.0)),
+        Fate::Lost => Shape::path(Pen::line("fault", 2.0).round(), glyph::KILLED, [x, y, 0.0, 1.0]),
+        Fate::Undelivered => Shape::path(Pen::line("fault", 2.0), PAUSE, [x, y, 0.0, 1.0]),
+    }
+}
+
+pub(super) struct Arrows<'a> {
+    labels: Labels<'a>,
+    lanes: &'a Lanes,
+    /// The left and right edge of the area to draw in.
+    bounds: (f32, f32),
+    text_scale: f32,
+    is_wide: bool,
+    /// The height of each proposal that has been drawn.
+    proposals: BTreeMap<usize, f32>,
+    /// Each emphasized proposal, with the lifelines on which it bends down to an ack.
+    bends: BTreeSet<(usize, i32)>,
+    /// The horizontal positions of the bends that pass the current row.
+    open_bends: Vec<f32>,
+    pub shapes: Vec<Shape>,
+}
+
+impl<'a> Arrows<'a> {
+    pub fn new(labels: Labels<'a>, lanes: &'a Lanes, bounds: (f32, f32), text_scale: f32, is_wide: bool) -> Self {
+        let acks = labels.sequence.messages.iter().filter(|message| message.is_emphasized);
+        let bends = acks.filter_map(|ack| Some((ack.answers?, lanes.x(ack.sender) as i32))).collect();
+        let (proposals, open_bends, shapes) = Default::default();
+        Self { labels, lanes, bounds, text_scale, is_wide, proposals, bends, open_bends, shapes }
+    }
+
+    pub fn draw(&mut self, index: usize, y: f32) {
+        let message = &self.labels.sequence.messages[index];
+        let hue = glyph::of(message.kind).hue;
+        let pen = if message.is_emphasized { Pen::line(hue, 1.75) } else { Pen::line(hue, 1.0).opacity(0.6) };
+        let origin = self.lanes.x(message.sender);
+        self.draw_bend(message, y);
+        let ends = |it: &Transfer| (self.lanes.x(it.from) as i32, self.lanes.x(it.to) as i32, it.fate);
+        let copies: BTreeSet<_> = message.transfers.iter().map(ends).filter(|(from, to, _)| from != to).collect();
+        let (mut left, mut right, mut marks) = (origin, origin, Vec::new());
+        let mut previous = None;
+        for &(from, to, fate) in &copies {
+            let (from_x, to_x) = (from as f32, to as f32);
+            let direction = (to_x - from_x).signum();
+            // On a shared lifeline, the marks of different outcomes stand in a line.
+            let earlier = previous.filter(|(lane, _)| *lane == to).map_or(0.0, |(_, count)| count + 1.0);
+            previous = Some((to, earlier));
+            let x = to_x - direction * (earlier * 14.0 + if fate < Fate::Lost { TIP_OFFSET } else { 0.0 });
+            let end = if fate == Fate::Received && self.bends.contains(&(index, to)) {
+                self.open_bends.push(to_x - direction * BEND_OFFSET);
+                to_x - direction * (BEND_OFFSET + 6.0)
+            } else {
+                marks.push(fate_mark(fate, hue, (x, y), direction));
+                x - direction * 7.0
+            };
+            (left, right) = (left.min(end).min(from_x), right.max(end).max(from_x));
+            if from_x != origin {
+                marks.push(Shape::circle(Pen::fill(hue), (from_x, y), 4.5));
+            }
+        }
+        self.shapes.push(Shape::line(pen, (left, y), (right, y)));
+        self.shapes.extend(marks);
+        self.shapes.push(Shape::circle(Pen::fill(hue), (origin, y), 4.5));
+        self.draw_label(message, origin, (left, right), y);
+        if message.kind == Kind::Propose {
+            self.proposals.insert(index, y);
+        } else if message.kind == Kind::Victory {
+            let y = if left < origin { y - 6.0 } else { y + 4.0 };
+            self.shapes.push(Shape::path(Pen::fill("leader"), glyph::CROWN, [origin - 15.0, y, 0.0, 0.55]));
+        }
+        if let (Some(votes), Some(transfer), true) = (&message.votes, message.transfers.first(), message.is_emphasized)
+        {
+            self.draw_votes(votes, self.lanes.x(transfer.to), origin, y);
+        }
+    }
+
+    /// Continues the proposal that caused an ack down to that ack's row.
+    fn draw_bend(&mut self, ack: &Message, y: f32) {
+        let Some((index, &top)) = ack.answers.and_then(|index| Some((index, self.proposals.get(&index)?))) else {
+            return;
+        };
+        let (from, to) = (self.lanes.x(self.labels.sequence.messages[index].sender), self.lanes.x(ack.sender));
+        if from == to || !self.bends.remove(&(index, to as i32)) {
+            return;
+        }
+        let direction = (to - from).signum();
+        let (x, bottom) = (to - direction * BEND_OFFSET, y - 12.0);
+        self.open_bends.retain(|open| *open != x);
+        let [start, turn, top, drop] = [x - direction * 6.0, direction * 6.0, top, bottom - top - 12.0].map(tenths);
+        let path = format!("M{start} {top}q{turn} 0 {turn} 6v{drop}q0 6 {turn} 6");
+        self.shapes.push(Shape::path(Pen::line("electing", 1.75), path, [0.0, 0.0, 0.0, 1.0]));
+        self.shapes.push(fate_mark(Fate::Received, "electing", (to - direction * TIP_OFFSET, bottom), direction));
+    }
+
+    /// Writes the label above the line, in the free column that is nearest to the sender.
+    fn draw_label(&mut self, message: &Message, origin: f32, (left, right): (f32, f32), y: f32) {
+        let mut text = self.labels.message(message);
+        if self.lanes.is_shared(message.sender) && !message.is_merged() {
+            text = format!("{}: {text}", self.labels.short_name(message.sender));
+        }
+        let icon = glyph::of(message.kind);
+        let icon_width = if self.is_wide && message.is_emphasized { 16.0 } else { 0.0 };
+        let width = icon_width + text_width(&text, 12.0, message.is_emphasized, self.text_scale);
+        let is_clear = |start: &f32| {
+            let mut obstacles = self.lanes.all.iter().map(|lane| lane.x).chain(self.open_bends.iter().copied());
+            // A proposal's own bends start below its label.
+            let own_bends = message.is_emphasized && message.kind == Kind::Propose;
+            let is_blocked = |x: f32| (*start - 2.0..start + width + 2.0).contains(&x);
+            if own_bends { !self.lanes.all.iter().any(|lane| is_blocked(lane.x)) } else { !obstacles.any(is_blocked) }
+        };
+        let inset = if self.is_wide { 12.0 } else { 7.0 };
+        // An ack's label leaves room for the proposal that arrives above it.
+        let near = if message.answers.is_some() && message.is_emphasized { BEND_OFFSET + 5.0 } else { inset };
+        let beside = if right > origin || left == origin { origin + near } else { origin - near - width };
+        let mut columns: Vec<_> = self.lanes.all.iter().map(|lane| lane.x + inset).collect();
+        columns.retain(|start| *start + inset >= left && start + width <= right + inset && message.kind != Kind::Ack);
+        columns.sort_by_key(|start| (start - origin).abs() as i32);
+        let start = std::iter::once(beside).chain(columns).find(is_clear).unwrap_or(beside);
+        let start = start.min(self.bounds.1 - width).max(self.bounds.0);
+        if icon_width > 0.0 {
+            self.shapes.push(Shape::path(icon.pen(), icon.path, [start + 6.0, y - 11.0, 0.0, 0.7]));
+        }
+        let ink = match message.kind {
+            Kind::Propose => "electing-ink",
+            Kind::Ack => "peon-ink",
+            Kind::Victory => "leader-ink",
+            Kind::Nak => "fault-ink",
+            _ => "ink-2",
+        };
+        let style = Type::new(ink, 12.0).weight(if message.is_emphasized { 600 } else { 400 });
+        let mut label = Shape::text(Line::plain(text), (start + icon_width, y - 7.0), style);
+        // The outline keeps the label legible where it must cross a lifeline.
+        label.pen = label.pen.edged("bg", 2.5).round();
+        self.shapes.push(label);
+    }
+
+    /// Draws one box for each monitor, with a line after the majority, on the side of the candidate that is free.
+    fn draw_votes(&mut self, votes: &Votes, candidate: f32, voter: f32, y: f32) {
+        let total = votes.electorate.len().max(1);
+        let is_bar = total > MAX_VOTE_BOXES;
+        // The left margin is free in an ack's row, apart from a short phase name.
+        let margin = if self.is_wide { 48.0 } else { 4.0 };
+        let room = if voter >= candidate { candidate - margin } else { self.bounds.1 - candidate } - 14.0;
+        let names: Vec<_> = votes.voters.iter().map(|voter| self.labels.short_name(*voter)).collect();
+        let has_names = !is_bar && room >= 17.0 * total as f32 && names.iter().all(|name| name.len() == 1);
+        let pitch = if is_bar {
+            48.0 / total as f32
+        } else if has_names {
+            17.0
+        } else {
+            10.0
+        };
+        let width = pitch * total as f32 + 4.0;
+        // Without room beside the candidate, the boxes go below the arrow.
+        let (left, y) = match (width <= room + 4.0, voter >= candidate) {
+            (true, true) => (candidate - 10.0 - width, y),
+            (true, false) => (candidate + 10.0, y),
+            (false, true) => (candidate + 16.0, y + 8.0),
+            (false, false) => (candidate - 16.0 - width, y + 8.0),
+        };
+        let (filled, empty) = (Pen::fill("electing").edged("electing", 1.0), Pen::fill("bg").edged("electing", 1.0));
+        let boxed = |pen, at| Shape::new(Form::Boxes(2.0), pen, vec![at]);
+        let size = if is_bar { 7.0 } else { pitch - 3.0 };
+        if is_bar {
+            self.shapes.push(boxed(empty, [left, y - 3.5, pitch * total as f32, size]));
+            self.shapes.push(boxed(filled, [left, y - 3.5, pitch * names.len() as f32, size]));
+        }
+        for index in (0..total).filter(|_| !is_bar) {
+            let x = left + pitch * index as f32 + if index < votes.majority() { 0.0 } else { 4.0 };
+            self.shapes.push(boxed(if index < names.len() { filled } else { empty }, [x, y - size / 2.0, size, size]));
+            if let Some(name) = names.get(index).filter(|_| has_names) {
+                let style = Type::new("bg", 12.0).weight(600).anchor(Anchor::Middle);
+                self.shapes.push(Shape::text(Line::plain(*name), (x + size / 2.0, y + 4.0), style));
+            }
+        }
+        let (x, reach) = (left + pitch * votes.majority() as f32 + 0.5, size / 2.0 + 3.0);
+        self.shapes.push(Shape::line(Pen::line("ink", 1.5), (x, y - reach), (x, y + reach)));
+    }
+}

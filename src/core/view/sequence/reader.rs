@@ -1,0 +1,359 @@
+//! Replays the selected rounds, and turns their events into rows.
+
+use std::collections::BTreeMap;
+
+use super::rounds::SequenceRounds;
+use super::rows::{Content, Family, Fate, GapEnd, Message, Monitors, Participant, Row, Sequence, Transfer, Votes};
+use crate::mon::branches::VOTE;
+use crate::mon::{Kind, MonId, RankSet, Span, State, Time, Timer};
+use crate::player::Player;
+use crate::player::phases::{PhaseKind, Phases};
+use crate::sim::{Event, EventId, EventKind, World};
+
+/// A shorter pause between messages gets no row.
+const MIN_GAP: Span = Span::from_ms(500);
+
+/// After the last row, the replay continues for this long to see which messages arrive.
+const ARRIVAL_SPAN: Span = Span::from_secs(1);
+
+/// A round whose end is unknown is followed until it has been idle for this long.
+const STALL_SPAN: Span = Span::from_secs(120);
+
+const MAX_ROWS: usize = 150;
+const MAX_EVENTS: u32 = 150_000;
+
+/// With more monitors, the messages of the other candidates are counted in one row.
+const FOLD_CANDIDATES_ABOVE: usize = 7;
+/// With more monitors, consecutive acks to the leading candidate share a row.
+const MERGE_ACKS_ABOVE: usize = 12;
+
+impl Sequence {
+    /// The diagram of some rounds of the player's run, including their future up to an unanswered question.
+    pub fn new(player: &Player, phases: &Phases, rounds: &SequenceRounds) -> Self {
+        let Some(first) = rounds.phases.first() else { return Self::default() };
+        let mut replay = player.replay_before(first.first_event);
+        let mut reader = Reader::new(player, rounds, replay.world());
+        let mut end = None;
+        while let Some(at) = replay.next_at().filter(|at| rounds.question.is_none_or(|question| *at <= question)) {
+            let before = replay.world().last_event();
+            let is_over = rounds.to.is_some_and(|to| at > to) || rounds.last_event.is_some_and(|last| before >= last);
+            let is_full = reader.out.rows.len() >= MAX_ROWS || before >= first.first_event.saturating_add(MAX_EVENTS);
+            let is_stalled = rounds.last_event.is_none() && at > reader.last_activity.1.max(first.start) + STALL_SPAN;
+            if end.is_none() && (is_over || is_full || is_stalled) {
+                reader.out.is_truncated = is_full && !is_over;
+                end = Some(replay.now());
+            }
+            if end.is_some_and(|end| at > end + ARRIVAL_SPAN) {
+                break;
+            }
+            replay.go_on();
+            let world = replay.world();
+            let events = replay.known_between(before, world.last_event());
+            let Some(trigger) = events.first() else { continue };
+            // The step that ends the last round belongs to it, unless it starts the next one.
+            let starts_next = rounds.last_event == Some(trigger.id.get())
+                && !matches!(trigger.kind, EventKind::Deliver | EventKind::Drop | EventKind::Write);
+            let is_shown = end.is_none() && !starts_next && trigger.id.get() >= first.first_event && at >= rounds.from;
+            reader.read_step(events, world, phases.side_in(world), is_shown);
+            if !is_shown && reader.out.rows.is_empty() {
+                reader.reset_participants(world);
+            }
+        }
+        reader.settle_rows();
+        reader.out
+    }
+}
+
+struct Reader<'a> {
+    player: &'a Player,
+    rounds: &'a SequenceRounds,
+    out: Sequence,
+    /// Each monitor's state and votes before the current step.
+    states: Vec<State>,
+    votes: Vec<Votes>,
+    /// The rows from this index on still lack their states.
+    unsettled: usize,
+    /// The states after the latest activity.
+    last_states: Vec<State>,
+    epoch: u32,
+    /// The message and the copy that each send event belongs to.
+    sent: BTreeMap<EventId, (usize, usize)>,
+    /// The rows of the groups that can still grow.
+    open_groups: Vec<(Family, usize)>,
+    /// The latest step that added to the diagram or delivered one of its messages.
+    last_activity: (Option<EventId>, Time),
+    /// The epoch and members of a quorum that not all of them have joined yet.
+    forming: Option<(u32, Monitors)>,
+}
+
+impl<'a> Reader<'a> {
+    fn new(player: &'a Player, rounds: &'a SequenceRounds, world: &World) -> Self {
+        let SequenceRounds { omits_earlier, omits_later, .. } = *rounds;
+        let participant = |name: &String| Participant { name: name.clone(), rank: None, state: State::Down };
+        let participants = player.scenario().monitors.iter().map(|spec| participant(&spec.name)).collect();
+        let mut reader = Self {
+            player,
+            rounds,
+            out: Sequence { participants, omits_earlier, omits_later, ..Sequence::default() },
+            states: world.monitors().iter().map(|monitor| monitor.state).collect(),
+            votes: world.monitors().iter().map(|monitor| votes_of(world, monitor.id)).collect(),
+            unsettled: 0,
+            last_states: Vec::new(),
+            epoch: 0,
+            sent: BTreeMap::new(),
+            open_groups: Vec::new(),
+            last_activity: (None, Time::ZERO),
+            forming: None,
+        };
+        reader.reset_participants(world);
+        reader
+    }
+
+    fn reset_participants(&mut self, world: &World) {
+        for (participant, monitor) in self.out.participants.iter_mut().zip(world.monitors()) {
+            participant.state = monitor.state;
+            participant.rank = monitor.monmap.rank_of_addr(monitor.addr).map(|rank| rank.0);
+        }
+    }
+
+    /// Gives the rows before a pause the states in which the pause began.
+    fn settle_rows(&mut self) {
+        self.out.rows[self.unsettled..].iter_mut().for_each(|row| row.states.clone_from(&self.last_states));
+        self.unsettled = self.out.rows.len();
+    }
+
+    /// Reads the events of one step. `world` is the state after them, and `side` is the followed side of a partition.
+    fn read_step(&mut self, events: &[Event], world: &World, side: &[MonId], is_shown: bool) {
+        let Some(trigger) = events.first() else { return };
+        let is_followed = |monitor: MonId| side.is_empty() || side.contains(&monitor);
+        if is_shown {
+            let followed = world.monitors().iter().filter(|monitor| is_followed(monitor.id));
+            self.epoch = followed.map(|monitor| monitor.elector.epoch()).fold(self.epoch, u32::max);
+        }
+        for event in events {
+            match (event.kind, event.mon) {
+                (EventKind::Deliver | EventKind::Drop, _) => self.read_arrival(event, trigger, is_shown),
+                _ if !is_shown => {}
+                (EventKind::User, _) => {
+                    if let Some(scripted) = self.player.action(event) {
+                        self.add_interruption(trigger, Content::Action(scripted.action.clone()));
+                    }
+                }
+                (EventKind::Exit | EventKind::Abort, Some(monitor)) => {
+                    self.add_interruption(trigger, Content::Exit(monitor));
+                }
+                (EventKind::Victory, Some(winner)) => {
+                    self.message_for(trigger, Kind::Victory, event.epoch, winner, winner);
+                    self.forming = Some((event.epoch, members(world, winner, event.quorum).collect()));
+                }
+                (EventKind::Send, Some(sender)) if is_drawn(event, trigger) && is_followed(sender) => {
+                    self.read_send(event, trigger);
+                }
+                (EventKind::Send, Some(sender)) if is_drawn(event, trigger) => {
+                    self.out.hidden.insert(sender);
+                }
+                _ => {}
+            }
+        }
+        for monitor in events.iter().filter(|event| event.kind != EventKind::Send).filter_map(|event| event.mon) {
+            self.states[monitor.index()] = world.monitor(monitor).state;
+            self.votes[monitor.index()] = votes_of(world, monitor);
+        }
+        let has_joined = |epoch, member: &MonId| {
+            let monitor = world.monitor(*member);
+            monitor.state.in_quorum() && monitor.elector.epoch() == epoch
+        };
+        if let Some((_, members)) =
+            self.forming.take_if(|(epoch, members)| is_shown && members.iter().all(|it| has_joined(*epoch, it)))
+        {
+            self.add_row(trigger, None, Content::Quorum(members));
+        }
+        if self.last_activity.0 == Some(trigger.id) {
+            self.last_states.clone_from(&self.states);
+        }
+    }
+
+    fn read_arrival(&mut self, event: &Event, trigger: &Event, is_shown: bool) {
+        let Some(&(index, copy)) = event.cause.and_then(|send| self.sent.get(&send)) else { return };
+        let message = &mut self.out.messages[index];
+        let transfer = &mut message.transfers[copy];
+        // The network can duplicate a message. The first copy to arrive decides.
+        if !matches!(transfer.fate, Fate::Undelivered | Fate::Lost) {
+            return;
+        }
+        if event.kind == EventKind::Drop {
+            transfer.fate = Fate::Lost;
+            return;
+        }
+        transfer.fate = if message.kind == Kind::Propose { Fate::Unanswered } else { Fate::Received };
+        if message.kind == Kind::Ack && event.branches().any(|branch| branch.outcome() == VOTE) {
+            let mut votes = self.votes[transfer.to.index()].clone();
+            votes.voters.insert(transfer.from);
+            message.votes = Some(votes);
+        }
+        if is_shown {
+            self.begin_step(trigger);
+        }
+    }
+
+    fn read_send(&mut self, event: &Event, trigger: &Event) {
+        let (Some(kind), Some(from), Some(to)) = (event.message, event.mon, event.peer) else { return };
+        let index = self.message_for(trigger, kind, event.message_epoch, from, to);
+        let transfers = &mut self.out.messages[index].transfers;
+        self.sent.insert(event.id, (index, transfers.len()));
+        transfers.push(Transfer { from, to, fate: Fate::Undelivered });
+        if (kind, trigger.kind, trigger.message) == (Kind::Ack, EventKind::Deliver, Some(Kind::Propose))
+            && let Some(&(proposal, copy)) = trigger.cause.and_then(|send| self.sent.get(&send))
+        {
+            self.out.messages[proposal].transfers[copy].fate = Fate::Received;
+            self.out.messages[index].answers = Some(proposal);
+        }
+    }
+
+    /// The index of the message that a copy belongs to. Adds the message if this is its first copy.
+    fn message_for(&mut self, trigger: &Event, kind: Kind, epoch: u32, sender: MonId, to: MonId) -> usize {
+        let this_step = self.out.messages.iter().enumerate().rev().take_while(|(_, it)| it.event == trigger.id);
+        let mut same = this_step.filter(|(_, it)| (it.kind, it.epoch, it.sender) == (kind, epoch, sender));
+        if let Some((index, _)) = same.next() {
+            return index;
+        }
+        self.begin_step(trigger);
+        let size = self.states.len();
+        let is_emphasized = match kind {
+            Kind::Propose => self.is_leading(trigger, sender, epoch),
+            Kind::Ack => self.is_leading(trigger, to, epoch),
+            _ => matches!(kind, Kind::Victory | Kind::Nak),
+        };
+        if kind == Kind::Ack && is_emphasized && size > MERGE_ACKS_ABOVE {
+            let last = self.out.rows.iter().rev().find(|row| !matches!(row.content, Content::Group(..)));
+            if let Some(&Row { content: Content::Message(index), .. }) = last
+                && let message = &self.out.messages[index]
+                && (message.kind, message.epoch) == (kind, epoch)
+                && message.transfers.iter().all(|transfer| transfer.to == to)
+            {
+                return index;
+            }
+        }
+        let index = self.out.messages.len();
+        let (event, at, transfers) = (trigger.id, trigger.at, Vec::new());
+        let message = Message { event, at, kind, epoch, sender, transfers, is_emphasized, votes: None, answers: None };
+        self.out.messages.push(message);
+        match kind {
+            Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => {
+                self.add_to_group(trigger, Family::Probe, index)
+            }
+            Kind::Propose | Kind::Ack if !is_emphasized && size > FOLD_CANDIDATES_ABOVE => {
+                self.add_to_group(trigger, Family::OtherCandidates, index);
+            }
+            Kind::Propose | Kind::Ack | Kind::Nak => {
+                self.open_groups.retain(|(family, _)| *family != Family::Paxos);
+                let phase = match kind {
+                    Kind::Propose => Some(PhaseKind::Propose),
+                    _ => (kind == Kind::Ack && is_emphasized).then_some(PhaseKind::Vote),
+                };
+                self.add_row(trigger, phase, Content::Message(index));
+            }
+            Kind::Victory => {
+                self.open_groups.clear();
+                self.add_row(trigger, Some(PhaseKind::Victory), Content::Message(index));
+            }
+            _ => self.add_to_group(trigger, Family::Paxos, index),
+        }
+        index
+    }
+
+    fn is_leading(&self, trigger: &Event, monitor: MonId, epoch: u32) -> bool {
+        // The leading candidate is known from the outcome, which a question must not give away.
+        let is_secret = self.rounds.question.is_some();
+        let phase = self.rounds.phase_at(trigger.id.get());
+        is_secret || phase.is_some_and(|phase| (phase.candidate, phase.epoch) == (Some(monitor), epoch))
+    }
+
+    fn add_to_group(&mut self, trigger: &Event, family: Family, message: usize) {
+        let open = self.open_groups.iter().find(|(open, _)| *open == family);
+        if let Some(Row { content: Content::Group(_, messages), .. }) = open.map(|(_, row)| &mut self.out.rows[*row]) {
+            return messages.push(message);
+        }
+        let phase = match (family, self.out.messages[message].kind) {
+            (Family::Probe, _) => Some(PhaseKind::Probe),
+            (Family::Paxos, Kind::Collect) => Some(PhaseKind::Recover),
+            _ => None,
+        };
+        self.open_groups.push((family, self.out.rows.len()));
+        self.add_row(trigger, phase, Content::Group(family, vec![message]));
+    }
+
+    /// Adds a row that no group may count across.
+    fn add_interruption(&mut self, trigger: &Event, content: Content) {
+        self.begin_step(trigger);
+        self.open_groups.clear();
+        self.add_row(trigger, None, content);
+    }
+
+    /// Adds a gap if this step ends a pause.
+    fn begin_step(&mut self, trigger: &Event) {
+        let (previous, since) = std::mem::replace(&mut self.last_activity, (Some(trigger.id), trigger.at));
+        let span = trigger.at.since(since);
+        let (Some(event), Some(above)) = (previous, self.out.rows.last()) else { return };
+        if span < MIN_GAP {
+            return;
+        }
+        let end = match (trigger.kind, trigger.mon, trigger.timer, trigger.message) {
+            (EventKind::Timer, Some(monitor), Some(timer), _) => {
+                GapEnd::Timer { monitor, timer, missing: self.missing_votes(monitor, timer) }
+            }
+            (EventKind::Deliver, Some(monitor), _, Some(kind)) => GapEnd::Arrival(monitor, kind),
+            _ => GapEnd::Other,
+        };
+        let phase = self.rounds.phase_at(trigger.id.get() - 1).map(|phase| phase.kind);
+        let phase = phase.filter(|kind| matches!(kind, PhaseKind::Detect | PhaseKind::Wait));
+        let (epoch, content) = (above.epoch, Content::Gap { span, end });
+        self.settle_rows();
+        self.out.rows.push(Row { event, at: since, phase, epoch, states: Vec::new(), content });
+        self.open_groups.clear();
+    }
+
+    fn missing_votes(&self, candidate: MonId, timer: Timer) -> Monitors {
+        let votes = &self.votes[candidate.index()];
+        if timer != Timer::Election || votes.voters.is_empty() {
+            return Monitors::new();
+        }
+        &votes.electorate - &votes.voters
+    }
+
+    fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: Content) {
+        self.begin_step(trigger);
+        // Heads are drawn on the sending row, so a lifeline shows the state that the next row finds.
+        while let Some(row) = self.out.rows.get_mut(self.unsettled).filter(|row| row.event < trigger.id) {
+            row.states.clone_from(&self.states);
+            self.unsettled += 1;
+        }
+        let (event, at, epoch) = (trigger.id, trigger.at, self.epoch);
+        self.out.rows.push(Row { event, at, phase, epoch, states: Vec::new(), content });
+    }
+}
+
+/// Pings, lease renewals and client requests go on all the time, and are not part of an election.
+fn is_drawn(send: &Event, trigger: &Event) -> bool {
+    match send.message {
+        Some(Kind::Lease) => trigger.timer != Some(Timer::LeaseRenew),
+        None | Some(Kind::LeaseAck | Kind::Ping | Kind::Forward | Kind::Route) => false,
+        Some(_) => true,
+    }
+}
+
+/// The monitors that have these ranks in the monmap of `owner`.
+fn members(world: &World, owner: MonId, ranks: RankSet) -> impl Iterator<Item = MonId> {
+    let all = world.members(&world.monitor(owner).monmap);
+    all.filter(move |(rank, _)| ranks.contains(*rank)).map(|(_, monitor)| monitor)
+}
+
+/// The votes of a monitor. It has none unless it is a candidate.
+fn votes_of(world: &World, candidate: MonId) -> Votes {
+    let monitor = world.monitor(candidate);
+    if monitor.state != State::Electing || !monitor.elector.electing_me() {
+        return Votes::default();
+    }
+    let electorate = world.members(&monitor.monmap).map(|(_, member)| member).collect();
+    Votes { voters: members(world, candidate, monitor.elector.voters()).collect(), electorate }
+}

@@ -1,0 +1,179 @@
+//! The content of a diagram, independent of its width and language.
+
+use std::collections::BTreeSet;
+
+use crate::mon::{Kind, MonId, Span, State, Time, Timer};
+use crate::player::Player;
+use crate::player::phases::{PhaseKind, Phases};
+use crate::scenario::Action;
+use crate::sim::EventId;
+
+pub(super) type Monitors = BTreeSet<MonId>;
+
+/// A sequence diagram.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Sequence {
+    /// In the order of their ids.
+    pub(super) participants: Vec<Participant>,
+    /// In order of sending.
+    pub(super) rows: Vec<Row>,
+    /// The rows and groups refer to these by index.
+    pub(super) messages: Vec<Message>,
+    /// Monitors whose messages were left out, because they were on another side of a partition.
+    pub(super) hidden: Monitors,
+    pub(super) omits_earlier: bool,
+    pub(super) omits_later: bool,
+    /// The diagram ends at its limit on rows or events.
+    pub(super) is_truncated: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Participant {
+    pub name: String,
+    /// The rank and state before the first row.
+    pub rank: Option<u8>,
+    pub state: State,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Row {
+    /// The first event of the simulation step that the row belongs to.
+    pub event: EventId,
+    pub at: Time,
+    pub phase: Option<PhaseKind>,
+    /// The highest epoch so far.
+    pub epoch: u32,
+    /// Each monitor's state below this row.
+    pub states: Vec<State>,
+    pub content: Content,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Content {
+    Action(Action),
+    /// A daemon exits or aborts by itself.
+    Exit(MonId),
+    /// A period in which no message of the election is sent or received.
+    Gap {
+        span: Span,
+        end: GapEnd,
+    },
+    Message(usize),
+    Group(Family, Vec<usize>),
+    /// Every member has accepted the leader.
+    Quorum(Monitors),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum GapEnd {
+    /// For a candidate's election timer, `missing` holds the monitors whose votes it lacks.
+    Timer {
+        monitor: MonId,
+        timer: Timer,
+        missing: Monitors,
+    },
+    Arrival(MonId, Kind),
+    Other,
+}
+
+/// Messages that are counted in one row.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Family {
+    Probe,
+    Paxos,
+    OtherCandidates,
+}
+
+/// A broadcast, a single message or, in a large cluster, a series of acks to one candidate.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Message {
+    pub event: EventId,
+    pub at: Time,
+    pub kind: Kind,
+    pub epoch: u32,
+    pub sender: MonId,
+    pub transfers: Vec<Transfer>,
+    /// A victory, or a proposal from or an ack to the leading candidate.
+    pub is_emphasized: bool,
+    /// The candidate's votes after this ack arrived, if the ack counted.
+    pub votes: Option<Votes>,
+    /// The proposal that caused this ack.
+    pub answers: Option<usize>,
+}
+
+/// One copy of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Transfer {
+    pub from: MonId,
+    pub to: MonId,
+    pub fate: Fate,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fate {
+    Received,
+    /// A proposal that was received, but not acked.
+    Unanswered,
+    Lost,
+    /// Still queued or in flight when the diagram ends.
+    Undelivered,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Votes {
+    /// Includes the candidate.
+    pub voters: Monitors,
+    /// The members of the candidate's monmap.
+    pub electorate: Monitors,
+}
+
+impl Votes {
+    pub fn majority(&self) -> usize {
+        self.electorate.len() / 2 + 1
+    }
+}
+
+/// Where a row is in the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SequenceTarget {
+    pub at: Time,
+    /// The id of the row's event. A gap has none, and refers to the event before it.
+    pub event: u32,
+    pub is_gap: bool,
+}
+
+impl Row {
+    pub const fn is_gap(&self) -> bool {
+        matches!(self.content, Content::Gap { .. })
+    }
+
+    pub fn target(&self) -> SequenceTarget {
+        let at = if let Content::Gap { span, .. } = self.content { self.at + Span(span.0 / 2) } else { self.at };
+        SequenceTarget { at, event: self.event.get(), is_gap: self.is_gap() }
+    }
+}
+
+impl Sequence {
+    pub const fn is_empty(&self) -> bool {
+        self.rows.is_empty()
+    }
+
+    /// The index of the row that the player is at.
+    pub fn current_row(&self, phases: &Phases, player: &Player) -> Option<usize> {
+        let phase = phases.all().get(phases.current(player))?.kind;
+        let is_reached =
+            |row: &Row| row.event.get() <= player.world().last_event() && (!row.is_gap() || row.at < player.now());
+        let reached = &self.rows[..=self.rows.iter().rposition(is_reached)?];
+        // A victory and the first Paxos message are sent in the same step, so only the phase tells their rows apart.
+        let is_decided = matches!(phase, PhaseKind::Victory | PhaseKind::Recover);
+        let of_phase = reached.iter().rposition(|row| is_decided && row.phase == Some(phase));
+        Some(of_phase.unwrap_or(reached.len() - 1))
+    }
+}
+
+impl Message {
+    /// Whether it stands for the acks of several monitors.
+    pub fn is_merged(&self) -> bool {
+        self.transfers.iter().any(|transfer| transfer.from != self.sender)
+    }
+}

@@ -1,0 +1,221 @@
+use super::labels::Labels;
+use super::rows::{Content, Fate, GapEnd, Monitors};
+use super::*;
+use crate::mon::{Kind, Span, Time};
+use crate::player::Player;
+use crate::player::phases::Phases;
+use crate::scenario::gallery::{self, GALLERY};
+use crate::scenario::{Scenario, read};
+use crate::sim::{Event, EventKind};
+use crate::text::Lang;
+use crate::view::draw::text_width::text_width;
+use crate::view::draw::{Anchor, Form, Palette};
+
+fn scenario(text: &str) -> Scenario {
+    read(text).expect("a valid scenario")
+}
+
+fn failover(monitors: usize) -> Scenario {
+    scenario(&format!("monitors {monitors}\nat 12s kill a"))
+}
+
+fn layout(sequence: &Sequence, width: f32, lang: Lang, is_expanded: bool) -> SequenceLayout {
+    let expanded = is_expanded.then(|| sequence.rows.iter().map(|row| row.event.get()).collect());
+    SequenceLayout::new(sequence, &SequenceOptions { width, text_scale: 0.9, lang, expanded })
+}
+
+fn describe(sequence: &Sequence) -> Vec<String> {
+    sequence.rows.iter().map(|row| Labels { sequence, lang: Lang::En }.describe_row(row)).collect()
+}
+
+#[test]
+fn a_failover_reads_as_a_story() {
+    let rows = describe(&Sequence::of_scenario(&gallery::first(), None, None));
+    let rows: Vec<_> = rows.iter().filter_map(|row| Some(row.split_once(": ")?.1)).collect();
+    assert_eq!(rows.len(), 14, "{rows:#?}");
+    assert_eq!(rows[..3], ["kill mon.a", "7.3 s until mon.b's lease timeout fires", "16 probes (4 lost), 12 replies"]);
+    assert_eq!(rows[3], "propose 5 from mon.b to mon.a, mon.c, mon.d and mon.e; lost on the way to mon.a");
+    assert_eq!(
+        rows[9..],
+        [
+            "ack 5 from mon.e to mon.b; 4 of 5 votes, 3 needed",
+            "4.9 s until mon.b's election timer fires; it has no vote from mon.a",
+            "victory 6 from mon.b to mon.c, mon.d and mon.e",
+            "Paxos: 3 collect, 3 last, 3 lease",
+            "quorum b c d e",
+        ]
+    );
+}
+
+/// Compares a diagram with the trace of an independent run.
+fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
+    let mut player = Player::new(scenario.clone());
+    let end = sequence.rows.iter().map(|row| row.at).chain(sequence.messages.iter().map(|it| it.at)).max();
+    let end = end.expect("the diagram has rows");
+    player.advance_to(end + Span::from_secs(3));
+    let events = player.events();
+    let after = |first: u32| &events[first as usize - 1..];
+    let effects = |cause: &Event, kind| {
+        let cause = cause.id;
+        after(cause.get()).iter().filter(move |event| event.cause == Some(cause) && event.kind == kind)
+    };
+    for message in &sequence.messages {
+        for transfer in &message.transfers {
+            let key = (EventKind::Send, Some(message.kind), message.epoch, Some(transfer.from), Some(transfer.to));
+            let is_copy = |it: &&Event| (it.kind, it.message, it.message_epoch, it.mon, it.peer) == key;
+            let send = after(message.event.get()).iter().find(is_copy).expect("each copy was sent");
+            assert!(send.at == message.at || message.is_merged(), "{name}: {message:?}");
+            let delivery = || effects(send, EventKind::Deliver).next();
+            let is_acked = |delivery: &Event| {
+                let mut step = after(delivery.id.get()).iter().take_while(|it| it.at == delivery.at);
+                step.any(|it| (it.cause, it.kind, it.message) == (Some(delivery.id), EventKind::Send, Some(Kind::Ack)))
+            };
+            let is_true = match transfer.fate {
+                Fate::Received => delivery().is_some_and(|it| message.kind != Kind::Propose || is_acked(it)),
+                Fate::Unanswered => delivery().is_some_and(|it| !is_acked(it)),
+                Fate::Lost => effects(send, EventKind::Drop).next().is_some(),
+                Fate::Undelivered => delivery().is_none_or(|it| it.at > end),
+            };
+            assert!(is_true, "{name}: {transfer:?} of {message:?}");
+        }
+        if let (Some(votes), Some(ack)) = (&message.votes, message.transfers.first()) {
+            assert!(votes.voters.is_superset(&Monitors::from([ack.from, ack.to])), "{name}: {message:?}");
+            assert!(votes.voters.is_subset(&votes.electorate), "{name}: {message:?}");
+        }
+    }
+    assert!(sequence.rows.is_sorted_by_key(|row| row.at), "{name}");
+    for row in &sequence.rows {
+        let context = format!("{name}: {row:?}");
+        let Content::Gap { span, end } = &row.content else {
+            assert_eq!(after(row.event.get())[0].at, row.at, "{context}");
+            if let Content::Quorum(members) = &row.content {
+                let mut victories = events.iter().filter(|it| it.kind == EventKind::Victory && it.at <= row.at);
+                assert!(victories.any(|victory| victory.quorum.len() == members.len()), "{context}");
+            }
+            continue;
+        };
+        let until = row.at + *span;
+        assert!(sequence.messages.iter().all(|message| message.at <= row.at || message.at >= until), "{context}");
+        let mut at_end = events.iter().filter(|event| event.at == until);
+        match end {
+            GapEnd::Timer { monitor, timer, missing } => {
+                assert!(at_end.clone().any(|it| (it.mon, it.timer) == (Some(*monitor), Some(*timer))), "{context}");
+                // A winner's quorum consists of all the monitors that are not said to be missing.
+                if let Some(victory) = at_end.find(|it| (it.kind, it.mon) == (EventKind::Victory, Some(*monitor))) {
+                    let mut past = Player::new(scenario.clone());
+                    past.advance_to(until);
+                    let size = past.world().monitor(*monitor).monmap.len();
+                    assert_eq!(victory.quorum.len() + missing.len(), size, "{context}");
+                }
+            }
+            GapEnd::Arrival(monitor, kind) => {
+                assert!(at_end.any(|it| (it.mon, it.message) == (Some(*monitor), Some(*kind))), "{context}");
+            }
+            GapEnd::Other => assert!(at_end.next().is_some(), "{context}"),
+        }
+    }
+    // No vote is left out, unless a note says so.
+    let first = sequence.rows[0].event.get();
+    let is_vote = |kind| matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak);
+    let sent =
+        after(first).iter().filter(|it| it.kind == EventKind::Send && it.at < end && it.message.is_some_and(is_vote));
+    let drawn = sequence.messages.iter().filter(|it| is_vote(it.kind)).map(|it| it.transfers.len()).sum();
+    assert!(sent.filter(|it| it.mon.is_some_and(|mon| !sequence.hidden.contains(&mon))).count() <= drawn, "{name}");
+}
+
+fn check_text_fits(name: &str, layout: &SequenceLayout) {
+    for shape in layout.header.iter().chain(&layout.body) {
+        let (Form::Text(line, weight, anchor), [x, y, size, _]) = (&shape.form, shape.at[0]) else { continue };
+        let width = text_width(line.text().trim_end(), size, *weight > 400, 0.9);
+        let left = match anchor {
+            Anchor::Start => x,
+            Anchor::Middle => x - width / 2.0,
+            Anchor::End => x - width,
+        };
+        let fits = left >= 0.0 && left + width <= layout.size.0 + 0.5 && y <= layout.size.1;
+        assert!(fits && size >= 12.0 && !line.text().contains('{'), "{name}, {:?}: {line:?}", layout.size);
+    }
+}
+
+#[test]
+fn every_row_agrees_with_the_events_and_fits() {
+    let stories = GALLERY.iter().map(|entry| (entry.slug.to_owned(), entry.scenario()));
+    let sizes = [2, 3, 9, 13].map(|monitors| (format!("{monitors} monitors"), failover(monitors)));
+    for (name, scenario) in stories.chain(sizes) {
+        for (from, to) in [(None, None), (Some(Time::ZERO), Some(Time::from_ms(45_000)))] {
+            let sequence = Sequence::of_scenario(&scenario, from, to);
+            // A single monitor leads without an election.
+            assert_eq!(sequence.is_empty(), scenario.monitors.len() == 1, "{name}");
+            if sequence.is_empty() {
+                continue;
+            }
+            check_against_trace(&name, &scenario, &sequence);
+            for (width, lang, is_expanded) in
+                [(360.0, Lang::Zh, false), (416.0, Lang::En, true), (700.0, Lang::En, false)]
+            {
+                check_text_fits(&name, &layout(&sequence, width, lang, is_expanded));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_large_cluster_shares_lifelines_and_rows() {
+    let layout = layout(&Sequence::of_scenario(&failover(31), None, None), 360.0, Lang::En, false);
+    check_text_fits("31 monitors", &layout);
+    let svg = layout.to_svg("<b>", Lang::En, &Palette::default());
+    for text in
+        [">29 voters<", ">29 × ack 5<", "30 of 31 votes, 16 needed", "Sequence diagram: &lt;b&gt;</title><desc>"]
+    {
+        assert!(svg.contains(text), "{text}");
+    }
+    assert!(layout.areas.len() <= 12, "{:#?}", layout.areas);
+}
+
+#[test]
+fn a_storm_is_cut_off_with_a_note() {
+    let storm = scenario("monitors 3\nat 12s kill a b");
+    let sequence = Sequence::of_scenario(&storm, None, None);
+    assert_eq!(
+        layout(&sequence, 700.0, Lang::En, false).notes,
+        ["Later rounds are omitted: a diagram shows at most 6."]
+    );
+
+    let mut player = Player::new(storm);
+    player.advance_to(Time::from_ms(60_000));
+    let phases = Phases::of(&player);
+    let sequence = Sequence::new(&player, &phases, &SequenceRounds::current(&phases, &player));
+    assert!(sequence.omits_earlier && sequence.omits_later);
+    assert!(sequence.current_row(&phases, &player).is_some());
+}
+
+#[test]
+fn seeking_to_a_row_makes_it_current() {
+    let mut player = Player::new(gallery::first());
+    player.advance_to(Time::from_ms(13_000));
+    let mut phases = Phases::of(&player);
+    let rounds = SequenceRounds::current(&phases, &player);
+    let sequence = Sequence::new(&player, &phases, &rounds);
+    // The first Paxos message is sent in the same step as the victory.
+    for (index, row) in sequence.rows.iter().enumerate().take(sequence.rows.len() - 2) {
+        player.seek(row.target().at);
+        phases.update(&player);
+        assert_eq!(SequenceRounds::current(&phases, &player), rounds);
+        assert_eq!(sequence.current_row(&phases, &player), Some(index));
+    }
+}
+
+#[test]
+fn nothing_after_a_question_is_shown() {
+    let mut lesson = gallery::first();
+    lesson.asks = scenario("monitors 5\nask 19.39s \"Who wins?\" \"b\"* \"c\"").asks;
+    let mut player = Player::new(lesson);
+    player.ask_from(Time::ZERO);
+    player.advance_to(Time::from_ms(13_000));
+    let phases = Phases::of(&player);
+    let sequence = Sequence::new(&player, &phases, &SequenceRounds::current(&phases, &player));
+    assert!(sequence.rows.iter().all(|row| row.at <= Time::from_ms(19_390)), "{:#?}", describe(&sequence));
+    let proposals: Vec<_> = sequence.messages.iter().filter(|message| message.kind == Kind::Propose).collect();
+    assert_eq!(proposals.len(), 4);
+    assert!(proposals.iter().all(|proposal| proposal.is_emphasized), "emphasis would give away the winner");
+}

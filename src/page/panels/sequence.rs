@@ -1,0 +1,10 @@
+//! The tab of the sequence diagram.
+
+use monscope_core::internal::Strings;
+use yew::prelude::*;
+
+use super::PanelEntry;
+use crate::page::sequence::SequenceDiagram;
+
+pub const PANEL: PanelEntry =
+    PanelEntry { id: "sequence", title: Strings::SequenceTitle, key: "5", view: |_| html! { <SequenceDiagram /> } };

@@ -1,0 +1,147 @@
+//! The sequence diagram of the current election, on the run's clock.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use monscope_core::internal::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, Strings};
+use monscope_core::view::Shape;
+use monscope_core::view::draw::svg::{element, tenths};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::browser::{SizeWatch, use_element};
+use super::stage::canvas::{text_scale, theme_of};
+use super::state::{RunHandle, use_page, use_run};
+
+/// The diagram of the election in progress, or else of the latest one.
+pub fn current_sequence(run: &RunHandle) -> Sequence {
+    run.phases(|phases, player| Sequence::new(player, phases, &SequenceRounds::current(phases, player)))
+}
+
+/// A layout, with its shapes as markup.
+struct Drawing {
+    layout: SequenceLayout,
+    header: Html,
+    body: Html,
+    body_view_box: AttrValue,
+}
+
+impl Drawing {
+    fn new(sequence: &Sequence, options: &SequenceOptions) -> Self {
+        let layout = SequenceLayout::new(sequence, options);
+        let ((width, height), top) = (layout.size, layout.header_height);
+        let view_box = |top, height| [0.0, top, width, height].map(tenths).join(" ");
+        let markup = |shapes: &[Shape], view_box: &str| {
+            let shapes: String = shapes.iter().map(element).collect();
+            // The core escapes all text.
+            Html::from_html_unchecked(format!(r#"<svg viewBox="{view_box}" aria-hidden="true">{shapes}</svg>"#).into())
+        };
+        let body_view_box = view_box(top, height - top);
+        let (header, body) = (markup(&layout.header, &view_box(0.0, top)), markup(&layout.body, &body_view_box));
+        Self { layout, header, body, body_view_box: body_view_box.into() }
+    }
+}
+
+#[component]
+pub fn SequenceDiagram() -> Html {
+    let page = use_page();
+    let (run, lang) = (&page.run, page.lang);
+    let node = use_node_ref();
+    let (width, text_scale) = use_measurements(&node);
+
+    let selection = use_run(run, |run| {
+        let revision = run.revision();
+        (revision.loads, revision.history, run.phases(SequenceRounds::current))
+    });
+    let sequence = use_memo(selection, |_| current_sequence(run));
+    let expanded = use_state(BTreeSet::new);
+    let options = SequenceOptions { width, text_scale, lang, expanded: Some((*expanded).clone()) };
+    let drawing =
+        use_memo((Identity(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
+
+    let moment = use_run(run, RunHandle::target_moment);
+    let current = run.phases(|phases, player| sequence.current_row(phases, player));
+    // Several rows can belong to one instant. Of those, the one that was clicked is marked.
+    let clicked = use_state(|| None);
+    let areas = &drawing.layout.areas;
+    let current = clicked
+        .filter(|(_, at)| *at == moment)
+        .and_then(|(area, _)| Some(area).filter(|area| *area < areas.len()))
+        .or_else(|| areas.iter().position(|area| Some(area.row) == current));
+    use_element(&node, (current, drawing.layout.size), |scroller: Element| reveal_current_row(&scroller));
+
+    let row = |(index, area): (usize, &SequenceArea)| {
+        let (run, expanded, clicked) = (run.clone(), expanded.clone(), clicked.setter());
+        let SequenceArea { target, is_expanded, .. } = *area;
+        let activate = Callback::from(move |()| {
+            if is_expanded.is_some() {
+                expanded.set(&*expanded ^ &BTreeSet::from([target.event]));
+            }
+            run.set_playing(false);
+            run.go_to_moment(target.at, (!target.is_gap).then_some(target.event));
+            clicked.set(Some((index, run.target_moment())));
+        });
+        let onclick = activate.reform(|_: MouseEvent| ());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                event.prevent_default();
+                event.stop_propagation();
+                activate.emit(());
+            }
+        });
+        html! {
+            <rect x="1" y={tenths(area.top)} width={tenths(drawing.layout.size.0 - 2.0)} height={tenths(area.height)}
+                rx="4" role="button" tabindex="0" aria-label={area.description.clone()}
+                aria-expanded={is_expanded.map(|is_expanded| is_expanded.to_string())}
+                aria-current={(current == Some(index)).then_some("step")} {onclick} {onkeydown} />
+        }
+    };
+    html! {
+        <div class="sequence" ref={node}>
+            if sequence.is_empty() {
+                <p class="dim">{ lang.say(Strings::SequenceEmpty) }</p>
+            } else {
+                <div class="sequence-header">{ drawing.header.clone() }</div>
+                <div class="sequence-body">
+                    { drawing.body.clone() }
+                    <svg class="sequence-rows" viewBox={drawing.body_view_box.clone()} role="group"
+                        aria-label={lang.say(Strings::SequenceRows)}>{ for areas.iter().enumerate().map(row) }</svg>
+                </div>
+                { for drawing.layout.notes.iter().map(|note| html! { <p class="sequence-note">{ note }</p> }) }
+            }
+        </div>
+    }
+}
+
+/// Compares by address, which is cheaper than comparing two diagrams.
+struct Identity(Rc<Sequence>);
+
+impl PartialEq for Identity {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// The element's width, and the relative width of its font.
+#[hook]
+fn use_measurements(node: &NodeRef) -> (f32, f32) {
+    let measurements = use_state_eq(|| (0.0, 1.0));
+    let setter = measurements.setter();
+    use_element(node, (), move |element: Element| {
+        let scale = theme_of(&element).map_or(1.0, |theme| text_scale(&theme.font));
+        let measured = element.clone();
+        SizeWatch::new(&element, move || setter.set((measured.client_width() as f32, scale)))
+    });
+    *measurements
+}
+
+/// Scrolls only the diagram. `scrollIntoView` would also move the page that embeds the element.
+fn reveal_current_row(scroller: &Element) -> Option<()> {
+    let row = scroller.query_selector("[aria-current]").ok()??.get_bounding_client_rect();
+    let (header, view) = (scroller.first_element_child()?, scroller.get_bounding_client_rect());
+    let (top, bottom) = (header.get_bounding_client_rect().bottom().max(view.top()), view.bottom());
+    if row.top() < top || row.bottom() > bottom {
+        scroller.scroll_by_with_x_and_y(0.0, (row.top() + row.bottom() - top - bottom) / 2.0);
+    }
+    Some(())
+}
