@@ -9,11 +9,12 @@ const LAPTOP = { width: 1366, height: 768 };
 const STORY = "?scenario=leader-dies&notes=wait&t=22500";
 const MAX_CONTROLS = 28;
 
-/** The names of the visible controls, without monitors, step dots and glossary terms. */
+/** The names of the visible controls, without monitors, step dots, phases and glossary terms. */
 const controls = (page) =>
   page.region.evaluate((region) =>
     [...region.querySelectorAll("a[href], button, input, select, summary, [role=button], [role=slider]")]
-      .filter((control) => control.checkVisibility({ visibilityProperty: true }) && !control.closest(".mon, .term"))
+      .filter((control) => control.checkVisibility({ visibilityProperty: true }))
+      .filter((control) => !control.closest(".mon, .term, .phase-bar"))
       .map((control) => control.ariaLabel ?? control.textContent.trim())
       .filter((name) => !/^Step \d+ of/.test(name)));
 
@@ -27,7 +28,7 @@ const discs = (page) =>
   page.region.locator(".halo-ring").evaluateAll((all) => all.map((disc) => disc.getBoundingClientRect().toJSON()));
 
 for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
-  test(`${name} shows few controls, a large note and one sentence of Why`, () =>
+  test(`${name} shows few controls and a large note, which Why does not repeat`, () =>
     withPage({ viewport: LAPTOP }, async (page) => {
       await page.open(search);
       const names = await controls(page);
@@ -39,9 +40,8 @@ for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
         await assertInView(page, control);
       }
       assert.equal(await tab("Why").getAttribute("aria-selected"), "true");
-      const why = page.region.getByRole("tabpanel").getByRole("paragraph");
-      assert.equal(await why.count(), 1);
-      await assertInView(page, why);
+      assert.equal(await page.region.getByRole("tabpanel").getByRole("paragraph").count(), 0);
+      await assertInView(page, page.button("What led to this"));
       const size = await page.region.locator(".story .note").evaluate((note) => getComputedStyle(note).fontSize);
       assert.ok(parseFloat(size) >= 22, size);
       await page.button("More tools").click();

@@ -5,7 +5,7 @@ import { harness } from "./harness.mjs";
 
 const withPage = harness();
 
-test("with less motion, play goes from event to event, a second each, and nothing else moves", () =>
+test("with less motion, play goes in steps of a second each, and nothing else moves", () =>
   withPage({ clock: "manual", reducedMotion: "reduce" }, async (page) => {
     await page.open("?scenario=leader-dies&seed=21&t=19300");
     await page.region.getByText("paused", { exact: true }).waitFor();
@@ -26,7 +26,7 @@ test("with less motion, play goes from event to event, a second each, and nothin
       assert.equal(await steps(), count, "each step is shown for a second");
       await page.until(async () => (await steps()) === count + 1, "the next step is shown");
     }
-    assert.ok((await seen.evaluate((times) => times)).every((time) => time.startsWith("19.")), "no event is left out");
+    assert.ok((await seen.evaluate((times) => times)).every((time) => time.startsWith("19.")), "no phase is left out");
     const running = await page.page.evaluate(() => {
       const animations = document.querySelector("mon-scope").shadowRoot.getAnimations();
       return animations.filter((animation) => animation.playState === "running").length;

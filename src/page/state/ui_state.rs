@@ -369,9 +369,11 @@ impl Ui {
             self.notice = None;
         } else if self.stops && !self.presents {
             self.stops = false;
+        } else if self.event.is_some() {
+            self.event = None;
         } else if self.time_controls && !self.presents {
             self.time_controls = false;
-        } else if self.event.take().is_none() && self.selected.take().is_none() {
+        } else if self.selected.take().is_none() {
             // First the panel goes, then all of it.
             self.presents = std::mem::take(&mut self.presents_panel);
         }
