@@ -111,7 +111,8 @@ impl<'a> Renderer<'a> {
                 .help("choose another period with `--from` and `--to`"));
         }
         let width = f32::from(width.unwrap_or(SEQUENCE_WIDTH));
-        let options = SequenceOptions { width, text_scale: FONT_SCALE, lang: self.lang, expanded: None };
+        let options =
+            SequenceOptions { width, text_scale: FONT_SCALE, lang: self.lang, is_touch: false, expanded: None };
         let layout = SequenceLayout::new(&sequence, &options);
         if layout.size.0 > width {
             self.warnings.push(format!("`--width` is too small; using {} pixels", layout.size.0));

@@ -9,7 +9,7 @@ use monscope_core::view::draw::svg::{element, tenths};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::browser::{SizeWatch, use_element};
+use super::browser::{SizeWatch, has_coarse_pointer, use_element};
 use super::stage::canvas::{text_scale, theme_of};
 use super::state::{RunHandle, use_page, use_run};
 
@@ -54,8 +54,9 @@ pub fn SequenceDiagram() -> Html {
         (revision.loads, revision.history, run.phases(SequenceRounds::current))
     });
     let sequence = use_memo(selection, |_| current_sequence(run));
+    let is_touch = *use_memo((), |()| has_coarse_pointer());
     let expanded = use_state(BTreeSet::new);
-    let options = SequenceOptions { width, text_scale, lang, expanded: Some((*expanded).clone()) };
+    let options = SequenceOptions { width, text_scale, lang, is_touch, expanded: Some((*expanded).clone()) };
     let drawing =
         use_memo((Identity(sequence.clone()), options), |(sequence, options)| Drawing::new(&sequence.0, options));
 

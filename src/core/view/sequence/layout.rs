@@ -20,6 +20,7 @@ const MIN_WIDTH: f32 = 300.0;
 /// A narrower diagram has no times and phase names.
 const WIDE_FROM: f32 = 560.0;
 const HEADER_HEIGHT: f32 = 60.0;
+const TOUCH_ROW_HEIGHT: f32 = 44.0;
 const LINE_HEIGHT: f32 = 16.0;
 const FONT_SIZE: f32 = 12.0;
 /// The most messages that an expanded group shows.
@@ -35,6 +36,8 @@ pub struct SequenceOptions {
     /// The width of the font, relative to the assumed one.
     pub text_scale: f32,
     pub lang: Lang,
+    /// Makes every row tall enough to tap.
+    pub is_touch: bool,
     /// The events of the expanded rows. `None` for an image, in which rows cannot be expanded.
     pub expanded: Option<BTreeSet<u32>>,
 }
@@ -267,12 +270,20 @@ impl Canvas<'_> {
         if !row.is_gap() {
             self.time(row.at, y);
         }
-        let (height, target, description) = (self.y - top, row.target(), self.labels.describe_row(row));
+        let (height, target, description) = (self.end_row(top), row.target(), self.labels.describe_row(row));
         self.areas.push(SequenceArea { row: index, is_expanded, top, height, target, description });
         if let (Content::Group(_, messages), Some(true)) = (&row.content, is_expanded) {
             self.expand(index, messages);
         }
         y
+    }
+
+    /// Returns the height of the row that starts at `top`.
+    fn end_row(&mut self, top: f32) -> f32 {
+        if self.options.is_touch {
+            self.y = self.y.max(top + TOUCH_ROW_HEIGHT);
+        }
+        self.y - top
     }
 
     fn time(&mut self, at: Time, y: f32) {
@@ -290,7 +301,7 @@ impl Canvas<'_> {
                 SequenceTarget { at: message.at, event: message.event.get(), is_gap: false },
                 self.labels.describe_message(message),
             );
-            let height = self.y - top;
+            let height = self.end_row(top);
             self.areas.push(SequenceArea { row, is_expanded: None, top, height, target, description });
         }
         if messages.len() > MAX_EXPANDED {

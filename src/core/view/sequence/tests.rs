@@ -21,7 +21,7 @@ fn failover(monitors: usize) -> Scenario {
 
 fn layout(sequence: &Sequence, width: f32, lang: Lang, is_expanded: bool) -> SequenceLayout {
     let expanded = is_expanded.then(|| sequence.rows.iter().map(|row| row.event.get()).collect());
-    SequenceLayout::new(sequence, &SequenceOptions { width, text_scale: 0.9, lang, expanded })
+    SequenceLayout::new(sequence, &SequenceOptions { width, text_scale: 0.9, lang, is_touch: is_expanded, expanded })
 }
 
 fn describe(sequence: &Sequence) -> Vec<String> {

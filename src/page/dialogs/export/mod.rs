@@ -123,7 +123,13 @@ fn save_sequence(run: &RunHandle, ui: &UiHandle, page: &Element) -> Result<bool,
         return Err(Strings::SequenceEmpty);
     }
     let (theme, lang) = (theme_of(page).unwrap_or_default(), ui.lang);
-    let options = SequenceOptions { width: SEQUENCE_WIDTH, text_scale: text_scale(&theme.font), lang, expanded: None };
+    let options = SequenceOptions {
+        width: SEQUENCE_WIDTH,
+        text_scale: text_scale(&theme.font),
+        lang,
+        is_touch: false,
+        expanded: None,
+    };
     let layout = SequenceLayout::new(&sequence, &options);
     let (text, name) =
         run.with_player(|player| (layout.to_svg(title(player.scenario(), lang), lang, &theme), run_name(player, lang)));
