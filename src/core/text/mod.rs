@@ -71,18 +71,17 @@ pub(crate) use template::{Piece, pieces};
 #[allow(deprecated, reason = "released paths")]
 pub use crate::compat::text::{TABLES, translation};
 
-/// All phrases, by the name of their source file and catalog.
+/// All phrases, by the name of their source file and catalog. Add new tables at the end: `TABLES`
+/// exposes the first ten.
 pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("page", page::ALL),
     ("run", run::ALL),
-    ("sequence", sequence::ALL),
     ("settings", settings::ALL),
     ("files", files::ALL),
     ("diagnosis", diagnosis::ALL),
     ("document", document::ALL),
     ("ceph", ceph::ALL),
     ("paste", paste::ALL),
-    ("phases", phases::ALL),
     ("logs", logs::ALL),
     ("recorded", recorded::ALL),
     ("cli", cli::ALL),
@@ -95,6 +94,8 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("lesson", lesson::ALL),
     ("overlays", overlays::ALL),
     ("troubleshoot", troubleshoot::ALL),
+    ("phases", phases::ALL),
+    ("sequence", sequence::ALL),
 ];
 
 /// A translatable template. `{name}` is a placeholder; a lone `}` is literal, a `{` never is.
