@@ -85,8 +85,17 @@ test("in a partition the majority leads and the minority does not", () =>
     for (const name of ["a", "b"]) {
       await page.expectMonitor(name, "(probing|electing|candidate)");
     }
-    await page.button("Heal all").click();
+    await page.button("Follow side a b (2 of 5: no majority)").click();
+    await page.expectVisible(page.region.getByRole("button", { name: "Follow side a b", pressed: true }));
+    await page.button("Heal").click();
     await page.expectVerdict("mon.a leads in epoch");
+    assert.equal(await page.button("Heal").count(), 0);
+    await page.button("Partition").click();
+    await page.monitor("e").click();
+    await page.region.getByRole("button", { name: "Cut off" }).click();
+    await page.expectVisible(page.button("Heal"));
+    await page.button("Heal all").click();
+    await page.button("Heal").waitFor({ state: "detached" });
     page.assertNoComplaints();
   }));
 

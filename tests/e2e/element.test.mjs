@@ -232,7 +232,10 @@ test("colours, height and parts can be styled from outside, and the page's schem
         property,
       ]);
     assert.equal(await style("[part=bar]", "backgroundColor"), "rgb(4, 5, 6)");
-    assert.equal(await style(".legend .m-leader path", "fill"), "rgb(1, 2, 3)");
+    await ask(page, ({ cluster }) => cluster.seek(10_000));
+    const crown = '.disc-button path[fill="var(--leader)"]';
+    await page.page.locator(crown).waitFor();
+    assert.equal(await style(crown, "fill"), "rgb(1, 2, 3)");
     assert.equal(await ask(page, (element) => element.offsetHeight), 333);
     const light = await style(".monscope", "backgroundColor");
     await page.page.evaluate(() => document.documentElement.classList.add("dark"));

@@ -87,8 +87,9 @@ fn a_run_without_notes_has_a_slide_for_each_deed_and_each_leader() {
     assert_eq!(shot.from, Time::from_ms(11_000));
     let said: Vec<_> = slides(&scenario, &shot).iter().map(|slide| format!("{:?}", slide.shapes)).collect();
     assert_eq!(said.len(), 2);
-    assert!(said[0].contains("killed at") && !said[0].contains("leader"), "{}", said[0]);
-    assert!(said[1].contains("leader"), "{}", said[1]);
+    let leader = r#"text: "leader""#;
+    assert!(said[0].contains("killed at") && !said[0].contains(leader), "{}", said[0]);
+    assert!(said[1].contains(leader), "{}", said[1]);
 
     let story = gallery::first();
     assert_eq!(slides(&story, &self::shot(&story)).len(), story.notes.len());

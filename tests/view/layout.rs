@@ -24,7 +24,8 @@ fn words(disc: &Disc, detail: Detail) -> Option<Rect> {
     let width = disc.label.width(detail, 0.9);
     let left = match place.side {
         Anchor::End => place.x - width,
-        _ => place.x,
+        Anchor::Middle => place.x - width / 2.0,
+        Anchor::Start => place.x,
     };
     Some(Rect { left, right: left + width, top: place.y + 2.0, bottom: place.y + f32::from(disc.label.height) })
 }

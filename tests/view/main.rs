@@ -14,6 +14,7 @@ mod outage;
 mod overlays;
 mod sentences;
 mod source;
+mod stage;
 mod still;
 mod timeline;
 mod timeline_scale;

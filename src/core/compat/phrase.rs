@@ -30,6 +30,7 @@ retired_phrases! {
     NoticeDown = "{mons} are outside the quorum, so they are down here.",
     NoticeIdle = "{options}: no effect here.",
     NoticeLed = "There {led} leads, by scores that were not printed; here {leads} does.",
+    ShortState = "{=tone}{state}{/} {epoch}",
     KindProbe = "probe",
     KindPropose = "propose",
     KindAck = "ack",

@@ -1,4 +1,4 @@
-//! The text of the stage overlays.
+//! The text of the stage overlays and of a partition.
 
 use super::Phrase;
 
@@ -34,4 +34,14 @@ phrases! {
     PaxosCommittedTerse = "{=strong}v{version}{/}",
     PaxosAcceptedTerse = " {=tone}+v{version}{/}",
     ScoreTotalTerse = "Σ {=strong}{score}{/}",
+    @internal
+    SideCount = "{running} of {all}: ",
+    SideQuorum = "quorum",
+    SideNoQuorum = "no quorum",
+    SideNoMajority = "no majority",
+    SideFollow = "Follow side {names} ({caption})",
+    QueuedOne = "1 message queued",
+    QueuedMany = "{count} messages queued",
+    QueuedAtLeast = "{count}+ messages queued",
+    HealPartition = "Heal",
 }

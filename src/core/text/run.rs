@@ -64,14 +64,13 @@ phrases! {
     LabelPaused = "paused",
 
     // Monitor labels, short form.
-    ShortState = "{=tone}{state}{/} {epoch}",
     ShortLease = "timeout {left}",
     TinyEpoch = "epoch {epoch}",
     TinyAcked = "acked {mon}",
     TinySync = "{=tone}syncing{/}",
     TinyVotes = "{=tone}{votes} of {all}{/}",
     NameVotes = " {votes}/{all}",
-    NameEpoch = " {epoch}",
+    NameEpoch = " epoch {epoch}",
     NameState = " {state}",
     NameSync = " syncing",
 

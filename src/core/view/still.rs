@@ -4,6 +4,7 @@
 use super::draw::text_width::{text_width, wrapped};
 use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, hand, svg};
 use super::stage::display::{Look, StagePicture};
+use super::stage::emphasis::focused_scene;
 use super::stage::in_motion::Moving;
 use super::stage::layout::{Layout, Rect, Room};
 use super::stage::legend::{ROWS, counts, word};
@@ -160,26 +161,30 @@ pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
 }
 
 pub fn picture(player: &Player, still: &Still) -> Picture {
-    picture_of(player, still)
+    picture_of_scene(player, &focused_scene(player), still)
 }
 
 pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
-    let (scene, provenance) = (source.scene(), source.provenance());
+    picture_of_scene(source, &source.scene(), still)
+}
+
+pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, still: &Still) -> Picture {
+    let provenance = source.provenance();
     let is_instant = !provenance.is_empty() && source.end() == Time::ZERO;
     let lanes = scene.monitors.len() as f32;
     let lane = if lanes > 10.0 { LANES.1 } else { LANES.0 };
     let strip_height = if is_instant { 0.0 } else { MARGINS + lanes * lane };
     let height = still.height + CAPTION + strip_height + 8.0;
-    let verdict = source.verdict(&scene, still.lang);
+    let verdict = source.verdict(scene, still.lang);
     let (name, facts) = source.caption(still.lang);
     let at = source.clock_text(still.lang);
     let head = [verdict.headline.text(), verdict.count.text()].concat();
     let title = [name.as_str(), if at.is_empty() { "" } else { ", " }, &at, ": ", &head].concat();
 
-    let mut out = stage(&scene, &provenance, overlays(still.width, false), still);
+    let mut out = stage(scene, &provenance, overlays(still.width, false), still);
     let room = f32::min(344.0, still.width * 0.42);
     out.extend(words_of(&verdict, room, still.text));
-    out.extend(if provenance.is_empty() { legend(&scene, still) } else { provenance_legend(still) });
+    out.extend(if provenance.is_empty() { legend(scene, still) } else { provenance_legend(still) });
 
     let ground = [0.0, still.height, still.width, height - still.height];
     out.push(Shape::filled_box("panel", ground));
@@ -312,19 +317,11 @@ fn legend(scene: &Scene, still: &Still) -> Vec<Shape> {
         Shape::text(all, (right, 30.0), head.anchor(Anchor::End)),
         Shape::filled_box("line", [left, 36.0, right - left, 1.0]),
     ];
-    for (i, (kind, count)) in ROWS.into_iter().zip(counts).enumerate() {
-        let y = 54.0 + 20.0 * i as f32;
-        let glyph = glyph::of(kind);
-        let pen = Pen { opacity: if count == 0 { 0.55 } else { 1.0 }, ..glyph.pen() };
-        out.push(Shape::path(pen, glyph.path, [left + 7.0, y - 4.0, 0.0, 0.7]));
-        let hue = if count == 0 { "ink-3" } else { "ink-2" };
-        let name = Line::plain(word(kind, still.lang));
-        out.push(Shape::text(name, (left + 20.0, y), Type::new(hue, 12.0)));
-        let (count, look) = match count {
-            0 => (say(Phrase::PageNone), Type::new("ink-3", 12.0)),
-            n => (number(n), Type::new("ink", 12.0).weight(600)),
-        };
-        out.push(Shape::text(count, (right, y), look.anchor(Anchor::End)));
+    for (row, (kind, count)) in ROWS.into_iter().zip(counts).filter(|(_, count)| *count > 0).enumerate() {
+        let (y, glyph) = (54.0 + 20.0 * row as f32, glyph::of(kind));
+        out.push(Shape::path(glyph.pen(), glyph.path, [left + 7.0, y - 4.0, 0.0, 0.7]));
+        out.push(Shape::text(Line::plain(word(kind, still.lang)), (left + 20.0, y), SMALL));
+        out.push(Shape::text(number(count), (right, y), Type::new("ink", 12.0).weight(600).anchor(Anchor::End)));
     }
     out
 }

@@ -1,11 +1,10 @@
 //! Canvases, on which `www/workers/painter.js` paints display lists.
 
 use js_sys::{Array, Float32Array};
-use monscope_core::view::Shape;
 use monscope_core::view::draw::canvas::Commands;
 use monscope_core::view::draw::text_width::{SAMPLE, text_width};
 use monscope_core::view::draw::{HUES, Palette};
-use monscope_core::view::stage::display::Disc;
+use monscope_core::view::{Point, Shape};
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, window};
 
@@ -74,12 +73,10 @@ impl Canvas {
         self.painter.paint(numbers, &commands.words);
     }
 
-    /// Lets a ring go out from a monitor whose state has changed, with the next picture.
-    pub fn pulse(&self, disc: &Disc, length: u32) {
-        let [hue, ..] = disc.look.hues();
-        let colour = HUES.iter().position(|known| *known == hue);
-        let ((x, y), colour) = (disc.at, colour.unwrap_or_default() as u32);
-        self.painter.pulse(x, y, disc.r, colour, length);
+    /// Starts an expanding ring with the next picture, to draw attention to a change.
+    pub fn pulse(&self, (x, y): Point, radius: f32, hue: &str, duration_ms: u32) {
+        let colour = HUES.iter().position(|known| *known == hue).unwrap_or_default();
+        self.painter.pulse(x, y, radius, colour as u32, duration_ms);
     }
 }
 

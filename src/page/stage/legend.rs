@@ -11,7 +11,7 @@ use crate::page::widgets::tip;
 
 pub const FLIGHTS_KEY: &str = "F";
 
-/// The legend, which is data itself: kinds that are absent are pale. All of it opens the list of the messages.
+/// One row for each type of message that is in flight. A click anywhere on it opens the list of messages.
 pub fn view(counts: Counts, ui: &UiHandle) -> Html {
     let lang = ui.lang;
     let list = {
@@ -20,21 +20,17 @@ pub fn view(counts: Counts, ui: &UiHandle) -> Html {
     };
     let row = |(kind, count): (Kind, u32)| {
         html! {
-            <li class={classes!((count == 0).then_some("none"))}>
+            <li>
                 { super::svg::glyph(glyph::of(kind), "14") }
                 <span>{ word(kind, lang) }</span>
-                if count == 0 {
-                    <span>{ lang.say(Phrase::PageNone) }</span>
-                } else {
-                    <b>{ count }</b>
-                }
+                <b>{ count }</b>
             </li>
         }
     };
     html! {
         <div class="legend">
             <h2>{ lang.say(Phrase::PageInFlight) }<span>{ counts.iter().sum::<u32>() }</span></h2>
-            <ul>{ for ROWS.into_iter().zip(counts).map(row) }</ul>
+            <ul>{ for ROWS.into_iter().zip(counts).filter(|(_, count)| *count > 0).map(row) }</ul>
             <button type="button" aria-haspopup="menu" aria-keyshortcuts={FLIGHTS_KEY}
                 title={tip(lang, Phrase::MenuFlights, FLIGHTS_KEY, Phrase::HintFlights)}
                 aria-label={lang.say(Phrase::MenuFlights)} onclick={list}></button>

@@ -5,6 +5,7 @@ pub mod canvas;
 pub mod comparison;
 pub mod drawn;
 pub mod legend;
+mod partition;
 pub mod pointer;
 pub mod prose;
 pub mod ring;
@@ -20,6 +21,7 @@ use yew::prelude::*;
 
 use super::state::{Change, Menu, Pace, PageHandle, RunHandle, Tool, UiHandle, use_page, use_run};
 use super::widgets::{Tip, place};
+use partition::PartitionButtons;
 use pointer::{Press, use_press};
 use ring::{Marked, Ring};
 use svg::line;
@@ -92,6 +94,7 @@ pub fn Stage(props: &StageProps) -> Html {
             onclick={on_click(props, run, ui, &press, false)} oncontextmenu={on_click(props, run, ui, &press, true)}
             onkeydown={on_key(&props.on_monitor)} onfocusin={on_focus(run, ui)}>
             { Html::VRef(ring.element().clone().into()) }
+            <PartitionButtons ring={ring.clone()} />
             { press.line() }
             { tip(hover.filter(|_| ui.menu.is_none()), run, ring, ui.lang) }
         </div>

@@ -7,17 +7,22 @@ use super::Shot;
 use super::layers::Layers;
 use crate::mon::{Kind, Time};
 use crate::player::Player;
-
+use crate::player::phases::{Focus, Phases};
 use crate::view::draw::film::{Act, Film, Track};
 use crate::view::draw::text_width::wrapped;
-use crate::view::draw::{Form, Pen, Point, Shape, Type, glyph};
-use crate::view::stage::in_motion::{Moving, Queue};
+use crate::view::draw::{Pen, Point, Shape, Type, glyph};
+use crate::view::stage::emphasis::Emphasis;
+use crate::view::stage::in_motion::{MessageLabel, Moving, Queue};
+use crate::view::stage::partition::queue_label;
 use crate::view::still::{HEAD, room_of, title};
 use crate::view::wording::Line;
 use crate::view::{Layout, Room, Scene, StagePicture, gather, note, verdict};
 
 /// What a flight is too short for to be seen, in milliseconds.
 const FLIGHT_LEAST_MS: u32 = 300;
+
+/// Monitors, labels and links change only at multiples of this time.
+const TICK_MS: u32 = 200;
 
 /// The last picture stands so long before the film begins again.
 const END_MS: u32 = 2_500;
@@ -33,8 +38,8 @@ type Seen = Vec<Range<usize>>;
 
 struct Flown {
     scale: f32,
-    /// Its epoch, and where that stands beside it.
-    epoch: Option<(Point, u32)>,
+    /// Its appearance at each step. An animation keeps one for the whole flight.
+    looks: Vec<(Emphasis, Option<MessageLabel>)>,
     way: Steps<Point>,
 }
 
@@ -57,7 +62,10 @@ pub(super) struct Recorder<'a> {
     height: f32,
     steps: Vec<Time>,
     ring: Option<Ring>,
+    phases: Phases,
     moving: Moving,
+    /// The count of messages at the wall of a partition.
+    queued: Layers,
     below: Layers,
     follows: Layers,
     above: Layers,
@@ -95,7 +103,9 @@ impl<'a> Recorder<'a> {
             height: height + notes + PROGRESS,
             steps: Vec::new(),
             ring: None,
+            phases: Phases::of(player),
             moving: Moving::default(),
+            queued: Layers::default(),
             below: Layers::default(),
             follows: Layers::default(),
             above: Layers::default(),
@@ -115,7 +125,8 @@ impl<'a> Recorder<'a> {
             self.moving.update(&ring.scene, &ring.layout, now, false);
             self.follow(step);
         }
-        let scene = gather(player);
+        self.phases.update(player);
+        let scene = Scene { focus: self.phases.focus(player), ..gather(player) };
         let rests = resting(&scene);
         let (ring, is_new) = match self.ring.take().filter(|ring| ring.rests == rests) {
             Some(ring) => (Ring { scene, ..ring }, false),
@@ -125,13 +136,16 @@ impl<'a> Recorder<'a> {
             self.discs = ring.layout.spots.iter().map(|spot| (spot.x, spot.y)).collect();
         }
         self.moving.update(&ring.scene, &ring.layout, now, false);
+        let queued = queue_label(&ring.scene, &ring.layout, self.shot.lang);
+        self.queued.show_in_any_order(step, queued.as_slice());
         let told = player.note().map(|note| note.at);
         let is_still = self.still.is_none() && now >= self.shot.still;
         if is_new || is_still || told != self.told {
             self.told = told;
             let above = [&ring.above[..], &self.note(player)].concat();
             if is_still {
-                self.still = Some([&ring.below[..], &ring.follows, &self.moving.shapes(), &above].concat());
+                let moving = self.moving.shapes();
+                self.still = Some([&ring.below[..], &ring.follows, queued.as_slice(), &moving, &above].concat());
             }
             self.below.show(step, &ring.below);
             self.follows.show_in_any_order(step, &ring.follows);
@@ -174,9 +188,9 @@ impl<'a> Recorder<'a> {
         for mark in self.moving.marks.iter().filter(|mark| !mark.held) {
             let scale = self.moving.scale;
             let flown = self.flown.entry((mark.kind, mark.id));
-            let flown = flown.or_insert_with(|| Flown { scale, epoch: None, way: Vec::new() });
-            let epoch = mark.epoch.filter(|_| !self.shot.as_on_page);
-            flown.epoch = epoch.map(|(x, y, epoch)| ((x - mark.x, y - mark.y), epoch)).or(flown.epoch);
+            let flown = flown.or_insert_with(|| Flown { scale, looks: Vec::new(), way: Vec::new() });
+            let label = mark.label.filter(|_| !self.shot.as_on_page || mark.emphasis == Emphasis::Strong);
+            flown.looks.push((mark.emphasis, label));
             flown.way.push((step, (mark.x, mark.y)));
         }
         for sweep in &self.moving.sweeps {
@@ -191,7 +205,7 @@ impl<'a> Recorder<'a> {
         for mark in self.moving.marks.iter().filter(|mark| mark.held) {
             let key = (mark.x.to_bits(), mark.y.to_bits(), mark.kind, mark.queue);
             let glyph = || {
-                let mut shapes = message(mark.kind, self.moving.scale, 10.5, None);
+                let mut shapes = message(mark.kind, self.moving.scale, Emphasis::Normal, None);
                 shapes.extend(mark.queue.label((0.0, 0.0), self.moving.scale));
                 shapes
             };
@@ -208,11 +222,12 @@ impl<'a> Recorder<'a> {
         let end = times.last().copied().unwrap_or_default();
         let length = end + END_MS;
         let time = |step: usize| times.get(step).copied().unwrap_or(length);
-        // What changes within a tenth of a second changes at once: nobody sees what is shown for less.
-        let tenth = |step: usize| if time(step) < length { (time(step) + 50) / 100 * 100 } else { length };
+        // Rounding drops states that are too brief to read, which keeps the file small.
+        let rounded =
+            |step: usize| if time(step) < length { (time(step) + TICK_MS / 2) / TICK_MS * TICK_MS } else { length };
         let rest = |(shape, seen): (Shape, Seen)| {
             let mut spans: Vec<Range<u32>> = Vec::new();
-            for span in seen.into_iter().map(|steps| tenth(steps.start)..tenth(steps.end)) {
+            for span in seen.into_iter().map(|steps| rounded(steps.start)..rounded(steps.end)) {
                 match spans.last_mut().filter(|last| last.end == span.start) {
                     Some(last) => last.end = span.end,
                     None if span.is_empty() => {}
@@ -221,8 +236,8 @@ impl<'a> Recorder<'a> {
             }
             Act::Rests(shape, spans)
         };
-        let mut acts: Vec<Act> =
-            self.below.into_shapes().into_iter().chain(self.follows.into_shapes()).map(rest).collect();
+        let layers = [self.below, self.follows, self.queued];
+        let mut acts: Vec<Act> = layers.into_iter().flat_map(Layers::into_shapes).map(rest).collect();
         for ((x, y, hue), (radius, parts)) in self.timers {
             let circle = Shape::circle(Pen::line(hue, 2.0), (f32::from_bits(x), f32::from_bits(y)), radius);
             let mut values = Vec::new();
@@ -244,11 +259,12 @@ impl<'a> Recorder<'a> {
             acts.extend(seen.into_iter().map(|steps| Act::Moves(shapes.clone(), stays(steps))));
         }
         for ((kind, _), flown) in self.flown {
+            let Some(&(emphasis, label)) = flown.looks.get(flown.looks.len() / 2) else { continue };
             // In between it was held.
             for way in flown.way.chunk_by(|one, next| next.0 <= one.0 + 1) {
                 let way: Vec<_> = way.iter().map(|(step, (x, y))| (time(*step), [*x, *y])).collect();
                 if way[way.len() - 1].0 >= way[0].0 + FLIGHT_LEAST_MS {
-                    acts.push(Act::Moves(message(kind, flown.scale, 10.5, flown.epoch), Track::new(way, 1.5)));
+                    acts.push(Act::Moves(message(kind, flown.scale, emphasis, label), Track::new(way, 1.5)));
                 }
             }
         }
@@ -282,6 +298,7 @@ fn resting(scene: &Scene) -> Scene {
         more: Default::default(),
         last_deed: None,
         because: None,
+        focus: Focus::default(),
         ..scene.clone()
     };
     for mon in &mut scene.monitors {
@@ -295,17 +312,10 @@ fn note_lines(text: &str, shot: &Shot) -> Vec<Line> {
     wrapped(&note::line(text), shot.width - 2.0 * MARGIN, NOTE.size, shot.text)
 }
 
-/// A message, drawn around the origin, on a ground of this radius.
-fn message(kind: Kind, scale: f32, ground: f32, epoch: Option<(Point, u32)>) -> Vec<Shape> {
-    let glyph = glyph::of(kind);
-    let origin = [0.0, 0.0, 0.0, scale];
-    let mut shapes = vec![
-        Shape::circle(Pen::fill("bg"), (0.0, 0.0), ground * scale),
-        Shape::new(Form::Path(glyph.path.into()), glyph.pen(), vec![origin]),
-    ];
-    if let Some(((x, y), epoch)) = epoch {
-        let look = Type::new("ink-2", 11.0).weight(600).anchor(crate::view::draw::Anchor::Middle);
-        shapes.push(Shape::text(Line::plain(epoch.to_string()), (x, y + 4.0), look));
-    }
-    shapes
+/// A message, drawn around the origin.
+fn message(kind: Kind, scale: f32, emphasis: Emphasis, label: Option<MessageLabel>) -> Vec<Shape> {
+    let scale = scale * emphasis.scale();
+    let halo = (emphasis != Emphasis::Dimmed).then(|| Shape::circle(Pen::fill("bg"), (0.0, 0.0), 10.5 * scale));
+    let glyph = Shape::path(emphasis.pen(kind), glyph::of(kind).path, [0.0, 0.0, 0.0, scale]);
+    halo.into_iter().chain([glyph]).chain(label.map(|label| label.shape((0.0, 0.0)))).collect()
 }

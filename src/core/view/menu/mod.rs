@@ -9,7 +9,7 @@ pub use place::beside_link;
 use super::draw::glyph::Glyph;
 use super::inspect::fields::name;
 use super::inspect::flight;
-use super::stage::label::{Detail, state_line};
+use super::stage::label::state_line;
 use super::stage::scene_of_player::mon_scene;
 use super::verdict::{loss_words, range_words};
 use super::wording::{Lang, Line, Phrase, Role};
@@ -97,7 +97,7 @@ pub fn monitor(player: &Player, id: MonId, lang: Lang) -> Option<Menu> {
     let m = player.world().monitors().get(id.index())?;
     let with_values = |phrase: Phrase| phrase.with("mon", name(player, id));
     let mut title = with_values(Phrase::MenuMonTitle).line(lang);
-    title.append(&state_line(&mon_scene(player, m), Detail::Full, lang));
+    title.append(&state_line(&mon_scene(player, m), lang));
     let groups = [look.process(m), look.quorum(m), look.commits(m), look.clocks(m), look.links(id)];
     Some(Menu {
         name: with_values(Phrase::MenuMonitor).text(lang),

@@ -2,25 +2,26 @@
 //! every frame is [`Moving`].
 
 use super::in_motion::Moving;
-use super::label::{Around, Ballot, Detail, Label, label, label_for_question, state_word};
-use super::layout::{Layout, OUTLINE, Place, Spot};
+use super::label::{Around, Detail, Label, label, label_for_question, state_word};
+use super::label_drawing::label_shapes;
+use super::layout::{Layout, Place, Spot};
 use super::overlay_drawing::{footer, label_lines, link_score, score_text};
+use super::partition::partition_shapes;
+use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
 use crate::mon::{Kind, MonId, Rank};
 use crate::scenario::StateName;
 use crate::text::Strings;
-use crate::view::draw::hand;
 use crate::view::draw::svg::tenths;
-use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type, glyph};
+use crate::view::draw::{Anchor, Pen, Point, Shape, Type, glyph};
 use crate::view::wording::{Lang, Line, Phrase};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StagePicture {
-    /// What lies behind everything: above fifteen monitors a circle for all links at rest, and the outlines of the
-    /// groups of a partition.
+    /// The quorum region, the outlines of groups and, above fifteen monitors, a circle instead of the intact links.
     pub back: Vec<Shape>,
     pub links: Vec<Link>,
-    /// A broad arrow from each monitor to the one it follows, and the connection scores above them.
+    /// A broad arrow from each monitor to the one it follows. Above them, the connection scores and the walls.
     pub follows: Vec<Shape>,
     pub discs: Vec<Disc>,
 }
@@ -119,13 +120,17 @@ impl Look {
 impl StagePicture {
     pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Self {
         let draw = Draw { scene, layout, lang };
-        let hull = (layout.spots.len() > LINKS_SHOWN).then(|| Shape::circle(REST, layout.middle, layout.radius));
-        let outlines = scene.groups.iter().filter_map(|group| draw.outline(group));
+        let rings = layout.sides.iter().map(|side| (side.center, side.radius));
+        let rings = rings.chain(layout.sides.is_empty().then_some((layout.middle, layout.radius)));
+        let rings = rings.filter(|_| layout.spots.len() > LINKS_SHOWN);
+        let mut back = quorum_regions(scene, layout);
+        back.extend(rings.map(|(center, radius)| Shape::circle(REST, center, radius)));
+        back.extend(group_outlines(scene, layout).into_iter().chain(footer(scene, layout, lang)));
         let follows = scene.monitors.iter().filter_map(|mon| draw.follow(mon));
         Self {
-            back: hull.into_iter().chain(outlines).chain(footer(scene, layout, lang)).collect(),
+            back,
             links: draw.links(),
-            follows: follows.chain(draw.link_scores()).flatten().collect(),
+            follows: follows.chain(draw.link_scores()).flatten().chain(partition_shapes(scene, layout, lang)).collect(),
             discs: draw.discs(),
         }
     }
@@ -136,7 +141,7 @@ impl StagePicture {
         for disc in &mut self.discs {
             let Some(mon) = scene.mon(disc.id) else { continue };
             disc.label = label_for_question(mon, layout.detail, around);
-            disc.words = label_shapes(&disc.label, disc.place, layout.detail);
+            disc.words = label_shapes(&disc.label, disc.place, layout, scene);
         }
     }
 
@@ -168,7 +173,10 @@ const FILTERED: Pen = Pen::line("fault", 1.25);
 /// The sign on a link, and what lies behind it.
 const SIGN: Pen = Pen::line("fault", 1.75).round();
 const SIGN_GROUND: Pen = Pen::fill("bg").edged("fault", 1.5);
-const OUTLINED: Pen = Pen::line("fault", 1.25).dashed(2.0, 4.0);
+/// The bar across a cut link.
+const BAR: Pen = Pen::line("fault", 3.5).round();
+/// The direction that still works when a link is cut one way.
+const OPEN: Pen = Pen::line("edge", 1.5);
 
 struct Draw<'a> {
     scene: &'a Scene,
@@ -188,6 +196,9 @@ impl Draw<'_> {
     }
 
     fn link(&self, a: MonId, b: MonId) -> Option<Link> {
+        if self.layout.separates(a, b) {
+            return None;
+        }
         let cut = |from, to| self.scene.cuts.contains(&(from, to));
         let lost = |from, to| {
             let filters = self.scene.filters.iter();
@@ -210,7 +221,7 @@ impl Draw<'_> {
         let mut shapes = Vec::new();
         // A partition is seen by its outlines.
         let signed = troubled && !(is_cut && self.parted(a, b));
-        let sign = self.sign(from, to, signed);
+        let sign = self.sign(a, from, to, signed);
         let is_up = |id| {
             let mon = self.scene.mon(id);
             mon.is_some_and(|m| !matches!(m.state, None | Some(StateName::Down)))
@@ -221,25 +232,19 @@ impl Draw<'_> {
             false if is_up(a) && is_up(b) => REST,
             false => DEAD,
         };
-        if one_way {
-            shapes.push(Shape::line(REST, sign, to));
-            shapes.push(Shape::line(pen, from, sign));
+        if is_cut && one_way {
+            shapes.extend(self.one_way_cut(first, second)?);
+        } else if one_way {
+            shapes.extend([Shape::line(REST, sign, to), Shape::line(pen, from, sign)]);
         } else {
             shapes.push(Shape::line(pen, from, to));
         }
-        if signed {
-            let turn = match one_way {
-                true => (to.1 - from.1).atan2(to.0 - from.0).to_degrees(),
-                false if is_cut => 0.0,
-                false => 90.0,
-            };
-            let (d, r) = match (is_cut, one_way) {
-                (true, false) => (glyph::CROSS, 11.0),
-                (true, true) => (glyph::STOP, 12.0),
-                (false, _) => (glyph::FILTER, 11.0),
-            };
-            shapes.push(Shape::circle(SIGN_GROUND, sign, r));
-            shapes.push(Shape::path(SIGN, d, [sign.0, sign.1, turn, 1.0]));
+        if signed && !is_cut {
+            let turn = if one_way { direction(from, to) } else { 90.0 };
+            shapes.push(Shape::circle(SIGN_GROUND, sign, 11.0));
+            shapes.push(Shape::path(SIGN, glyph::FILTER, [sign.0, sign.1, turn, 1.0]));
+        } else if signed && !one_way {
+            shapes.push(Shape::path(BAR, "M0-11V11", [sign.0, sign.1, direction(from, to), 1.0]));
         }
         let kinds = if is_cut { 0 } else { lost.0 | lost.1 };
         let mut name = self.link_name((a, b), (is_cut, one_way), kinds, second);
@@ -250,12 +255,26 @@ impl Draw<'_> {
         Some(Link { a: first, b: second, from, to, name, shapes })
     }
 
+    /// Two lanes: a dashed arrow that ends at a bar, and a complete arrow in the other direction.
+    fn one_way_cut(&self, sender: MonId, receiver: MonId) -> Option<[Shape; 5]> {
+        let (from, to) = self.layout.way(sender, receiver, 7.0, 4.0)?;
+        let (back_from, back_to) = self.layout.way(receiver, sender, 7.0, 4.0)?;
+        let (stop, turn) = (self.sign(sender, from, to, true), direction(from, to));
+        Some([
+            Shape::line(OPEN, back_from, back_to),
+            arrowhead(OPEN.stroke, back_from, back_to),
+            Shape::line(CUT, from, stop),
+            arrowhead(CUT.stroke, from, stop),
+            Shape::path(BAR, "M3-7V7", [stop.0, stop.1, turn, 1.0]),
+        ])
+    }
+
     fn link_scores(&self) -> impl Iterator<Item = [Shape; 2]> {
         let is_crowded = self.layout.spots.len() > MAX_MONITORS_WITH_ALL_SCORES;
         let scores = self.scene.overlay.link_scores.iter().filter(move |(.., score)| !is_crowded || *score == 0);
-        scores.filter_map(|&(a, b, score)| {
+        scores.filter(|(a, b, _)| !self.layout.separates(*a, *b)).filter_map(|&(a, b, score)| {
             let (from, to) = self.layout.way(a, b, 0.0, 2.0)?;
-            let (x, y) = self.sign(from, to, true);
+            let (x, y) = self.sign(a, from, to, true);
             let is_cut = [(a, b), (b, a)].iter().any(|link| self.scene.cuts.contains(link));
             let is_filtered = self.scene.filters.iter().any(|it| [(a, b), (b, a)].contains(&(it.0, it.1)));
             let has_sign = is_cut && !self.parted(a, b) || is_filtered;
@@ -270,11 +289,12 @@ impl Draw<'_> {
     }
 
     /// In the middle of the link; off it where all long links cross.
-    fn sign(&self, from: Point, to: Point, signed: bool) -> Point {
+    fn sign(&self, end: MonId, from: Point, to: Point, signed: bool) -> Point {
         let at = |f: f32| (from.0 + (to.0 - from.0) * f, from.1 + (to.1 - from.1) * f);
         let (mx, my) = at(0.5);
-        let far = f32::hypot(mx - self.layout.middle.0, my - self.layout.middle.1);
-        let central = self.layout.spots.len() > 2 && far < self.layout.radius * 0.1;
+        let (center, radius) = self.layout.ring_of(end);
+        let far = f32::hypot(mx - center.0, my - center.1);
+        let central = self.layout.spots.len() > 2 && far < radius * 0.1;
         at(if central && signed { 0.36 } else { 0.5 })
     }
 
@@ -299,33 +319,6 @@ impl Draw<'_> {
             .text(self.lang)
     }
 
-    /// The outline of one side of a partition: points of a circle are in convex order already.
-    fn outline(&self, group: &[MonId]) -> Option<Shape> {
-        let pad = self.layout.disc + OUTLINE;
-        let spots = self.layout.spots.iter().filter(|s| group.contains(&s.id));
-        let spots: Vec<&Spot> = spots.collect();
-        let n = spots.len();
-        let first = spots.first()?;
-        if n == 1 {
-            return Some(Shape::circle(OUTLINED, (first.x, first.y), pad));
-        }
-        // The edge from one to the next, moved outwards; clockwise, so outside is to the left of the way.
-        let edge = |i: usize| {
-            let (a, b) = (spots[i % n], spots[(i + 1) % n]);
-            let (dx, dy) = (b.x - a.x, b.y - a.y);
-            let by = pad / f32::hypot(dx, dy).max(1.0);
-            let (nx, ny) = (dy * by, -dx * by);
-            ((a.x + nx, a.y + ny), (b.x + nx, b.y + ny))
-        };
-        let at = |(x, y): Point| [tenths(x), tenths(y)].join(" ");
-        let (mut d, r) = (["M", &at(edge(0).0)].concat(), tenths(pad));
-        for i in 0..n {
-            let (end, next) = (at(edge(i).1), at(edge(i + 1).0));
-            d += &["L", &end, "A", &r, " ", &r, " 0 0 1 ", &next].concat();
-        }
-        Some(Shape::path(OUTLINED, d + "Z", [0.0, 0.0, 0.0, 1.0]))
-    }
-
     fn follow(&self, mon: &MonScene) -> Option<[Shape; 2]> {
         let (rank, acked) = match mon.state? {
             StateName::Peon => (mon.leader?, false),
@@ -335,9 +328,6 @@ impl Draw<'_> {
             _ => return None,
         };
         let whom = self.by_rank(rank).filter(|w| w.id != mon.id)?;
-        if !acked && whom.state != Some(StateName::Leader) {
-            return None;
-        }
         let (a, b) = self.layout.way(mon.id, whom.id, 0.0, 3.0)?;
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let far = f32::hypot(dx, dy).max(1.0);
@@ -347,9 +337,9 @@ impl Draw<'_> {
             true => Pen::line("electing", 4.0).dashed(8.0, 4.0),
             false => Pen::line("peon", 4.0),
         };
-        let head = Pen::fill(shaft.stroke).opacity(0.9);
-        let turn = dy.atan2(dx).to_degrees();
-        Some([Shape::line(shaft.opacity(0.26), a, end), Shape::path(head, "M0 0L-7-4.5V4.5Z", [b.0, b.1, turn, 1.0])])
+        // Arrows that cross a wall are faint, so that they do not hide the sides.
+        let opacity = if self.layout.separates(mon.id, whom.id) { 0.12 } else { 0.26 };
+        Some([Shape::line(shaft.opacity(opacity), a, end), arrowhead(shaft.stroke, a, b)])
     }
 
     fn discs(&self) -> Vec<Disc> {
@@ -367,7 +357,7 @@ impl Draw<'_> {
                 look: Look::of(mon),
                 name: self.name(mon),
                 shapes: disc_shapes(mon, (spot.x, spot.y), layout),
-                words: label_shapes(&label, place, layout.detail),
+                words: label_shapes(&label, place, layout, scene),
                 label,
                 place,
             })
@@ -458,64 +448,13 @@ fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
     out
 }
 
-pub(super) fn label_shapes(label: &Label, place: Place, detail: Detail) -> Vec<Shape> {
-    let line = |line: &super::label::LabelLine| {
-        let look = match line.name {
-            true if detail > Detail::Short => Type::new("ink", 12.0).weight(600),
-            true => Type::new("ink", 14.0).weight(600),
-            false => Type::new("ink-2", 12.0),
-        };
-        let look = look.anchor(place.side);
-        if place.turn == 0.0 {
-            let at = (place.x, place.y + f32::from(line.baseline));
-            return Shape::text(line.line.clone(), at, look);
-        }
-        // Turned text stands on its own middle.
-        let (x, y) = hand(place.turn / 360.0);
-        let at = (place.x - 4.0 * x, place.y - 4.0 * y);
-        let mut text = Shape::text(line.line.clone(), at, look);
-        text.at[0][3] = place.turn;
-        text
-    };
-    let mut out: Vec<Shape> = label.lines.iter().map(line).collect();
-    if let Some(ballot) = &label.ballot {
-        out.extend(ballot_shapes(ballot, place));
-    }
-    out
+/// In degrees, clockwise from the x axis.
+fn direction(from: Point, to: Point) -> f32 {
+    (to.1 - from.1).atan2(to.0 - from.0).to_degrees()
 }
 
-fn ballot_shapes(ballot: &Ballot, place: Place) -> Vec<Shape> {
-    let (cell, height) = (f32::from(ballot.cell), f32::from(ballot.height()));
-    let left = match place.side {
-        Anchor::End => place.x - f32::from(ballot.width()),
-        _ => place.x,
-    };
-    let top = place.y + f32::from(ballot.top);
-    let cells = (0..u16::from(ballot.all)).map(|i| left + f32::from(ballot.left(i)));
-    let boxes = |pen, at: Vec<f32>| {
-        let corner = if ballot.cell > 6 { 2.0 } else { 0.5 };
-        let at = at.into_iter().map(|x| [x, top, cell, height]).collect();
-        Shape::new(Form::Boxes(corner), pen, at)
-    };
-    let votes = ballot.votes.len();
-    let (empty, full) = (Pen::line("electing", 1.0), Pen::fill("electing"));
-    let mut out = vec![
-        boxes(full.edged("electing", 1.0), cells.clone().take(votes).collect()),
-        boxes(empty, cells.clone().skip(votes).collect()),
-    ];
-    out.retain(|shape| !shape.at.is_empty());
-    if ballot.numbered() {
-        let look = Type::new("panel", 11.0).weight(700).anchor(Anchor::Middle);
-        let number = |(x, voter): (f32, &Rank)| {
-            let at = (x + cell / 2.0, top + cell / 2.0 + 4.0);
-            Shape::text(Line::plain(voter.0.to_string()), at, look)
-        };
-        out.extend(cells.zip(&ballot.votes).map(number));
-    }
-    let mark = left + f32::from(ballot.mark());
-    let need = Pen::line("ink", 1.5);
-    out.push(Shape::line(need, (mark, top - 3.5), (mark, top + height + 3.5)));
-    out
+pub(super) fn arrowhead(hue: &'static str, from: Point, to: Point) -> Shape {
+    Shape::path(Pen::fill(hue).opacity(0.9), "M0 0L-7-4.5V4.5Z", [to.0, to.1, direction(from, to), 1.0])
 }
 
 /// The epoch most monitors are in; the highest of those, when several are as frequent.

@@ -1,11 +1,14 @@
 //! What moves every frame: messages on their way and timers running out, in buffers that are used again.
 
+use super::display::arrowhead;
+use super::emphasis::Emphasis;
 use super::label::Detail;
-use super::layout::Layout;
+use super::layout::{Layout, Rect};
 use super::scene::{FlightScene, Scene};
 use super::scene_of_player::HELD_MOST;
 use crate::mon::{Kind, MonId, Time};
 use crate::view::draw::glyph::{self, shows_epoch};
+use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape};
 use crate::view::wording::{Line, Tone};
 
@@ -15,8 +18,10 @@ pub struct FlyingMessage {
     pub y: f32,
     /// Where its trail begins: at its sender.
     tail: Point,
-    /// The middle of its epoch, written beside it.
-    pub(in crate::view) epoch: Option<(f32, f32, u32)>,
+    /// The end of its path, at its receiver.
+    target: Point,
+    pub(in crate::view) label: Option<MessageLabel>,
+    pub(in crate::view) emphasis: Emphasis,
     pub(in crate::view) kind: Kind,
     /// The id of its send.
     pub id: u32,
@@ -24,6 +29,44 @@ pub struct FlyingMessage {
     pub(in crate::view) held: bool,
     /// The held messages of its link, which it stands for.
     pub(in crate::view) queue: Queue,
+}
+
+/// The text beside a message: `propose 5` if it is emphasized, or else only the epoch.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(in crate::view) struct MessageLabel {
+    /// From the message to the center of the text.
+    offset: Point,
+    kind: Option<Kind>,
+    epoch: u32,
+    size: f32,
+}
+
+impl MessageLabel {
+    fn text(self) -> String {
+        self.kind.map_or_else(|| self.epoch.to_string(), |kind| [kind.name(), " ", &self.epoch.to_string()].concat())
+    }
+
+    fn half_width(self, layout: &Layout) -> f32 {
+        text_width(&self.text(), self.size, true, layout.text_scale) / 2.0
+    }
+
+    fn bounds(self, (x, y): Point, layout: &Layout) -> Rect {
+        let (dx, dy) = (self.half_width(layout), self.size / 2.0);
+        Rect { left: x - dx, top: y - dy, right: x + dx, bottom: y + dy }.moved(self.offset.0, self.offset.1)
+    }
+
+    /// The label of a message at this point.
+    pub(in crate::view) fn shape(self, (x, y): Point) -> Shape {
+        let hue = match self.kind {
+            Some(Kind::Propose) => "electing-ink",
+            Some(Kind::Ack) => "peon-ink",
+            Some(_) => "leader-ink",
+            None => "ink-2",
+        };
+        let at = [x + self.offset.0, y + self.offset.1 + 4.0, self.size, 0.0];
+        let form = Form::Text(Line::plain(self.text()), 600, Anchor::Middle);
+        Shape::new(form, Pen::fill(hue).edged("bg", 3.0).round(), vec![at])
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -69,6 +112,18 @@ pub struct Moving {
 /// How far from the end of its link a queue is drawn, as a part of the way: clear of the disc and of a cut's sign.
 const QUEUE_POSITION: f32 = 0.26;
 
+/// With more monitors, dimmed messages are only counted, in the legend.
+const MAX_MONITORS_WITH_DIMMED: usize = 15;
+/// With more monitors, one emphasized message of each kind is labeled.
+const MAX_MONITORS_WITH_ALL_LABELS: usize = 5;
+
+/// The messages that are drawn. Those queued at a wall are counted there instead.
+fn visible<'a>(scene: &'a Scene, layout: &'a Layout) -> impl Iterator<Item = (&'a FlightScene, Emphasis)> {
+    let flights = scene.flights.iter().filter(|it| it.due.is_some() || !layout.separates(it.from, it.to));
+    let flights = flights.map(|flight| (flight, Emphasis::of(flight, &scene.focus)));
+    flights.filter(|(_, emphasis)| *emphasis != Emphasis::Dimmed || layout.spots.len() <= MAX_MONITORS_WITH_DIMMED)
+}
+
 fn link_of(flight: &FlightScene) -> (MonId, MonId) {
     (flight.from.min(flight.to), flight.from.max(flight.to))
 }
@@ -78,8 +133,8 @@ impl Moving {
     ///
     /// With `still` (somebody prefers less motion) messages stand in the middle of their way.
     pub fn update(&mut self, scene: &Scene, layout: &Layout, now: Time, still: bool) {
-        self.count_queues(scene);
-        let many = scene.flights.iter().filter(|flight| flight.due.is_some()).count() + self.queues.len();
+        self.count_queues(scene, layout);
+        let many = visible(scene, layout).filter(|(flight, _)| flight.due.is_some()).count() + self.queues.len();
         self.trails = match many {
             ..=20 => Some((2.0, 0.45)),
             21..=150 => Some((1.25, 0.26)),
@@ -94,17 +149,21 @@ impl Moving {
         self.arc = layout.arc();
         let epochs = many <= 20 && layout.detail <= Detail::Short;
         self.marks.clear();
-        for flight in &scene.flights {
+        for (flight, emphasis) in visible(scene, layout) {
             let part = way_made(flight, now, still);
             match self.queue_of(flight) {
-                None | Some((_, Queue { length: 1, .. })) => self.marks.extend(mark(flight, layout, part, epochs)),
+                None | Some((_, Queue { length: 1, .. })) => {
+                    self.marks.extend(mark(flight, emphasis, layout, part, epochs))
+                }
                 Some((id, queue)) if id == flight.id => {
                     let part = if part < 0.5 { QUEUE_POSITION } else { 1.0 - QUEUE_POSITION };
-                    self.marks.extend(mark(flight, layout, part, false).map(|mark| FlyingMessage { queue, ..mark }));
+                    let mark = mark(flight, emphasis, layout, part, false);
+                    self.marks.extend(mark.map(|mark| FlyingMessage { queue, ..mark }));
                 }
                 Some(_) => {}
             }
         }
+        self.omit_overlapping_labels(layout);
         self.sweeps.clear();
         for mon in &scene.monitors {
             let (Some(timer), Some(spot)) = (mon.timer, layout.spot(mon.id)) else {
@@ -120,11 +179,36 @@ impl Moving {
         }
     }
 
+    fn omit_overlapping_labels(&mut self, layout: &Layout) {
+        let mut kept: Vec<(Kind, Rect)> = Vec::new();
+        let mut strong: Vec<_> =
+            (0..self.marks.len()).filter(|it| self.marks[*it].emphasis == Emphasis::Strong).collect();
+        // Acks are rarer than proposals, so their labels take precedence.
+        strong.sort_by_key(|index| self.marks[*index].kind == Kind::Propose);
+        for index in strong {
+            let mark = self.marks[index];
+            let Some(label) = mark.label else { continue };
+            let bounds = label.bounds((mark.x, mark.y), layout);
+            let is_crowded = layout.spots.len() > MAX_MONITORS_WITH_ALL_LABELS;
+            let covers = |other: &FlyingMessage| {
+                other.emphasis == Emphasis::Strong && other.id != mark.id && bounds.meets_disc((other.x, other.y), 6.0)
+            };
+            if kept.iter().any(|(kind, other)| other.meets(bounds) || is_crowded && *kind == mark.kind)
+                || layout.spots.iter().any(|spot| bounds.meets_disc((spot.x, spot.y), layout.disc))
+                || !is_crowded && self.marks.iter().any(covers)
+            {
+                self.marks[index].label = None;
+            } else {
+                kept.push((mark.kind, bounds));
+            }
+        }
+    }
+
     /// The oldest held message of a link stands for all of them.
-    fn count_queues(&mut self, scene: &Scene) {
+    fn count_queues(&mut self, scene: &Scene, layout: &Layout) {
         self.queues.clear();
         let held = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
-        for flights in held.filter(|flights| flights[0].due.is_none()) {
+        for flights in held.filter(|it| it[0].due.is_none() && !layout.separates(it[0].from, it[0].to)) {
             let (link, id) = (link_of(&flights[0]), flights[0].id);
             let has_more = flights.len() >= HELD_MOST && scene.more.iter().any(|more| *more > 0);
             let length = flights.len() as u16;
@@ -169,7 +253,7 @@ impl Moving {
             && (self.arc, self.scale) == (other.arc, other.scale)
     }
 
-    /// Timers, trails, and over them the messages, kind after kind.
+    /// Timers, trails, and over them the messages, with the emphasized ones on top.
     pub fn shapes(&self) -> Vec<Shape> {
         let arc = |sweep: &Sweep, part| [sweep.at.0, sweep.at.1, self.arc, part];
         let tracks = self.sweeps.iter().map(|sweep| arc(sweep, 1.0)).collect();
@@ -178,40 +262,53 @@ impl Moving {
             let at = vec![arc(sweep, sweep.part)];
             out.push(Shape::new(Form::Circles, Pen::line(sweep.hue, 2.0), at));
         }
-        let mut marks = Vec::new();
-        for kind in Kind::ALL.into_iter().filter(|_| !self.marks.is_empty()) {
-            let glyph = glyph::of(kind);
-            for held in [false, true] {
-                let these = self.marks.iter();
-                let these = these.filter(|mark| (mark.kind, mark.held) == (kind, held));
-                let at: Vec<_> = these.clone().map(|m| [m.x, m.y, 0.0, self.scale]).collect();
-                if at.is_empty() {
-                    continue;
-                }
-                if let Some((width, opacity)) = self.trails.filter(|_| !held) {
-                    let pen = Pen::line(glyph.hue, width).opacity(opacity);
-                    let at = these.map(|m| [m.tail.0, m.tail.1, m.x, m.y]).collect();
-                    out.push(Shape::new(Form::Lines, pen, at));
-                }
-                let pen = glyph.pen().opacity(if held { 0.55 } else { 1.0 });
-                marks.push(Shape::new(Form::Path(glyph.path.into()), pen, at));
-            }
+        for emphasis in [Emphasis::Dimmed, Emphasis::Normal, Emphasis::Strong] {
+            self.add_messages(emphasis, &mut out);
         }
-        if self.trails.is_some() {
-            // What lies below a shape does not show through.
-            let halo = |m: &FlyingMessage| [m.x, m.y, 10.5 * self.scale, 1.0];
-            let halos = self.marks.iter().map(halo).collect();
-            out.push(Shape::new(Form::Circles, Pen::fill("bg"), halos));
-        }
-        out.append(&mut marks);
-        let pen = Pen::fill("ink-2").edged("bg", 3.0).round();
-        for (x, y, epoch) in self.marks.iter().filter_map(|mark| mark.epoch) {
-            let form = Form::Text(Line::plain(epoch.to_string()), 600, Anchor::Middle);
-            out.push(Shape::new(form, pen, vec![[x, y + 4.0, 11.0, 0.0]]));
-        }
+        out.extend(self.marks.iter().filter_map(|mark| Some(mark.label?.shape((mark.x, mark.y)))));
         out.extend(self.marks.iter().filter_map(|mark| mark.queue.label((mark.x, mark.y), self.scale)));
         out.retain(|shape| !shape.at.is_empty());
         out
+    }
+
+    fn add_messages(&self, emphasis: Emphasis, out: &mut Vec<Shape>) {
+        let marks: Vec<_> = self.marks.iter().filter(|mark| mark.emphasis == emphasis).collect();
+        let scale = self.scale * emphasis.scale();
+        let trails = match emphasis {
+            Emphasis::Dimmed => None,
+            Emphasis::Normal => self.trails,
+            Emphasis::Strong => Some((if marks.len() > 10 { 1.25 } else { 2.5 }, 1.0)),
+        };
+        let mut glyphs = Vec::new();
+        for kind in Kind::ALL.into_iter().filter(|_| !marks.is_empty()) {
+            let glyph = glyph::of(kind);
+            for held in [false, true] {
+                let these = marks.iter().filter(|mark| (mark.kind, mark.held) == (kind, held));
+                let at: Vec<_> = these.clone().map(|m| [m.x, m.y, 0.0, scale]).collect();
+                if at.is_empty() {
+                    continue;
+                }
+                if let Some((width, opacity)) = trails.filter(|_| !held) {
+                    let at = these.clone().map(|m| [m.tail.0, m.tail.1, m.x, m.y]).collect();
+                    out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, width).opacity(opacity), at));
+                }
+                if emphasis == Emphasis::Strong {
+                    // The rest of the path shows who will receive the message.
+                    let at = these.clone().map(|m| [m.x, m.y, m.target.0, m.target.1]).collect();
+                    out.push(Shape::new(Form::Lines, Pen::line(glyph.hue, 1.5).opacity(0.35), at));
+                    let heads = these.map(|m| arrowhead(glyph.hue, m.tail, m.target));
+                    out.extend(heads.map(|head| Shape { pen: head.pen.opacity(0.35), ..head }));
+                }
+                let pen = if held { glyph.pen().opacity(0.55) } else { emphasis.pen(kind) };
+                glyphs.push(Shape::new(Form::Path(glyph.path.into()), pen, at));
+            }
+        }
+        if trails.is_some() {
+            // Trails and links must not show through the shapes.
+            let halos = marks.iter().map(|m| [m.x, m.y, 10.5 * scale, 1.0]).collect();
+            out.push(Shape::new(Form::Circles, Pen::fill("bg"), halos));
+        }
+        out.append(&mut glyphs);
     }
 }
 
@@ -227,26 +324,43 @@ fn way_made(flight: &FlightScene, now: Time, still: bool) -> f32 {
     held + (1.0 - held) * done.min(1.0)
 }
 
-fn mark(flight: &FlightScene, layout: &Layout, part: f32, epochs: bool) -> Option<FlyingMessage> {
+fn mark(flight: &FlightScene, emphasis: Emphasis, layout: &Layout, part: f32, epochs: bool) -> Option<FlyingMessage> {
     let lane = layout.lane();
     let ahead = if layout.disc < 18.0 { 9.0 } else { 14.0 };
     let (a, b) = layout.way(flight.from, flight.to, lane, ahead)?;
-    let (tail, _) = layout.way(flight.from, flight.to, lane, 4.0)?;
+    let (tail, target) = layout.way(flight.from, flight.to, lane, 4.0)?;
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let far = f32::hypot(dx, dy).max(1.0);
     let (x, y) = (a.0 + dx * part, a.1 + dy * part);
-    let epoch = flight.epoch.filter(|_| epochs && shows_epoch(flight.kind) && (0.03..0.93).contains(&part));
-    let (mut nx, mut ny) = (-dy / far * 15.0, dx / far * 15.0);
-    // Further to the right; inside the ring where the words outside it are near.
-    let (mx, my) = (x - layout.middle.0, y - layout.middle.1);
-    if layout.detail != Detail::Full && nx * mx + ny * my > 0.0 {
-        (nx, ny) = (-nx, -ny);
-    }
+    let is_strong = emphasis == Emphasis::Strong;
+    let has_epoch = emphasis == Emphasis::Normal && epochs && shows_epoch(flight.kind) && (0.03..0.93).contains(&part);
+    let label = flight.epoch.filter(|_| is_strong || has_epoch).map(|epoch| {
+        let (ux, uy) = (dx / far, dy / far);
+        // To the right of the path, unless that is outside the ring and near the monitors' labels.
+        let (center, _) = layout.ring_of(flight.from);
+        let is_outward = -uy * (x - center.0) + ux * (y - center.1) > lane + 1.0;
+        let is_flipped = is_outward && (is_strong && uy.abs() > 0.3 || layout.detail != Detail::Full);
+        let (nx, ny) = if is_flipped { (uy, -ux) } else { (-uy, ux) };
+        let label = MessageLabel { offset: (nx * 15.0, ny * 15.0), kind: None, epoch, size: 11.0 };
+        if !is_strong {
+            return label;
+        }
+        let size = if layout.detail == Detail::Full { 14.0 } else { 12.0 };
+        let label = MessageLabel { kind: Some(flight.kind), size, ..label };
+        let half_width = label.half_width(layout);
+        let across = 12.0 + nx.abs() * half_width + ny.abs() * size / 2.0;
+        // Near either end, the label stays behind or ahead of the message, clear of the monitor.
+        let margin = (ux.abs() * half_width).min(far / 2.0);
+        let along = (far * part).max(margin).min(far - margin) - far * part;
+        MessageLabel { offset: ((nx * across + ux * along).round(), (ny * across + uy * along).round()), ..label }
+    });
     Some(FlyingMessage {
         x,
         y,
         tail,
-        epoch: epoch.map(|e| (x + nx, y + ny, e)),
+        target,
+        label,
+        emphasis,
         kind: flight.kind,
         id: flight.id,
         held: flight.due.is_none(),

@@ -11,6 +11,9 @@ use crate::view::wording::{Lang, Line, Phrase, Role, Tone, thousandths};
 /// With longer names, a leader's label counts its quorum.
 const MAX_QUORUM_CHARS: usize = 20;
 
+/// Between a name and its epoch badge.
+pub(super) const BADGE_GAP: f32 = 5.0;
+
 /// How much is said beside the discs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Detail {
@@ -31,8 +34,22 @@ pub enum Detail {
 pub struct LabelLine {
     /// Its baseline below the top of the label, in px.
     pub baseline: u16,
+    /// Marks the name, which is the first line, and the epoch badge, which is a later one.
     pub name: bool,
     pub line: Line,
+}
+
+impl LabelLine {
+    pub(super) fn width(&self, detail: Detail, scale: f32) -> f32 {
+        let size = if self.name && detail <= Detail::Short { 14.0 } else { 12.0 };
+        self.line.0.iter().map(|run| text_width(&run.text, size, self.name || run.role != Role::Plain, scale)).sum()
+    }
+}
+
+/// There is always room for two digits, so that the name does not move when the epoch reaches 10.
+pub(super) fn badge_width(text: &Line, detail: Detail, scale: f32) -> f32 {
+    let width = |text: &str| text_width(text, 12.0, true, scale);
+    width(&text.text()).max(width("epoch 88")) + if detail == Detail::Full { 10.0 } else { 6.0 }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,14 +106,35 @@ impl Label {
         self.lines.push(LabelLine { baseline: self.height - 4, name, line });
     }
 
+    /// Adds the epoch badge: beside the name if there is room, or else as the next line.
+    pub(super) fn add_badge(&mut self, line: Line, detail: Detail) {
+        let baseline = match self.lines.first() {
+            Some(name) if detail <= Detail::Short => name.baseline,
+            _ => {
+                self.height += 16;
+                self.height - 4
+            }
+        };
+        self.lines.push(LabelLine { baseline, name: true, line });
+    }
+
+    pub(super) fn badge(&self) -> Option<&LabelLine> {
+        self.lines.iter().skip(1).find(|line| line.name)
+    }
+
+    /// The lines other than the badge.
+    pub(super) fn text_lines(&self) -> impl Iterator<Item = &LabelLine> {
+        self.lines.iter().take(1).chain(self.lines.iter().skip(1).filter(|line| !line.name))
+    }
+
     /// Its width in CSS pixels, when the font is `scale` times as wide as the table of
     /// [`text_width`](crate::view::draw::text_width).
     pub fn width(&self, detail: Detail, scale: f32) -> f32 {
-        let words = self.lines.iter().map(|l| {
-            let size = if l.name && detail <= Detail::Short { 14.0 } else { 12.0 };
-            let run = |r: &crate::view::wording::Run| text_width(&r.text, size, l.name || r.role != Role::Plain, scale);
-            l.line.0.iter().map(run).sum::<f32>()
+        let badge = self.badge().zip(self.lines.first()).map(|(badge, name)| {
+            let indent = if badge.baseline == name.baseline { name.width(detail, scale) + BADGE_GAP } else { 0.0 };
+            indent + badge_width(&badge.line, detail, scale)
         });
+        let words = self.text_lines().map(|line| line.width(detail, scale)).chain(badge);
         let ballot = self.ballot.iter().map(|b| f32::from(b.width()));
         words.chain(ballot).fold(0.0, f32::max)
     }
@@ -130,13 +168,17 @@ pub fn label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
     with_overlays(base_label(mon, detail, around), mon, detail, around)
 }
 
-/// The name, the state, the votes and the overlays. Timers and hints would give away the answer to an open question.
+/// The name, the state, the epoch, the votes and the overlays. Timers and hints would give away an answer.
 pub(super) fn label_for_question(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
     if mon.state == Some(StateName::Electing) {
         return label(&MonScene { timer: None, ..mon.clone() }, detail, around);
     }
     let mut label = Label::default();
-    base_label(mon, detail, around).lines.into_iter().take(2).for_each(|line| label.add(line.name, line.line));
+    let full = base_label(mon, detail, around);
+    full.text_lines().take(2).for_each(|line| label.add(line.name, line.line.clone()));
+    if let Some(badge) = full.badge() {
+        label.add_badge(badge.line.clone(), detail);
+    }
     with_overlays(label, mon, detail, around)
 }
 
@@ -171,15 +213,22 @@ fn base_label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
         label.add(false, acked.unwrap_or_else(|| state_alone(mon, detail, lang)));
         // An overlay takes the place of the epoch.
         if shows_epoch(mon) && (is_roomy(around) || mon.overlay == MonitorOverlay::default()) {
-            label.add(false, Phrase::TinyEpoch.with("epoch", u64::from(mon.epoch.unwrap_or_default())).line(lang));
+            label.add_badge(epoch_badge(mon, lang), detail);
         }
     } else {
-        label.add(false, state_line(mon, detail, lang));
+        // A crowded ring has room for only one of state and epoch.
+        let has_badge = shows_epoch(mon) && !(crowded && mon.state == Some(StateName::Probing));
+        if !(crowded && has_badge) {
+            label.add(false, state_alone(mon, detail, lang));
+        }
+        if has_badge {
+            label.add_badge(epoch_badge(mon, lang), detail);
+        }
     }
     if let Some(votes) = votes(mon).filter(|_| !crowded) {
         let (cell, space) = match (detail, around.all()) {
             (Detail::Full, _) => (16, 26),
-            (Detail::Short, ..=5) => (12, 22),
+            (Detail::Short, ..=5) => (14, 22),
             _ => (6, 17),
         };
         label.ballot = Some(Ballot {
@@ -229,16 +278,23 @@ fn tone(mon: &MonScene) -> Tone {
     mon.state.map_or(Tone::Down, Tone::of)
 }
 
-pub(in crate::view) fn state_line(mon: &MonScene, detail: Detail, lang: Lang) -> Line {
-    if !shows_epoch(mon) || (detail == Detail::Tiny && mon.state == Some(StateName::Probing)) {
-        return state_alone(mon, detail, lang);
-    }
-    let phrase = match detail {
-        Detail::Full => Phrase::LabelState,
-        Detail::Tiny => Phrase::TinyEpoch,
-        _ => Phrase::ShortState,
+/// The color changes with the epoch: violet during an election, and gold in a quorum.
+fn epoch_badge(mon: &MonScene, lang: Lang) -> Line {
+    let role = match mon.state {
+        Some(StateName::Electing) => Role::Tone(Tone::Electing),
+        Some(StateName::Leader | StateName::Peon) => Role::Tone(Tone::Leader),
+        _ => Role::Strong,
     };
-    phrase
+    let mut line = Line::default();
+    line.push(role, &Phrase::TinyEpoch.with("epoch", u64::from(mon.epoch.unwrap_or_default())).text(lang));
+    line
+}
+
+pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
+    if !shows_epoch(mon) {
+        return state_alone(mon, Detail::Full, lang);
+    }
+    Phrase::LabelState
         .with("state", state_word(mon, lang))
         .with("epoch", u64::from(mon.epoch.unwrap_or_default()))
         .toned_line(tone(mon), lang)

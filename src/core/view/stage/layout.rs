@@ -5,6 +5,7 @@
 
 use super::label::{Around, Detail, Extent, extent};
 use super::overlay_drawing::FOOTER_ROW_HEIGHT;
+use super::partition_layout::{Side, layout_sides};
 use super::scene::{MonScene, Scene};
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, hand};
@@ -19,7 +20,16 @@ pub struct Rect {
 }
 
 impl Rect {
-    fn moved(self, dx: f32, dy: f32) -> Self {
+    pub(super) fn union(self, other: Self) -> Self {
+        Self {
+            left: self.left.min(other.left),
+            right: self.right.max(other.right),
+            top: self.top.min(other.top),
+            bottom: self.bottom.max(other.bottom),
+        }
+    }
+
+    pub(super) fn moved(self, dx: f32, dy: f32) -> Self {
         Self { left: self.left + dx, top: self.top + dy, right: self.right + dx, bottom: self.bottom + dy }
     }
 
@@ -80,6 +90,16 @@ pub struct Place {
     pub turn: f32,
 }
 
+impl Place {
+    pub(super) fn left_edge(self, width: f32) -> f32 {
+        match self.side {
+            Anchor::Start => self.x,
+            Anchor::Middle => self.x - width / 2.0,
+            Anchor::End => self.x - width,
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
     pub id: MonId,
@@ -94,6 +114,19 @@ pub struct Spot {
     pub label_parted: Place,
 }
 
+impl Spot {
+    pub(super) fn moved(self, dx: f32, dy: f32) -> Self {
+        let moved = |place: Place| Place { x: place.x + dx, y: place.y + dy, ..place };
+        Self {
+            x: self.x + dx,
+            y: self.y + dy,
+            label: moved(self.label),
+            label_parted: moved(self.label_parted),
+            ..self
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
     pub width: f32,
@@ -104,14 +137,37 @@ pub struct Layout {
     pub detail: Detail,
     /// The monitors, in rank order; those outside the map come last.
     pub spots: Vec<Spot>,
-    by_id: Vec<usize>,
+    pub(super) by_id: Vec<usize>,
+    /// The sides of a partition, if they are drawn apart.
+    pub(super) sides: Vec<Side>,
+    /// [`Room::text`].
+    pub(super) text_scale: f32,
 }
 
 impl Layout {
     pub fn new(room: &Room, scene: &Scene, lang: Lang) -> Self {
         let reserved = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
         let above_footer = Room { height: (room.height - reserved).max(0.0), ..room.clone() };
-        Self { height: room.height, ..Self::best(&above_footer, scene, lang) }
+        let layout = layout_sides(&above_footer, scene, lang).unwrap_or_else(|| Self::best(&above_footer, scene, lang));
+        Self { height: room.height, ..layout }
+    }
+
+    pub(super) fn sort_spots(&mut self, order: &[MonId]) {
+        self.spots = order.iter().filter_map(|id| self.spots.iter().find(|spot| spot.id == *id).copied()).collect();
+        let ids = 0..=order.iter().map(|id| id.index()).max().unwrap_or_default();
+        let position = |id| self.spots.iter().position(|spot| spot.id.index() == id).unwrap_or(usize::MAX);
+        self.by_id = ids.map(position).collect();
+    }
+
+    /// Whether there is a wall between two monitors.
+    pub(super) fn separates(&self, a: MonId, b: MonId) -> bool {
+        self.sides.iter().any(|side| side.members.contains(&a) && !side.members.contains(&b))
+    }
+
+    /// The center and the radius of the ring that a monitor is on.
+    pub(super) fn ring_of(&self, id: MonId) -> (Point, f32) {
+        let side = self.sides.iter().find(|side| side.members.contains(&id));
+        side.map_or((self.middle, self.radius), |side| (side.center, side.radius))
     }
 
     fn best(room: &Room, scene: &Scene, lang: Lang) -> Self {
@@ -131,11 +187,7 @@ impl Layout {
             return centred;
         }
         (layout.width, layout.middle.0) = (room.width, layout.middle.0 + left);
-        for spot in &mut layout.spots {
-            for x in [&mut spot.x, &mut spot.label.x, &mut spot.label_parted.x] {
-                *x += left;
-            }
-        }
+        layout.spots.iter_mut().for_each(|spot| *spot = spot.moved(left, 0.0));
         layout
     }
 
@@ -199,7 +251,7 @@ impl Layout {
 }
 
 /// The monitors in rank order; those outside the map come last, in the order of the document.
-fn order(scene: &Scene) -> Vec<MonId> {
+pub(super) fn order(scene: &Scene) -> Vec<MonId> {
     let key = |mon: &MonScene| (mon.rank.map_or(u8::MAX, |rank| rank.0), mon.id);
     let mut order: Vec<_> = scene.monitors.iter().filter(|mon| mon.exists()).map(key).collect();
     order.sort_by_cached_key(|(rank, id)| u64::from(*rank) << 8 | u64::from(id.0));
@@ -207,7 +259,7 @@ fn order(scene: &Scene) -> Vec<MonId> {
 }
 
 /// What may be said for so many monitors, and the radii a disc may have then; the best first.
-fn attempts(n: usize) -> impl Iterator<Item = (Detail, f32)> {
+pub(super) fn attempts(n: usize) -> impl Iterator<Item = (Detail, f32)> {
     use Detail::{Bare, Full, Name, Radial, Short, Tiny};
     let (first, base) = match n {
         ..=5 => (Full, 36.0),
@@ -217,7 +269,7 @@ fn attempts(n: usize) -> impl Iterator<Item = (Detail, f32)> {
     };
     let attempts: [(Detail, &[f32]); 8] = [
         (Full, &[1.33, 1.17, 1.0, 0.85]),
-        (Short, &[1.33, 1.17, 1.0, 0.85, 0.7]),
+        (Short, &[1.33, 1.17, 1.0, 0.85, 0.7, 0.62]),
         (Tiny, &[0.85, 0.75, 0.67, 0.55]),
         (Short, &[0.55, 0.45]),
         (Tiny, &[0.45, 0.4]),
@@ -234,7 +286,7 @@ fn attempts(n: usize) -> impl Iterator<Item = (Detail, f32)> {
 /// Discs below this radius have thinner strokes, and timers nearer to them.
 const SMALL: f32 = 18.0;
 /// The space kept free at the edges of the room.
-const MARGIN: f32 = 6.0;
+pub(super) const MARGIN: f32 = 6.0;
 /// What a disc carries around it: its timer, the ring of a selection.
 const HALO: f32 = 15.0;
 /// The room of a crown above a disc.
@@ -243,21 +295,21 @@ const CROWN: f32 = 27.0;
 pub(in crate::view) const OUTLINE: f32 = 11.5;
 
 /// How far a disc of this radius needs room around its middle: at its sides and below, and above.
-fn around_disc(r: f32) -> (f32, f32) {
+pub(super) fn around_disc(r: f32) -> (f32, f32) {
     let halo = if r < SMALL { 10.0 } else { HALO };
     (r + halo, r + CROWN * (r / 34.0).clamp(0.6, 1.0))
 }
 
-struct Ring<'a> {
-    room: &'a Room,
-    order: &'a [MonId],
-    detail: Detail,
-    extents: &'a [Extent],
+pub(super) struct Ring<'a> {
+    pub room: &'a Room,
+    pub order: &'a [MonId],
+    pub detail: Detail,
+    pub extents: &'a [Extent],
 }
 
 impl Ring<'_> {
-    /// The layout with the largest ring for this size of disc, if it is large enough to see anything on its links.
-    fn largest(&self, r: f32) -> Option<Layout> {
+    /// The smallest radius that leaves room for messages between discs of radius `r`.
+    pub(super) fn least_radius(&self, r: f32) -> f32 {
         let n = self.order.len();
         let chord = 2.0 * hand(0.5 / n.max(2) as f32).0;
         let free = match n {
@@ -267,7 +319,12 @@ impl Ring<'_> {
             _ => 2.0,
         };
         let arc = if r < SMALL { 4.0 } else { 7.0 };
-        let least = if n < 2 { 0.0 } else { (2.0 * (r + arc) + free) / chord };
+        if n < 2 { 0.0 } else { (2.0 * (r + arc) + free) / chord }
+    }
+
+    /// The layout with the largest ring for this size of disc, if it is large enough to see anything on its links.
+    fn largest(&self, r: f32) -> Option<Layout> {
+        let (n, least) = (self.order.len(), self.least_radius(r));
         // A disc grows with its ring only where there is plenty of room.
         let roomy = n <= 9 && r > if n <= 5 { 37.0 } else { 27.0 };
         let least = if roomy { f32::max(least, 6.3 * r) } else { least };
@@ -295,7 +352,7 @@ impl Ring<'_> {
     }
 
     /// Everything in its place, for a ring of this radius around `middle`.
-    fn laid_out(&self, radius: f32, disc: f32, middle: Point) -> Layout {
+    pub(super) fn laid_out(&self, radius: f32, disc: f32, middle: Point) -> Layout {
         let n = self.order.len();
         let mut layout = Layout {
             width: self.room.width,
@@ -306,6 +363,8 @@ impl Ring<'_> {
             detail: self.detail,
             spots: Vec::with_capacity(n),
             by_id: Vec::new(),
+            sides: Vec::new(),
+            text_scale: self.room.text,
         };
         for (i, id) in self.order.iter().enumerate() {
             let turn = i as f32 / n as f32;
@@ -417,13 +476,13 @@ impl Ring<'_> {
             return Rect { left: place.x.min(x), right: place.x.max(x), top: place.y.min(y), bottom: place.y.max(y) }
                 .grown(6.0);
         }
-        let left = place.x - if place.side == Anchor::End { width } else { 0.0 };
+        let left = place.left_edge(width);
         let right = left + width;
         Rect { left, right, top: place.y, bottom: place.y + highest }
     }
 
-    /// Where the middle of a ring laid out around 0, 0 may be, so that all is inside and nothing is covered.
-    fn place(&self, layout: &Layout) -> Option<Point> {
+    /// The space that each disc and each label needs.
+    pub(super) fn boxes(&self, layout: &Layout) -> Vec<Rect> {
         let (reach, top) = around_disc(layout.disc);
         let discs = layout.spots.iter().map(|s| Rect {
             left: s.x - reach,
@@ -442,12 +501,13 @@ impl Ring<'_> {
                 }
             }
         }
-        let all = boxes.iter().copied().reduce(|a, b| Rect {
-            left: a.left.min(b.left),
-            right: a.right.max(b.right),
-            top: a.top.min(b.top),
-            bottom: a.bottom.max(b.bottom),
-        })?;
+        boxes
+    }
+
+    /// Where the middle of a ring laid out around 0, 0 may be, so that all is inside and nothing is covered.
+    fn place(&self, layout: &Layout) -> Option<Point> {
+        let boxes = self.boxes(layout);
+        let all = boxes.iter().copied().reduce(Rect::union)?;
         let (least_x, most_x) = (MARGIN - all.left, self.room.width - MARGIN - all.right);
         let (least_y, most_y) = (MARGIN - all.top, self.room.height - MARGIN - all.bottom);
         if least_x > most_x || least_y > most_y {

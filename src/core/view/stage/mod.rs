@@ -1,12 +1,17 @@
 //! The ring of monitors: who stands where, what is shown of each, and what moves.
 
 pub mod display;
+pub(crate) mod emphasis;
 pub mod in_motion;
 pub mod label;
+mod label_drawing;
 pub mod layout;
 pub mod legend;
 pub mod overlay;
 mod overlay_drawing;
+pub(crate) mod partition;
+pub(crate) mod partition_layout;
 mod provenance;
+mod regions;
 pub mod scene;
 pub mod scene_of_player;

@@ -1,7 +1,8 @@
 //! Marks how the state of each real monitor is known: inferred states get a hatched rim.
 
-use super::display::{DEAD, Disc, REST, StagePicture, label_shapes};
+use super::display::{DEAD, Disc, REST, StagePicture};
 use super::label::{Detail, Label, state_word};
+use super::label_drawing::label_shapes;
 use super::layout::Layout;
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
@@ -18,7 +19,7 @@ impl StagePicture {
         }
         for disc in &mut picture.discs {
             if let Some((mon, provenance)) = scene.mon(disc.id).zip(provenance.get(disc.id.index())) {
-                mark(disc, mon, *provenance, layout, lang);
+                mark(disc, mon, *provenance, scene, layout, lang);
             }
         }
         for link in picture.links.iter_mut().filter(|link| !is_seen_working(scene, link.a, link.b)) {
@@ -43,7 +44,7 @@ fn is_seen_working(scene: &Scene, a: MonId, b: MonId) -> bool {
         || scene.groups.iter().any(|group| group.contains(&a) && group.contains(&b))
 }
 
-fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
+fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, scene: &Scene, layout: &Layout, lang: Lang) {
     if let Some(rank) = mon.rank.filter(|_| !provenance.is_rank_known) {
         let numeral = rank.0.to_string();
         disc.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == numeral));
@@ -67,14 +68,17 @@ fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout
         return;
     }
     let is_tiny = layout.detail == Detail::Tiny;
-    let mut lines: Vec<Line> = disc.label.lines.iter().map(|line| line.line.clone()).collect();
+    let badge = disc.label.badge().filter(|_| !provenance.is_only_out).map(|badge| badge.line.clone());
+    let mut lines: Vec<Line> = disc.label.text_lines().map(|line| line.line.clone()).collect();
     if !is_tiny {
         lines.truncate(2);
     }
     if provenance.is_only_out {
-        lines[1] = lang.plain(if is_tiny { Phrase::RecordedOutShort } else { Phrase::RecordedOut });
+        lines.truncate(1);
+        lines.push(lang.plain(if is_tiny { Phrase::RecordedOutShort } else { Phrase::RecordedOut }));
     }
-    let has_room = lines.len() == 2 && (layout.detail == Detail::Full || layout.spots.len() <= 5);
+    let has_room =
+        lines.len() == 2 && !(is_tiny && badge.is_some()) && (layout.detail == Detail::Full || layout.spots.len() <= 5);
     if has_room && mon.state.is_some() {
         let mut caption = Line::default();
         caption.push(Role::Dim, known);
@@ -84,5 +88,8 @@ fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout
     for (index, line) in lines.into_iter().enumerate() {
         disc.label.add(index == 0, line);
     }
-    disc.words = label_shapes(&disc.label, disc.place, layout.detail);
+    if let Some(badge) = badge {
+        disc.label.add_badge(badge, layout.detail);
+    }
+    disc.words = label_shapes(&disc.label, disc.place, layout, scene);
 }

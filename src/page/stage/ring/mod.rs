@@ -9,7 +9,7 @@ use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::rc::{Rc, Weak};
 
-use monscope_core::internal::conceal_answer;
+use monscope_core::internal::{PartitionControls, conceal_answer, separated_sides};
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Look;
@@ -19,6 +19,7 @@ use monscope_core::view::wording::{Lang, Phrase};
 use monscope_core::view::{Disc, FlyingMessage, Layout, Moving, Room, Scene, StagePicture};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
+use yew::Callback;
 
 use super::canvas::{Canvas, text_scale, theme_of};
 use super::drawn::{set, svg};
@@ -80,6 +81,8 @@ struct State {
     /// What the picture at rest was drawn for.
     drawn: Option<(u64, Time, u32)>,
     monitors: Vec<(MonId, Monitor)>,
+    partition: Option<PartitionControls>,
+    on_partition: Callback<Option<PartitionControls>>,
 }
 
 #[derive(Clone, PartialEq)]
@@ -87,6 +90,8 @@ struct Key {
     room: Room,
     monitors: Vec<(MonId, Option<Rank>, String, MonitorOverlay)>,
     footer_rows: u8,
+    sides: Vec<Vec<MonId>>,
+    lang: Lang,
 }
 
 impl Ring {
@@ -112,6 +117,8 @@ impl Ring {
             layout: None,
             drawn: None,
             monitors: Vec::new(),
+            partition: None,
+            on_partition: Callback::noop(),
         };
         let ring = Self(Rc::new(Inner {
             run: run.clone(),
@@ -157,6 +164,13 @@ impl Ring {
         }
         self.0.name(lang);
         self.0.paint();
+    }
+
+    /// Reports where the buttons of a partition belong, now and after every change.
+    pub fn on_partition(&self, callback: Callback<Option<PartitionControls>>) {
+        let mut state = self.0.state.borrow_mut();
+        callback.emit(state.partition.clone());
+        state.on_partition = callback;
     }
 
     pub fn read_theme(&self) {
@@ -282,6 +296,12 @@ impl Inner {
             picture.conceal_for_question(scene, &layout, state.lang);
         }
         let is_recorded = self.run.is_recorded();
+        let is_interactive = !is_recorded && !self.run.story().question_open();
+        let partition = PartitionControls::new(scene, &layout, state.lang).filter(|_| is_interactive);
+        if state.partition != partition {
+            state.partition.clone_from(&partition);
+            state.on_partition.emit(partition);
+        }
         let size = (layout.width, layout.height);
         let mut under = self.under.borrow_mut();
         if state.canvas.follow_screen() || state.canvas.size != size {
@@ -298,6 +318,18 @@ impl Inner {
         // A story keeps its controls few; its links stay clickable.
         under.show(picture.links, if is_recorded || self.run.story().is_followed() { "img" } else { "button" });
         state.show_monitors(picture.discs, &self.over, is_recorded);
+    }
+
+    /// Starts the CSS animation that moves the monitors to a new layout.
+    fn slide(&self, monitors: &[(MonId, Monitor)], layout: &Layout) {
+        for (id, monitor) in monitors {
+            if let Some(spot) = layout.spot(*id) {
+                monitor.prepare_slide((spot.x, spot.y));
+            }
+        }
+        // An animation restarts only if its name changes, so two identical ones alternate.
+        let is_odd = self.element.get_attribute("data-slide").is_some_and(|turn| turn == "odd");
+        set(&self.element, "data-slide", if is_odd { "even" } else { "odd" });
     }
 
     /// The place of everything, made again only when the room or the monitors have changed.
@@ -323,11 +355,16 @@ impl Inner {
             },
             monitors: monitors.map(|m| (m.id, m.rank, m.name.clone(), m.overlay.widest())).collect(),
             footer_rows: scene.overlay.footer_rows(),
+            sides: separated_sides(scene),
+            lang: state.lang,
         };
         match &state.layout {
             Some((known, layout)) if *known == key => layout.clone(),
             _ => {
                 let layout = Rc::new(Layout::new(&key.room, scene, state.lang));
+                if state.layout.as_ref().is_some_and(|(known, _)| known.sides != key.sides) {
+                    self.slide(&state.monitors, &layout);
+                }
                 (state.layout, state.painted) = (Some((key, layout.clone())), None);
                 layout
             }
@@ -360,7 +397,11 @@ impl State {
             if let Some((_, monitor)) = self.monitors.iter_mut().find(|(id, _)| *id == disc.id) {
                 if monitor.changes_state(&disc) && !prefers_less_motion() {
                     let leads = disc.look == Look::Leader;
-                    self.canvas.pulse(&disc, if leads { 320 } else { 240 });
+                    self.canvas.pulse(disc.at, disc.r, disc.look.hues()[0], if leads { 320 } else { 240 });
+                    self.painted = None;
+                }
+                if let Some((at, hue)) = monitor.changed_epoch(&disc).filter(|_| !prefers_less_motion()) {
+                    self.canvas.pulse(at, 10.0, hue, 600);
                     self.painted = None;
                 }
                 monitor.show(disc, marks);

@@ -2,8 +2,10 @@
 
 use monscope_core::mon::MonId;
 use monscope_core::view::draw::svg::tenths;
+use monscope_core::view::wording::Line;
 use monscope_core::view::{Disc, Point};
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 
 use crate::page::stage::drawn::{Drawn, set, svg};
 
@@ -47,6 +49,23 @@ impl Monitor {
         before.is_some_and(|(shown, _)| shown.look != disc.look)
     }
 
+    /// The position of the number in the epoch badge and the badge's color, if the epoch has changed.
+    pub(super) fn changed_epoch(&self, disc: &Disc) -> Option<(Point, &'static str)> {
+        let (before, after) = (epoch_badge(&self.shown.as_ref()?.0)?, epoch_badge(disc)?);
+        let background = disc.words.first()?;
+        let [left, top, width, height] = *background.at.first()?;
+        (before.text() != after.text())
+            .then_some(((left + width - height / 2.0, top + height / 2.0), background.pen.fill))
+    }
+
+    /// Tells the style sheet where the monitor's slide to `to` starts.
+    pub(super) fn prepare_slide(&self, to: Point) {
+        let from = self.shown.as_ref().map_or(to, |(shown, _)| shown.at);
+        let offset = [&tenths(from.0 - to.0), "px ", &tenths(from.1 - to.1), "px"].concat();
+        // An SVG element has the same `style` property.
+        let _ = self.element.unchecked_ref::<HtmlElement>().style().set_property("--slide-from", &offset);
+    }
+
     pub(super) fn show(&mut self, disc: Disc, marks: Marks) {
         let before = self.shown.as_ref();
         if before.is_some_and(|(shown, with)| *shown == disc && *with == marks) {
@@ -87,6 +106,10 @@ impl Monitor {
         set(&self.button, name, value);
         let _ = self.button.remove_attribute(other);
     }
+}
+
+fn epoch_badge(disc: &Disc) -> Option<&Line> {
+    disc.label.lines.iter().skip(1).find(|line| line.name).map(|badge| &badge.line)
 }
 
 /// How far outside a disc its mark runs: outside the timer, inside the words.

@@ -1,0 +1,64 @@
+//! Decides which messages stand out in the current phase.
+
+use super::scene::{FlightScene, Scene};
+use super::scene_of_player::gather;
+use crate::mon::Kind;
+use crate::player::Player;
+use crate::player::phases::{Focus, PhaseKind, Phases};
+use crate::view::Source;
+use crate::view::draw::{Pen, glyph};
+use crate::view::still::{Picture, Still, picture_of_scene};
+
+const DIMMED_OPACITY: f32 = 0.28;
+
+/// In drawing order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::view) enum Emphasis {
+    Dimmed,
+    Normal,
+    Strong,
+}
+
+impl Emphasis {
+    pub(super) fn of(flight: &FlightScene, focus: &Focus) -> Self {
+        let Some(phase) = focus.phase.filter(|_| flight.due.is_some()) else { return Self::Normal };
+        let is_leading = |mon| focus.candidate == Some(mon) && flight.epoch == Some(focus.epoch);
+        let is_own_phase = match flight.kind {
+            Kind::Victory => return Self::Strong,
+            Kind::Propose if is_leading(flight.from) => return Self::Strong,
+            Kind::Ack if is_leading(flight.to) => return Self::Strong,
+            // A nak shuts its receiver down, so it must not be overlooked.
+            Kind::Nak => true,
+            // There is no election that these messages could distract from.
+            _ if phase.is_steady() || phase == PhaseKind::Detect => true,
+            Kind::Propose | Kind::Ack | Kind::Ping => false,
+            Kind::Probe | Kind::ProbeReply | Kind::Sync | Kind::Join => {
+                matches!(phase, PhaseKind::Probe | PhaseKind::Wait)
+            }
+            _ => matches!(phase, PhaseKind::Recover | PhaseKind::Commit),
+        };
+        if is_own_phase { Self::Normal } else { Self::Dimmed }
+    }
+
+    pub(in crate::view) const fn pen(self, kind: Kind) -> Pen {
+        glyph::of(kind).pen().opacity(if matches!(self, Self::Dimmed) { DIMMED_OPACITY } else { 1.0 })
+    }
+
+    pub(in crate::view) const fn scale(self) -> f32 {
+        match self {
+            Self::Dimmed => 0.8,
+            Self::Normal => 1.0,
+            Self::Strong => 1.3,
+        }
+    }
+}
+
+/// The player's scene with its focus. This derives the phases, so it is too slow to call for every frame.
+pub fn focused_scene(player: &Player) -> Scene {
+    Scene { focus: Phases::of(player).focus(player), ..gather(player) }
+}
+
+/// Like [`picture_of`](crate::view::still::picture_of), with the emphasis that `focus` gives.
+pub fn focused_picture(source: &dyn Source, focus: Focus, still: &Still) -> Picture {
+    picture_of_scene(source, &Scene { focus, ..source.scene() }, still)
+}

@@ -1,0 +1,152 @@
+//! Draws a partition whose sides are apart: the walls, a caption for each side, and the count of queued messages.
+
+use super::layout::{Layout, Rect, Room};
+use super::partition_layout::{Side, walls};
+use super::scene::Scene;
+use super::scene_of_player::HELD_MOST;
+use crate::mon::{MonId, State};
+use crate::text::Strings;
+use crate::view::draw::text_width::text_width;
+use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
+use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
+
+const HATCH_SPACING: f32 = 10.0;
+
+/// Where the page puts the buttons of a partition.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PartitionControls {
+    /// The center of the first wall.
+    pub heal: Point,
+    pub sides: Vec<SideControl>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct SideControl {
+    pub member: MonId,
+    /// The accessible name: the members and the caption.
+    pub name: String,
+    pub caption: Rect,
+    /// Whether the phases describe this side.
+    pub is_followed: bool,
+}
+
+impl PartitionControls {
+    /// Returns `None` unless the sides are drawn apart.
+    pub fn new(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Self> {
+        let wall = walls(layout).next()?;
+        let control = |side: &Side| {
+            let member = *side.members.first()?;
+            let names: Vec<_> = side.members.iter().filter_map(|id| Some(scene.mon(*id)?.name.as_str())).collect();
+            let caption = caption(side, scene, lang).map(|line| line.text()).concat();
+            let name = Strings::SideFollow.with("names", names.join(" ")).with("caption", caption).text(lang);
+            Some(SideControl { member, name, caption: side.caption, is_followed: scene.focus.side.contains(&member) })
+        };
+        Some(Self {
+            heal: (f32::midpoint(wall.left, wall.right), f32::midpoint(wall.top, wall.bottom)),
+            sides: layout.sides.iter().filter_map(control).collect(),
+        })
+    }
+}
+
+const fn font_size(stage_width: f32) -> f32 {
+    if stage_width < 640.0 { 12.0 } else { 16.0 }
+}
+
+pub(super) const fn caption_size(room: &Room) -> f32 {
+    font_size(room.width)
+}
+
+fn count_line(running: usize, all: usize, lang: Lang) -> Line {
+    Strings::SideCount.with("running", running as u64).with("all", all as u64).line(lang)
+}
+
+/// The width and height that any caption fits in. Captions take two lines if they would crowd the stage.
+pub(super) fn widest_caption(room: &Room, sides: usize, monitors: usize, lang: Lang) -> Point {
+    let size = caption_size(room);
+    let width = |text: &str| text_width(text, size, true, room.text);
+    let statuses = [Strings::SideQuorum, Strings::SideNoQuorum, Strings::SideNoMajority];
+    let status = statuses.map(|status| width(lang.say(status))).into_iter().fold(0.0, f32::max);
+    let count = width(&count_line(monitors, monitors, lang).text());
+    if (count + status) * sides as f32 <= room.width * 0.75 {
+        (count + status, size + 4.0)
+    } else {
+        (count.max(status), 2.0 * (size + 4.0))
+    }
+}
+
+/// How many members of the monmap are running on a side, and what that amounts to.
+fn caption(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
+    let members = || scene.monitors.iter().filter(|mon| mon.rank.is_some());
+    let running = members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down)).count();
+    let all = members().count();
+    let (status, tone): (Phrase, _) = match scene.leader {
+        Some(leader) if side.members.contains(&leader) => (Strings::SideQuorum, Tone::Leader),
+        _ if running > all / 2 => (Strings::SideNoQuorum, Tone::Electing),
+        _ => (Strings::SideNoMajority, Tone::Fault),
+    };
+    let mut line = Line::default();
+    line.push(Role::Tone(tone), lang.say(status));
+    [count_line(running, all, lang), line]
+}
+
+pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, lang: Lang) -> Vec<Shape> {
+    let mut shapes: Vec<Shape> = walls(layout).flat_map(wall_shapes).collect();
+    let size = font_size(layout.width);
+    for (index, side) in layout.sides.iter().enumerate() {
+        let Rect { left, top, right, bottom } = side.caption;
+        let (x, anchor) = match (layout.sides.len(), index) {
+            (2, 0) => (right, Anchor::End),
+            (2, _) => (left, Anchor::Start),
+            _ => (f32::midpoint(left, right), Anchor::Middle),
+        };
+        let look = Type::new("ink", size).weight(600).anchor(anchor);
+        let [mut count, status] = caption(side, scene, lang);
+        if bottom - top > 2.0 * size {
+            shapes.push(Shape::text(status, (x, bottom - 4.0), look));
+        } else {
+            count.append(&status);
+        }
+        shapes.push(Shape::text(count, (x, top + size), look));
+    }
+    shapes.extend(queue_label(scene, layout, lang));
+    shapes
+}
+
+fn wall_shapes(Rect { left, top, right, bottom }: Rect) -> [Shape; 2] {
+    let height = bottom - top;
+    let stripes = ((height - 4.0) / HATCH_SPACING) as u16;
+    // One path, repeated by relative moves, compresses well in exported animations.
+    let hatching = ["M0 0", &"m12 0l-12 10".repeat(stripes.into())].concat();
+    let inset = (height - f32::from(stripes) * HATCH_SPACING) / 2.0;
+    [
+        Shape::new(Form::Boxes(3.0), Pen::fill("bg").edged("fault", 1.25), vec![[left, top, right - left, height]]),
+        Shape::path(Pen::line("fault", 2.0), hatching, [left, top + inset, 0.0, 1.0]),
+    ]
+}
+
+/// The number of messages that wait for the partition to heal.
+pub(in crate::view) fn queue_label(scene: &Scene, layout: &Layout, lang: Lang) -> Option<Shape> {
+    let wall = walls(layout).next()?;
+    let (mut count, mut is_exact) = (0, true);
+    for queue in scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due)) {
+        if queue[0].due.is_none() && layout.separates(queue[0].from, queue[0].to) {
+            count += queue.len() as u64;
+        } else if queue[0].due.is_none() && queue.len() >= HELD_MOST {
+            // Some of the messages that the scene omits may belong to this queue, which is not at the wall.
+            is_exact = false;
+        }
+    }
+    if is_exact {
+        count += scene.more.iter().copied().map(u64::from).sum::<u64>();
+    }
+    let phrase = match count {
+        0 => return None,
+        _ if !is_exact => Strings::QueuedAtLeast,
+        1 => Strings::QueuedOne,
+        _ => Strings::QueuedMany,
+    };
+    let line = phrase.with("count", count).line(lang);
+    let half_width = text_width(&line.text(), 12.0, false, layout.text_scale) / 2.0 + 2.0;
+    let x = f32::midpoint(wall.left, wall.right).min(layout.width - half_width).max(half_width);
+    Some(Shape::text(line, (x, wall.bottom + 13.0), Type::new("ink-2", 12.0).anchor(Anchor::Middle)))
+}

@@ -1,0 +1,167 @@
+//! Lays out the sides of a partition as rings in a row, with a wall between neighbors.
+
+use super::label::{Around, Detail, Extent, extent};
+use super::layout::{Layout, MARGIN, Place, Rect, Ring, Room, around_disc, attempts, order};
+use super::partition::{caption_size, widest_caption};
+use super::scene::Scene;
+use crate::mon::MonId;
+use crate::view::draw::{Anchor, Point};
+use crate::view::wording::Lang;
+
+/// The space for a wall. It is wide enough for the Heal button.
+const WALL_GAP: f32 = 40.0;
+/// The space below the wall, for the count of queued messages.
+const FOOTER_HEIGHT: f32 = 16.0;
+/// The radii to try, as multiples of the smallest one that keeps the monitors of a side apart.
+const SPREADS: [f32; 7] = [2.0, 1.8, 1.6, 1.45, 1.3, 1.2, 1.1];
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Side {
+    pub members: Vec<MonId>,
+    pub center: Point,
+    pub radius: f32,
+    /// The column that the side occupies, from the top of its caption down. Walls run between the columns.
+    pub column: Rect,
+    pub caption: Rect,
+}
+
+/// The sides in rank order, if no monitor can reach another side. Otherwise, there are none.
+pub fn separated_sides(scene: &Scene) -> Vec<Vec<MonId>> {
+    if scene.groups.len() < 2 {
+        return Vec::new();
+    }
+    let order = order(scene);
+    let mut sides: Vec<Vec<MonId>> = Vec::new();
+    let mut side_of_group = vec![None; scene.groups.len()];
+    for mon in &order {
+        let Some(group) = scene.groups.iter().position(|group| group.contains(mon)) else { return Vec::new() };
+        let side = *side_of_group[group].get_or_insert(sides.len());
+        sides.resize(sides.len().max(side + 1), Vec::new());
+        sides[side].push(*mon);
+    }
+    // The groups of a recording say only which monitors can reach each other, so the cuts must confirm them.
+    let side_of = |mon: &MonId| sides.iter().position(|side| side.contains(mon));
+    let cuts = scene.cuts.iter().filter(|(a, b)| side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b)).count();
+    let crossings: usize = sides.iter().map(|side| side.len() * (order.len() - side.len())).sum();
+    if sides.len() < 2 || cuts < crossings { Vec::new() } else { sides }
+}
+
+/// Returns `None` if there is no partition, or if its sides do not fit side by side.
+pub(super) fn layout_sides(room: &Room, scene: &Scene, lang: Lang) -> Option<Layout> {
+    let sides = separated_sides(scene);
+    if sides.is_empty() {
+        return None;
+    }
+    let count = sides.iter().map(Vec::len).sum();
+    let around = Around { scene, usual_epoch: 88, lang };
+    let (mut extents, mut measured) = (Vec::<Vec<Extent>>::new(), None);
+    for (detail, disc) in attempts(count) {
+        if measured.replace(detail) != Some(detail) {
+            let measure = |side: &Vec<MonId>| side.iter().map(|id| extent(*id, detail, around, room.text)).collect();
+            extents = sides.iter().map(measure).collect();
+        }
+        let rings = sides.iter().zip(&extents).map(|(order, extents)| Ring { room, order, detail, extents });
+        let row = Row { room, rings: rings.collect(), disc, caption: widest_caption(room, sides.len(), count, lang) };
+        let fitting = |spread| [true, false].into_iter().find_map(|labels_below| row.arrange(spread, labels_below));
+        // Large discs give way to longer links, on which messages are easier to follow.
+        if let Some(tightest) = fitting(if disc > 20.0 { 1.3 } else { 1.0 }) {
+            let mut layout = SPREADS.into_iter().find_map(fitting).unwrap_or(tightest);
+            layout.sort_spots(&order(scene));
+            return Some(layout);
+        }
+    }
+    None
+}
+
+struct Row<'a> {
+    room: &'a Room,
+    rings: Vec<Ring<'a>>,
+    disc: f32,
+    /// The width and height of the widest caption.
+    caption: Point,
+}
+
+/// One side, laid out around the origin.
+struct Part {
+    layout: Layout,
+    boxes: Vec<Rect>,
+    bounds: Rect,
+}
+
+impl Row<'_> {
+    fn part(&self, index: usize, spread: f32, labels_below: bool) -> Option<Part> {
+        let ring = &self.rings[index];
+        let count = ring.order.len();
+        let mut radius = ring.least_radius(self.disc) * spread;
+        if count == 2 {
+            radius = radius.max(ring.extents[0].highest / 2.0 + 4.0);
+        }
+        let mut layout = ring.laid_out(radius, self.disc, (0.0, 0.0));
+        for (spot, extent) in layout.spots.iter_mut().zip(ring.extents).filter(|_| ring.detail != Detail::Radial) {
+            if labels_below && (count == 1 || count == 3 && spot.y > 0.0) {
+                let x = if count == 1 { 0.0 } else { spot.x.abs().max(extent.width / 2.0 + 3.0).copysign(spot.x) };
+                let y = spot.y + around_disc(self.disc).0;
+                spot.label = Place { x, y, side: Anchor::Middle, turn: 0.0 };
+            } else if count <= 2 {
+                // The label faces away from the wall.
+                let (side, sign) = if index == 0 { (Anchor::End, -1.0) } else { (Anchor::Start, 1.0) };
+                spot.label = Place { x: sign * spot.label.x.abs(), y: spot.y - extent.usual / 2.0, side, turn: 0.0 };
+            }
+            spot.label_parted = spot.label;
+        }
+        let boxes = ring.boxes(&layout);
+        let bounds = boxes.iter().copied().reduce(Rect::union)?;
+        Some(Part { layout, boxes, bounds })
+    }
+
+    fn arrange(&self, spread: f32, labels_below: bool) -> Option<Layout> {
+        let count = self.rings.len();
+        let parts: Vec<Part> = (0..count).map(|index| self.part(index, spread, labels_below)).collect::<Option<_>>()?;
+        let width_of = |part: &Part| (part.bounds.right - part.bounds.left).max(self.caption.0);
+        let width = parts.iter().map(width_of).sum::<f32>() + WALL_GAP * (count - 1) as f32;
+        let header = self.caption.1 + caption_size(self.room) / 2.0 - 4.0;
+        let body = parts.iter().map(|part| part.bounds.bottom - part.bounds.top).fold(0.0, f32::max);
+        let height = header + body + FOOTER_HEIGHT;
+        let spare = (self.room.width - 2.0 * MARGIN - width, self.room.height - MARGIN - height);
+        if spare.0 < 0.0 || spare.1 < 0.0 {
+            return None;
+        }
+        let extra_gap = (spare.0 / (count + 1) as f32).min(48.0);
+        let left = MARGIN + (spare.0 - extra_gap * (count - 1) as f32) / 2.0;
+        // Centered if possible, or else further down, below the headline and the legend.
+        (4..=8_u8).find_map(|eighths| {
+            let top = MARGIN + spare.1 * f32::from(eighths) / 8.0;
+            let mut layout = Layout { spots: Vec::new(), ..parts[0].layout.clone() };
+            let mut left = left;
+            for (index, part) in parts.iter().enumerate() {
+                let column = Rect { left, top, right: left + width_of(part), bottom: top + height };
+                // Two sides and their captions are aligned with their wall.
+                let align = if count == 2 { 1.0 - index as f32 } else { 0.5 };
+                let aligned = |width: f32| left + (column.right - left - width) * align;
+                let x = aligned(part.bounds.right - part.bounds.left) - part.bounds.left;
+                let y = top + header + (body - part.bounds.top - part.bounds.bottom) / 2.0;
+                let caption = Rect { left: 0.0, top: 0.0, right: self.caption.0, bottom: self.caption.1 };
+                let caption = caption.moved(aligned(self.caption.0), top);
+                let mut boxes = part.boxes.iter().map(|it| it.moved(x, y)).chain([caption]);
+                if boxes.any(|it| self.room.clear.iter().any(|clear| clear.meets(it))) {
+                    return None;
+                }
+                layout.spots.extend(part.layout.spots.iter().map(|spot| spot.moved(x, y)));
+                let members = self.rings[index].order.to_vec();
+                layout.sides.push(Side { members, center: (x, y), radius: part.layout.radius, column, caption });
+                left = column.right + WALL_GAP + extra_gap;
+            }
+            layout.middle = (self.room.width / 2.0, top + height / 2.0);
+            let is_covered = walls(&layout).any(|wall| self.room.clear.iter().any(|clear| clear.meets(wall)));
+            (!is_covered).then_some(layout)
+        })
+    }
+}
+
+/// The walls between neighboring sides.
+pub(super) fn walls(layout: &Layout) -> impl Iterator<Item = Rect> {
+    layout.sides.iter().zip(layout.sides.iter().skip(1)).map(|(one, next)| {
+        let (x, Rect { top, bottom, .. }) = (f32::midpoint(one.column.right, next.column.left), one.column);
+        Rect { left: x - 6.0, top, right: x + 6.0, bottom: bottom - FOOTER_HEIGHT }
+    })
+}

@@ -1,0 +1,75 @@
+//! The buttons of a partition: Heal on the wall, and the caption of each side.
+
+use monscope_core::internal::{PartitionControls, SideControl, Strings};
+use monscope_core::scenario::Action;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::ring::Ring;
+use crate::page::browser::put_at;
+use crate::page::state::use_page;
+
+#[derive(PartialEq, Properties)]
+pub struct PartitionButtonsProps {
+    pub ring: Ring,
+}
+
+#[component]
+pub fn PartitionButtons(props: &PartitionButtonsProps) -> Html {
+    let page = use_page();
+    let controls = use_state_eq(|| None::<PartitionControls>);
+    let container = use_node_ref();
+    {
+        let setter = controls.setter();
+        use_effect_with(props.ring.clone(), move |ring| {
+            ring.on_partition(Callback::from(move |controls| setter.set(controls)));
+        });
+    }
+    use_effect_with(((*controls).clone(), container.clone()), |(controls, container)| {
+        if let Some((controls, container)) = controls.as_ref().zip(container.cast::<Element>()) {
+            position_buttons(&container, controls);
+        }
+    });
+    let Some(controls) = &*controls else { return Html::default() };
+    let heal = page.on(|page, event: MouseEvent| {
+        // The button is about to be removed, and keyboard shortcuts need the focus to stay in the page.
+        let ancestor = event.target_dyn_into::<Element>().and_then(|button| button.closest("[tabindex]").ok()?);
+        if let Some(ancestor) = ancestor {
+            let _ = ancestor.unchecked_into::<HtmlElement>().focus();
+        }
+        page.act(Action::Heal(None));
+    });
+    let side = |side: &SideControl| {
+        let member = side.member;
+        html! {
+            <button type="button" class="side-caption" aria-label={side.name.clone()} title={side.name.clone()}
+                aria-pressed={side.is_followed.to_string()}
+                onclick={page.on(move |page, _| page.run.follow_side(member))}></button>
+        }
+    };
+    // A press on a button must not catch a message or start a lasso.
+    let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
+    html! {
+        <div class="partition" ref={container} {onpointerdown}>
+            <button type="button" class="heal" onclick={heal}>
+                <span>{ page.lang.say(Strings::HealPartition) }</span>
+            </button>
+            <>{ for controls.sides.iter().map(side) }</>
+        </div>
+    }
+}
+
+fn position_buttons(container: &Element, controls: &PartitionControls) {
+    let buttons = container.children();
+    let button = |index: u32| buttons.item(index).map(JsCast::unchecked_into::<HtmlElement>);
+    if let Some(heal) = button(0) {
+        put_at(&heal, controls.heal.0, controls.heal.1);
+    }
+    for (button, SideControl { caption, .. }) in (1..).map_while(button).zip(&controls.sides) {
+        put_at(&button, caption.left, caption.top);
+        for (name, length) in [("width", caption.right - caption.left), ("height", caption.bottom - caption.top)] {
+            let _ = button.style().set_property(name, &format!("{}px", length as u32));
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! What the cluster view shows of an election, a quorum and a partition.
+
+use monscope_core::internal::{PartitionControls, focused_scene};
+use monscope_core::mon::Kind;
+use monscope_core::view::draw::{Form, glyph};
+use monscope_core::view::wording::Lang;
+use monscope_core::view::{Layout, Moving, Room, Scene, Shape, StagePicture, gather};
+use monscope_core::{Player, Time, parse_scenario};
+
+const LAPTOP: (f32, f32) = (950.0, 516.0);
+const PHONE: (f32, f32) = (360.0, 244.0);
+
+fn player(text: &str, at_ms: u64) -> Player {
+    let mut player = Player::new(parse_scenario(text).expect("a valid scenario"));
+    player.advance_to(Time::from_ms(at_ms));
+    player
+}
+
+fn layout(scene: &Scene, (width, height): (f32, f32)) -> Layout {
+    Layout::new(&Room { width, height, text: 0.9, clear: Vec::new() }, scene, Lang::En)
+}
+
+fn shapes(scene: &Scene) -> Vec<Shape> {
+    let (layout, mut moving) = (layout(scene, LAPTOP), Moving::default());
+    moving.update(scene, &layout, scene.now, true);
+    StagePicture::new(scene, &layout, Lang::En).shapes(&moving)
+}
+
+fn texts(scene: &Scene) -> Vec<String> {
+    let text = |shape: Shape| if let Form::Text(line, ..) = shape.form { Some(line.text()) } else { None };
+    shapes(scene).into_iter().filter_map(text).collect()
+}
+
+fn shows(scene: &Scene, text: &str) -> bool {
+    texts(scene).iter().any(|shown| shown == text)
+}
+
+fn is_dimmed(shape: &Shape) -> bool {
+    matches!(shape.form, Form::Path(_)) && shape.pen.opacity == 0.28
+}
+
+/// Kills mon.a, and stops once a message of this kind is in flight to or from mon.b.
+fn failover(monitors: u8, kind: Kind) -> Player {
+    let mut player = player(&format!("monitors {monitors}\nat 12s kill 0"), 12_000);
+    let end = |from: u8, to: u8| if kind == Kind::Ack { to } else { from };
+    while !gather(&player).flights.iter().any(|it| it.kind == kind && end(it.from.0, it.to.0) == 1) {
+        player.step();
+    }
+    player
+}
+
+#[test]
+fn the_messages_of_the_winner_are_labeled_and_the_others_are_dimmed() {
+    for (kind, label) in [(Kind::Propose, "propose"), (Kind::Ack, "ack"), (Kind::Victory, "victory")] {
+        let player = failover(5, kind);
+        let (scene, plain) = (focused_scene(&player), gather(&player));
+        let label = format!("{label} {}", scene.focus.epoch);
+        assert!(shows(&scene, &label), "{label}: {:?}", texts(&scene));
+        assert!(!shows(&plain, &label) && !shapes(&plain).iter().any(is_dimmed), "there is no focus");
+        assert!(kind != Kind::Ack || shapes(&scene).iter().any(is_dimmed));
+    }
+}
+
+#[test]
+fn a_large_cluster_draws_only_the_emphasized_messages() {
+    let scene = focused_scene(&failover(16, Kind::Ack));
+    let mut moving = Moving::default();
+    moving.update(&scene, &layout(&scene, LAPTOP), scene.now, true);
+    assert!((1..=15).contains(&moving.marks.len()) && scene.flights.len() > 30, "{}", moving.marks.len());
+}
+
+#[test]
+fn vote_boxes_show_names() {
+    let scene = gather(&failover(5, Kind::Ack));
+    assert!(shows(&scene, "b"), "{:?}", texts(&scene));
+}
+
+#[test]
+fn the_quorum_is_filled_once_every_member_has_accepted_the_leader() {
+    let has_region = |player: &Player| {
+        let is_region = |shape: &Shape| shape.pen.fill == "leader" && matches!(shape.form, Form::Path(_));
+        let scene = gather(player);
+        StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).back.iter().any(is_region)
+    };
+    let mut player = failover(5, Kind::Victory);
+    assert!(!has_region(&player));
+    player.advance_to(Time::from_ms(40_000));
+    assert!(has_region(&player));
+}
+
+#[test]
+fn peons_point_to_a_dead_leader_until_they_notice() {
+    let scene = gather(&player("monitors 5\nat 12s kill 0", 13_000));
+    let picture = StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En);
+    assert_eq!(picture.follows.iter().filter(|shape| shape.pen.stroke == "peon").count(), 4);
+}
+
+#[test]
+fn the_sides_of_a_partition_say_whether_they_have_a_quorum() {
+    let text = "monitors 5\nat 12s partition a b | c d e\nat 50s kill e";
+    for (at_ms, caption) in [(13_000, "3 of 5: no quorum"), (45_000, "3 of 5: quorum"), (51_000, "2 of 5: no majority")]
+    {
+        let scene = gather(&player(text, at_ms));
+        let captions: Vec<_> = texts(&scene).into_iter().filter(|text| text.contains(" of 5: ")).collect();
+        assert_eq!(captions, ["2 of 5: no majority", caption]);
+    }
+    let scene = gather(&player(text, 45_000));
+    let queued = scene.flights.iter().filter(|it| it.due.is_none()).count() + scene.more.iter().sum::<u32>() as usize;
+    assert!(shows(&scene, &format!("{queued} messages queued")), "{:?}", texts(&scene));
+    assert!(!texts(&scene).iter().any(|text| text.starts_with('×')));
+    assert!(!shapes(&scene).iter().any(|shape| shape.form == Form::Path(glyph::of(Kind::Lease).path.into())));
+}
+
+#[test]
+fn sides_move_apart_unless_a_monitor_can_reach_both() {
+    let large: Vec<_> = (0..31).map(|rank| format!("{rank}{}", if rank == 11 { " |" } else { "" })).collect();
+    for (monitors, groups, sides) in [
+        (3, "0 | 1 2", 2),
+        (5, "0 1 | 2 3 4", 2),
+        (5, "0 3 | 1 4 | 2", 3),
+        (9, "0 1 2 3 | 4 5 6 7 8", 2),
+        (31, &large.join(" "), 2),
+        (5, "0 1 | 2 3", 0),
+    ] {
+        let scene = gather(&player(&format!("monitors {monitors}\nat 0s partition {groups}"), 0));
+        for size in [LAPTOP, PHONE] {
+            let controls = PartitionControls::new(&scene, &layout(&scene, size), Lang::En);
+            assert_eq!(controls.map_or(0, |it| it.sides.len()), sides, "{groups} in {size:?}");
+        }
+    }
+}
