@@ -11,7 +11,7 @@ use super::note::reading_ms;
 use super::wording::Lang;
 use crate::mon::{Span, Time};
 use crate::player::Player;
-use crate::player::phases::{Phases, is_notable};
+use crate::player::phases::is_notable;
 use crate::scenario::{Action, Scenario};
 pub use moment::busiest;
 use pace::Pace;
@@ -73,7 +73,7 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
     let mut player = Player::new(scenario.clone());
     player.advance_to(shot.from);
     let mut recorder = Recorder::new(&player, shot);
-    let (mut pace, mut phases) = (Pace::default(), Phases::of(&player));
+    let mut pace = Pace::default();
     recorder.record(&player);
     if shot.notes
         && let Some(note) = player.note_in(shot.lang)
@@ -85,8 +85,7 @@ pub fn film(scenario: &Scenario, shot: &Shot) -> Film {
         let next_note = scenario.notes.iter().map(|note| note.at).find(|at| *at > player.now());
         let next = [player.next_at(), next_note].into_iter().flatten().min();
         let next = next.unwrap_or(shot.to).min(shot.to);
-        phases.update(&player);
-        pace.pass(next.since(player.now()), &player, &phases);
+        pace.pass(next.since(player.now()), &player, recorder.phases());
         player.advance_to(next);
         recorder.record(&player);
         if shot.notes && next_note == Some(next) {

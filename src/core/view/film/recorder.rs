@@ -217,6 +217,11 @@ impl<'a> Recorder<'a> {
         }
     }
 
+    /// The phases as of the last recorded step.
+    pub const fn phases(&self) -> &Phases {
+        &self.phases
+    }
+
     /// The film, when each step is shown at this of its milliseconds.
     pub fn develop(self, times: &[u32]) -> Film {
         let end = times.last().copied().unwrap_or_default();
