@@ -1,6 +1,6 @@
 //! Phases, their sentences and their pacing, on every story and on seeded random runs.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 
 use monscope_core::internal::{Claim, PhaseBar, PhaseClock, PhaseKind, Phases};
 use monscope_core::mon::{Kind, MonId, Span, State, Time, Timer};
@@ -203,9 +203,9 @@ fn check_claim(claim: &Claim, player: &Player, side: &[MonId]) -> bool {
 }
 
 /// Visits the start and the middle of every phase, and returns the kinds of claim that were made.
-fn check_run(name: &str, scenario: Scenario, until: Time) -> HashSet<std::mem::Discriminant<Claim>> {
+fn check_run(name: &str, scenario: Scenario, until: Time) -> BTreeSet<String> {
     let mut player = Player::new(scenario);
-    let (mut phases, mut claims) = (Phases::of(&player), HashSet::new());
+    let (mut phases, mut claims) = (Phases::of(&player), BTreeSet::new());
     let mut check = |player: &Player, phases: &Phases| {
         let claim = Claim::of(player, phases);
         assert!(check_claim(&claim, player, &phases.focus(player).side), "{name} at {}: {claim:?}", player.now());
@@ -215,7 +215,7 @@ fn check_run(name: &str, scenario: Scenario, until: Time) -> HashSet<std::mem::D
         }
         let bar = PhaseBar::of(player, phases);
         assert!(bar.segments.iter().any(|it| it.index == bar.current && (it.start..=it.end).contains(&player.now())));
-        claims.insert(std::mem::discriminant(&claim));
+        claims.insert(format!("{:?}", std::mem::discriminant(&claim)));
     };
     loop {
         let index = phases.current(&player);
@@ -236,7 +236,7 @@ fn check_run(name: &str, scenario: Scenario, until: Time) -> HashSet<std::mem::D
 #[test]
 fn every_sentence_of_every_story_is_true() {
     let until = |scenario: &Scenario| scenario.expects.iter().map(|it| it.when.time()).max().unwrap_or_default();
-    let claims: HashSet<_> = gallery::GALLERY
+    let claims: BTreeSet<_> = gallery::GALLERY
         .iter()
         .flat_map(|entry| check_run(entry.slug, entry.scenario(), until(&entry.scenario()) + Span::from_secs(10)))
         .collect();

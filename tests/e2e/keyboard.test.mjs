@@ -37,7 +37,9 @@ test("the Tab key goes through the page once, and one sees where it is", () =>
     const found = await stops(page);
     assert.deepEqual(found.filter((stop) => !stop.visible), []);
     const names = found.map((stop) => stop.name);
-    for (const name of ["Help", "Play", "Next phase", "Time controls", "Timeline"]) assert.ok(names.includes(name), name);
+    for (const name of ["Help", "Play", "Next phase", "Time controls", "Timeline"]) {
+      assert.ok(names.includes(name), name);
+    }
     // Rows and rings are one stop each: arrow keys go on from there.
     for (const group of [/^mon\.\w, /, /^(Select|Kill|Undo)/, /^(Why|Inspect|Log)$/]) {
       assert.equal(names.filter((name) => group.test(name)).length, 1, `${group} in ${names.join(" | ")}`);

@@ -133,8 +133,8 @@ pub struct PhaseClock {
 }
 
 impl PhaseClock {
-    /// Plays for `real_us` microseconds at `speed_milli` thousandths of the usual pace. With a second run, the slower of
-    /// their two phases sets the pace. Returns whether there is a new picture, which is always the case.
+    /// Plays for `real_us` microseconds at `speed_milli` thousandths of the usual pace. With a second run, the slower
+    /// of their two phases sets the pace. Returns whether there is a new picture, which is always the case.
     pub fn play(
         &mut self,
         real_us: u64,

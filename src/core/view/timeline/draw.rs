@@ -83,10 +83,7 @@ impl Strip<'_> {
         }
         if let Some(axis) = self.scale.phases {
             let flights = self.facts.flights_in(self.time(0.0), self.time(to));
-            flights
-                .into_iter()
-                .filter(|flight| axis.shows(flight))
-                .for_each(|flight| self.message(&mut picture, flight));
+            flights.filter(|flight| axis.shows(flight)).for_each(|flight| self.message(&mut picture, flight));
             self.marks(&mut picture, from, to);
             return picture;
         }

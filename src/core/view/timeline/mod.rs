@@ -225,7 +225,7 @@ impl<'a> Strip<'a> {
         let mut nearest = (REACH, None);
         if !self.room.bare {
             let is_drawn = |flight: &&Flight| self.scale.phases.is_none_or(|axis| axis.shows(flight));
-            for flight in self.facts.flights_in(from, to).into_iter().filter(is_drawn) {
+            for flight in self.facts.flights_in(from, to).filter(is_drawn) {
                 for (a, b) in self.arrow(flight).lines() {
                     let far = far((x, y), a, b);
                     if far < nearest.0 {

@@ -46,7 +46,7 @@ impl RunHandle {
         self.0.after_seek();
     }
 
-    /// The value of the `speed` option: the speed in thousandths of real time, or `None` if playback follows the phases.
+    /// The `speed` option, in thousandths of real time. `None` if playback follows the phases.
     pub fn real_time_speed(&self) -> Option<u32> {
         self.0.playback.is_real_time.get().then(|| self.clock().speed_milli())
     }
