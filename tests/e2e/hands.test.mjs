@@ -309,6 +309,7 @@ test("a finger draws with the partition tool, and only then", () =>
     };
     await page.region.getByRole("tab", { name: "Tools" }).tap();
     await page.button("Partition").tap();
+    await page.verdict.scrollIntoViewIfNeeded();
     await draw();
     await undo("partition b c | a d e").waitFor();
     await draw();

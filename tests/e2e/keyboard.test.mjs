@@ -213,6 +213,9 @@ test("Escape in the preview closes the Embed dialog", () =>
 test("a definition that closes leaves its sentence in view", () =>
   withPage({ viewport: { width: 1366, height: 768 } }, async (page) => {
     await page.open(STORY);
+    // Beside a note, Why has no sentence. It returns once the user leaves the story.
+    await page.monitor("b").press("k");
+    await page.button("Pause the run").click();
     const why = page.region.getByRole("tabpanel", { name: "Why" });
     const isScrolled = () => why.evaluate((panel) => panel.firstElementChild.scrollTop > 0);
     await why.getByRole("button", { name: /^lease:/ }).focus();

@@ -18,7 +18,7 @@ for (const landscape of [false, true]) {
       await page.page.emulateMedia({ media: "print" });
       await page.page.evaluate(() => dispatchEvent(new Event("beforeprint")));
       const sheet = page.region.locator(".sheet");
-      for (const words of ["The leader dies", "mon.b has four votes", "7.3 s: until the lease timeout"]) {
+      for (const words of ["The leader dies", "mon.b has four of five votes", "7.3 s: until the lease timeout"]) {
         await sheet.getByText(words).locator("visible=true").first().waitFor();
       }
       assert.equal(await page.region.getByRole("toolbar").count(), 0, "nothing that can be pressed");

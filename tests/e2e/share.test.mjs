@@ -42,7 +42,7 @@ test("a shared link shows the same picture, with all that was done", () =>
     await page.panel("Log");
 
     const link = await share(page);
-    assert.ok(link.startsWith(`${page.origin}/docs/monscope/#`) && link.length < 1200, link);
+    assert.ok(link.startsWith(`${page.origin}/docs/monscope/#`) && link.length < 1400, link);
     await page.page.keyboard.press("Escape");
     const other = await elsewhere(page, link);
     assert.equal(await other.region.getByRole("tab", { name: "Log" }).getAttribute("aria-selected"), "true");

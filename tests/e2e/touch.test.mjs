@@ -9,8 +9,9 @@ const PHONE = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch:
 /**
  * These lead to the same window as the id of the branch that was taken, which is large enough. Words that explain
  * themselves are as high as their line, as links in a text are. The bars of a histogram are as wide as their bins.
+ * The phase bar is an axis; Previous and Next lead to each of its phases.
  */
-const ELSEWHERE = ".no, .id:not(.hit .id), .term > [role], .bin";
+const ELSEWHERE = ".no, .id:not(.hit .id), .term > [role], .bin, .phase-bar button";
 
 const withPage = harness();
 
@@ -93,6 +94,9 @@ test("a thumb kills the leader, takes that back, and travels on the strip", () =
 test("on a tablet two fingers look closer on the strip, and don't travel", () =>
   withPage({ ...PHONE, viewport: { width: 1180, height: 820 } }, async (page) => {
     await page.open(ELECTING);
+    await page.openTimeControls();
+    await page.button("Compressed").tap();
+    await page.settle();
     const strip = page.region.getByRole("slider", { name: "Time" });
     const { x, y, width } = await strip.boundingBox();
     const picture = () => page.painted(strip.locator("canvas"));

@@ -11,7 +11,7 @@ const SUCCESSORS: [(&str, &str); 5] = [
     (".hint", ".tools .row [tabindex='0']"),
     (".summary, .fold", "[role=tab].on"),
     (".stops", ".more > .chip"),
-    (".transport", ".transport .unfold"),
+    (".transport", ".phase-row .unfold"),
     (".gallery", ".story .primary.solid"),
 ];
 
