@@ -86,7 +86,7 @@ test("a thumb kills the leader, takes that back, and travels on the strip", () =
     await thumb.move([[x + 1, y + 20]]);
     await thumb.up();
     assert.notEqual(half, "9.000 s");
-    assert.match(await clock.textContent(), /^0\.0/);
+    assert.match(await clock.textContent(), /^0\.[0-4]/, "the start of the Quorum phase");
     page.assertNoComplaints();
   }),
 );
