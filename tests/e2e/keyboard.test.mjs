@@ -211,14 +211,15 @@ test("Escape in the preview closes the Embed dialog", () =>
   }));
 
 test("a definition that closes leaves its sentence in view", () =>
-  withPage({ viewport: { width: 1366, height: 768 } }, async (page) => {
-    await page.open(STORY);
+  withPage({ viewport: { width: 1366, height: 500 } }, async (page) => {
+    await page.open("?scenario=leader-dies&notes=wait&t=6000");
     // Beside a note, Why has no sentence. It returns once the user leaves the story.
-    await page.monitor("b").press("k");
+    await page.monitor("a").press("k");
     await page.button("Pause the run").click();
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(6_000));
     const why = page.region.getByRole("tabpanel", { name: "Why" });
     const isScrolled = () => why.evaluate((panel) => panel.firstElementChild.scrollTop > 0);
-    await why.getByRole("button", { name: /^lease:/ }).focus();
+    await why.getByRole("button", { name: /^leader:/ }).focus();
     await page.until(isScrolled, "the panel scrolls to the definition");
     await page.button("Play").focus();
     await page.until(async () => !(await isScrolled()), "the panel is back at its top");
