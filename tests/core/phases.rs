@@ -38,7 +38,8 @@ fn a_failover_has_all_seven_phases() {
     assert_eq!(kinds("monitors 5\nat 12s partition a b | c d e", 12, 60), failover);
     // With every vote in, the winner does not wait.
     assert_eq!(kinds("monitors 5\nat 12s kill a\nat 40s restart a", 40, 60), [Probe, Propose, Vote, Victory, Recover]);
-    assert_eq!(kinds("monitors 3\nat 12s commit 1", 12, 60), [Commit]);
+    // No message is in flight while the leader writes the update to disk.
+    assert_eq!(kinds("monitors 3\nat 12s commit 1", 12, 60), [Commit, Commit]);
 }
 
 #[test]
