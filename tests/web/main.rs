@@ -69,11 +69,11 @@ impl Host {
         Ok(self.find("output.clock")?.text_content().unwrap_or_default())
     }
 
-    /// Goes from event to event of the election, by their button, until time has passed: the first ones are at 0 s.
+    /// Presses Next phase until time has passed. The first phases start at 0 s.
     async fn go_on(&self) -> Result<(), JsValue> {
         let before = self.clock()?;
         for _ in 0..20 {
-            self.find("[aria-keyshortcuts=N]")?.click();
+            self.find("[aria-keyshortcuts='Shift+N']")?.click();
             settled().await?;
             if self.clock()? != before {
                 break;
