@@ -154,9 +154,6 @@ test("who kills the leader by keyboard hears what comes of it, once, and no numb
     await page.monitor("a").press("k");
     await hear("11.000 seconds. you killed mon.a. Map updates blocked.");
     await said();
-    // Faster, until something happens.
-    await page.region.press("+");
-    await page.region.press("+");
     await page.region.press("Space");
     await hear("called an election in epoch");
     await hear("mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.");

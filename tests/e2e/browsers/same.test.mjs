@@ -121,8 +121,7 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
 
     test("a click on the axis travels there", async () => {
       await open(LATER);
-      const { left, top, width, height } = await find("Time");
-      await page.click(left + width / 4, top + height - 12);
+      await press("Vote");
       await until(async () => (await page.ask(look)).at !== 25_000, "it is another time");
       same("travelled", await page.ask(look));
     });
