@@ -137,7 +137,8 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
           const list = document.querySelector("mon-scope").shadowRoot.querySelector(".loglist");
           const { bottom } = list.getBoundingClientRect();
           const rows = [...list.querySelectorAll("li")];
-          return rows.filter((row) => row.getBoundingClientRect().bottom <= bottom).at(-1)?.textContent;
+          // WebKit scrolls by whole pixels, but the list can end between two.
+          return rows.filter((row) => row.getBoundingClientRect().bottom < bottom + 1).at(-1)?.textContent;
         });
       const end = await last();
       assert.match(end, /^24\.544/);
