@@ -339,3 +339,21 @@ fn promises_to_a_removed_monitor_can_bring_down_a_peon() {
     assert!(settled.is_ok(), "{settled:?}");
     assert!(player.events().iter().any(is_by_old_numbers));
 }
+
+/// The others commit the same version, and many more, before the paused leader finishes its write.
+#[test]
+fn a_write_that_ends_long_after_a_pause_is_no_violation() {
+    let commit = |count| Action::Commit { count, mon: None };
+    let (scenario, end) = changing(3, 1, &[(5_000, commit(1))]);
+    let mut player = Player::new(scenario);
+    player.advance_to(end);
+    while !player.world().monitor(MonId(0)).paxos.phase.is_writing() {
+        player.step();
+    }
+    for action in [Action::Pause(vec![MonId(0)]), commit(40), Action::Resume(vec![MonId(0)])] {
+        player.apply(action).expect("a valid action");
+        player.advance_to(player.now() + Span::from_secs(30));
+    }
+    assert!(player.world().monitor(MonId(1)).store.paxos.last_committed > 40);
+    assert_eq!(player.world().violations(), []);
+}

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::{Look, Report, Seen, push};
+use super::{Look, REMEMBERED, Report, Seen, push};
 use crate::mon::effect::{Effect, Write};
 use crate::mon::monmap::AddrSet;
 use crate::mon::paxos::{Accepted, Value};
@@ -102,6 +102,10 @@ impl History {
         let known = self.versions.iter().find(|known| known.number == number);
         if let Some(known) = known {
             report.unless(known.value == *value, Property::Committed, Some(known.event));
+            return;
+        }
+        // A paused leader can finish writing a version that is too old to be remembered, and so cannot be compared.
+        if self.versions.len() == REMEMBERED && self.versions.iter().all(|known| number < known.number) {
             return;
         }
         report.unless(number > self.newest, Property::Committed, None);

@@ -179,7 +179,7 @@ impl<'a> Look<'a> {
 }
 
 /// How many of the latest rounds, victories, collects, quorums and versions are remembered. Epochs only grow, so old
-/// ones can't matter; and a version is committed again only by a leader that found it uncommitted, among the latest.
+/// ones can't matter; and only a leader that was paused while writing can commit an older version again.
 const REMEMBERED: usize = 16;
 
 fn push<T>(latest: &mut VecDeque<T>, one: T) {
