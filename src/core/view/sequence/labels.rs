@@ -146,7 +146,12 @@ impl<'a> Labels<'a> {
         let senders = message.transfers.iter().map(|transfer| transfer.from).chain([message.sender]).collect();
         let phrase = if message.transfers.is_empty() { Strings::SequenceWinsAlone } else { Strings::SequenceSends };
         let sent = phrase.with("from", self.names(&senders)).with("message", self.message(message));
-        let mut parts = vec![sent.with("to", self.names(&receivers(None))).text(self.lang)];
+        let mut sent = sent.with("to", self.names(&receivers(None))).text(self.lang);
+        let lost = message.transfers.iter().filter(|it| it.fate == Fate::Lost).count();
+        if message.is_merged() && lost > 0 {
+            sent = Strings::SequenceLostCount.with("messages", sent).with("count", lost as u64).text(self.lang);
+        }
+        let mut parts = vec![sent];
         for (fate, phrase) in [
             (Fate::Lost, Strings::SequenceLostTo),
             (Fate::Undelivered, Strings::SequenceHeldTo),

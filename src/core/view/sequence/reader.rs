@@ -142,7 +142,7 @@ impl<'a> Reader<'a> {
                 (EventKind::Exit | EventKind::Abort, Some(monitor)) => {
                     self.add_interruption(trigger, Content::Exit(monitor));
                 }
-                (EventKind::Victory, Some(winner)) => {
+                (EventKind::Victory, Some(winner)) if is_followed(winner) => {
                     self.message_for(trigger, Kind::Victory, event.epoch, winner, winner);
                     self.forming = Some((event.epoch, members(world, winner, event.quorum).collect()));
                 }
