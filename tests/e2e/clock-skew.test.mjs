@@ -20,6 +20,7 @@ test("a clock that is ahead expires the monitor's lease and raises MON_CLOCK_SKE
     assert.equal(await warning.count(), 0);
 
     await page.monitor("c").click();
+    await page.region.getByRole("menuitem", { name: "More" }).click();
     const clocks = page.region.getByRole("menu").getByRole("group", { name: "Clock" });
     assert.ok(await clocks.getByRole("menuitemradio", { name: "correct" }).isChecked());
     await clocks.getByRole("menuitemradio", { name: "+8 s" }).click();

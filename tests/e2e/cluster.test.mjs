@@ -94,7 +94,7 @@ test("in a partition the majority leads and the minority does not", () =>
     await page.monitor("e").click();
     await page.region.getByRole("button", { name: "Cut off" }).click();
     await page.expectVisible(page.button("Heal"));
-    await page.button("Heal all").click();
+    await (await page.tool("Heal all")).click();
     await page.button("Heal").waitFor({ state: "detached" });
     page.assertNoComplaints();
   }));

@@ -71,7 +71,7 @@ test("attributes say what is shown, and changes are followed while it lives", ()
 
     await ask(page, (element) => element.setAttribute("scenario", "peon-dies"));
     await ask(page, (element) => element.setAttribute("autoplay", ""));
-    await page.button("Pause").waitFor();
+    await page.button("Pause the run").waitFor();
     await ask(page, (element) => element.setAttribute("scenario", "leader-dise"));
     await page.page.getByRole("alert").filter({ hasText: "did you mean `leader-dies`?" }).waitFor();
     assert.equal((await told(page, "error"))[0].path, "scenario");

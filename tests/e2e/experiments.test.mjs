@@ -169,8 +169,8 @@ test("the sheet works by keyboard, and returns the focus", () =>
       for (const key of keys) await keyboard.press(key);
     };
     const sheet = page.region.getByRole("region", { name: "Experiments" });
-    await (await page.tool("Select")).focus();
-    await press("End", "ArrowLeft", "Enter");
+    await (await page.tool("Kill")).focus();
+    await press("End", "Enter", "End", "ArrowLeft", "Enter");
     await expectFocus(page, sheet.getByRole("tab", { name: "Sweep" }));
     await press("Tab", "Tab", "Tab");
     await keyboard.type("60");
@@ -321,7 +321,7 @@ test("only one sheet is open, and the tools fit their row in both languages", ()
 test("in Chinese on a phone, opening a result closes the sheet", () =>
   withPage({ viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page, ...rest }) => {
     await page.goto(`${rest.origin}/docs/monscope/?lang=zh&${urlOf(CRASH).slice(1)}`);
-    await page.getByRole("tab", { name: "工具" }).tap();
+    await button(page, "更多工具").tap();
     const sheet = page.getByRole("region", { name: "实验" });
     await button(page, "扫描").tap();
     await fill(sheet, { 每个变体的运行次数: "20" });

@@ -154,6 +154,7 @@ test("a link of lossy sessions loses what it is told to", () =>
     const scenario = encodeURIComponent("monitors 3\nsession lossy\n");
     await page.open(`?t=5000&autoplay=0#s=${scenario}`);
     await page.monitor("a").press("Enter");
+    await page.region.getByRole("menuitem", { name: "More" }).press("Enter");
     await page.region.getByRole("menuitem", { name: "Link to c" }).press("Enter");
     await page.region.getByRole("menuitemradio", { name: "Loss 50 %" }).press("Enter");
     await page.region.getByRole("button", { name: "Undo: loss a–c 50 %" }).waitFor();
@@ -167,13 +168,17 @@ test("a monitor's menu goes by keyboard: pause, commits, a link; and what can't 
     await page.monitor("b").focus();
     await keys.press("Enter");
     await menu("Actions on mon.b").waitFor();
+    const firstLevel = await page.region.getByRole("menuitem").allInnerTexts();
+    assert.deepEqual(firstLevel, ["Kill", "Restart", "Pause", "Quorum exit", "What if it is lost?", "More"]);
     const seen = [await focused()];
-    for (const key of ["ArrowDown", "ArrowRight", "ArrowDown", "ArrowDown", "ArrowRight", "ArrowUp", "Home"]) {
+    for (const key of ["ArrowDown", "End", "Enter", "ArrowDown", "ArrowDown", "ArrowDown", "ArrowUp", "Home"]) {
       await keys.press(key);
       seen.push(await focused());
     }
-    const way = "Kill, Pause, Wipe, Disallow as leader, 1000, −8 s, 1, Kill";
+    const way = "Kill, Pause, More, Wipe, Disallow as leader, 1, −8 s, 1, Wipe";
     assert.equal(seen.join(", "), way);
+    await keys.press("Escape");
+    await keys.press("Enter");
     await item("Pause").press("Enter");
     await undo("pause mon.b").waitFor();
     await page.expectMonitor("b", "paused");
@@ -184,9 +189,11 @@ test("a monitor's menu goes by keyboard: pause, commits, a link; and what can't 
     await keys.press("Escape");
     await keys.press("ArrowRight");
     await keys.press("Enter");
+    await item("More").press("Enter");
     await item("Commit 100").press("Enter");
     await undo("100 commits").waitFor();
     await keys.press("Enter");
+    await item("More").press("Enter");
     await item("Wipe").press("Enter");
     await undo("wipe mon.c").waitFor();
     page.assertNoComplaints();
@@ -236,7 +243,7 @@ test("a line round monitors offers what can be done with them; with the tool in 
     await keys.press("g");
     await draw();
     await undo("partition b c | a d e").waitFor();
-    assert.equal(await page.button("Select").getAttribute("aria-pressed"), "true", "the tool is put down");
+    assert.equal(await page.button("Partition").getAttribute("aria-pressed"), "false", "the tool is put down");
     page.assertNoComplaints();
   }));
 
@@ -259,11 +266,12 @@ test("on a telephone the menus come from below, and a thumb finds everything in 
       }
     };
     await check();
+    await item("More").tap();
+    await check();
     await item("Link to c").tap();
     await menu("Actions on the link mon.b – mon.c").waitFor();
     await check();
     await choice("Latency 100–200 ms").tap();
-    await page.region.getByRole("tab", { name: "Tools" }).tap();
     await undo("latency b–c 100–200 ms").waitFor();
 
     await page.region.getByRole("button", { name: "Messages in flight" }).tap();
@@ -307,7 +315,6 @@ test("a finger draws with the partition tool, and only then", () =>
       }
       await send("touchEnd", []);
     };
-    await page.region.getByRole("tab", { name: "Tools" }).tap();
     await page.button("Partition").tap();
     await page.verdict.scrollIntoViewIfNeeded();
     await draw();

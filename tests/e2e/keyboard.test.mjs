@@ -72,10 +72,10 @@ test("arrow keys go round the ring, the tools and the panels", () =>
     await page.monitor("a").focus();
     assert.match(await press("ArrowRight", "ArrowRight"), /^mon\.c, /);
     assert.match(await press("ArrowLeft", "ArrowLeft", "ArrowLeft"), /^mon\.e, /);
-    await (await page.tool("Select")).focus();
+    await (await page.tool("Kill")).focus();
+    assert.match(await press("ArrowRight"), /^Restart/);
+    assert.match(await press("End", "Enter", "End"), /^Find/, "there is nothing to undo");
     assert.match(await press("ArrowRight"), /^Kill/);
-    assert.match(await press("End"), /^Find/, "there is nothing to undo");
-    assert.match(await press("ArrowRight"), /^Select/);
     await page.region.getByRole("tab", { name: "Why" }).focus();
     assert.equal(await press("ArrowLeft"), "What if");
     await page.region.getByRole("tabpanel", { name: "What if" }).waitFor();

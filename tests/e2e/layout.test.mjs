@@ -7,7 +7,8 @@ import { LESSON } from "./states.mjs";
 const withPage = harness();
 const LAPTOP = { width: 1366, height: 768 };
 const STORY = "?scenario=leader-dies&notes=wait&t=22500";
-const MAX_CONTROLS = 28;
+const FAULTS = ["Kill", "Restart", "Partition", "Quorum exit", "Cut link"];
+const MAX_CONTROLS = 30;
 
 /** The names of the visible controls, without monitors, step dots, phases and glossary terms. */
 const controls = (page) =>
@@ -34,7 +35,7 @@ for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
       const names = await controls(page);
       assert.ok(names.length <= MAX_CONTROLS, names.join(" | "));
       const tab = (label) => page.region.getByRole("tab", { name: label });
-      const buttons = ["Kill", "Partition", "Quorum exit", "Play", "Continue"].map((label) => page.button(label));
+      const buttons = [...FAULTS, "Play", "Continue"].map((label) => page.button(label));
       const timeline = page.region.getByRole("slider", { name: "Timeline" });
       for (const control of [...buttons, ...["Why", "Inspect", "Log"].map(tab), timeline]) {
         await assertInView(page, control);
@@ -45,7 +46,7 @@ for (const [name, search] of [["a story", STORY], ["a lesson", LESSON]]) {
       const size = await page.region.locator(".story .note").evaluate((note) => getComputedStyle(note).fontSize);
       assert.ok(parseFloat(size) >= 22, size);
       await page.button("More tools").click();
-      await page.button("Cut link").waitFor();
+      await page.button("Heal all").waitFor();
       await page.button("Time controls").click();
       await page.region.getByRole("slider", { name: "Speed" }).waitFor();
       page.assertNoComplaints();
@@ -75,7 +76,7 @@ for (const viewport of [LAPTOP, { width: 360, height: 740 }, { width: 740, heigh
       await page.open("?scenario=leader-dies&notes=wait");
       const positions = async () => [await discs(page), await page.button("Continue").boundingBox()];
       const first = await positions();
-      for (const label of ["Continue", "Kill", "Play"]) await assertInView(page, page.button(label));
+      for (const label of ["Continue", ...FAULTS, "Play"]) await assertInView(page, page.button(label));
       const dots = await page.region.getByRole("button", { name: /^Step \d+ of/ }).all();
       assert.ok(dots.length > 5);
       for (const dot of dots.slice(1, -1)) {
@@ -104,11 +105,11 @@ async function embed(page, attributes) {
   await page.ready();
 }
 
-test("in a column of 320 px all six tabs are visible, and cluster and tabs stay put", () =>
+test("in a column of 320 px all five tabs are visible, and cluster and tabs stay put", () =>
   withPage({ viewport: { width: 336, height: 940 } }, async (page) => {
     await embed(page, "");
     const tabs = await page.region.getByRole("tab").all();
-    assert.equal(tabs.length, 6);
+    assert.equal(tabs.length, 5);
     for (const tab of tabs) await assertInView(page, tab);
     const positions = async () => [await discs(page), await tabs[0].boundingBox()];
     const first = await positions();
@@ -175,6 +176,21 @@ test("on a phone, controls come into view when they unfold, and the hint covers 
     await assertInView(page, page.button("Play"));
     await page.button(/^Stop when/).click();
     await assertInView(page, page.button("from here"));
+  }));
+
+test("on a phone, Sandbox shows its faults and playback in one row each, and the sequence diagram gets room", () =>
+  withPage({ viewport: PHONE, hasTouch: true }, async (page) => {
+    await page.open("?mode=sandbox&autoplay=0");
+    for (const row of [[...FAULTS, "More tools", "Undo"], ["Play", "Real time", "Time controls"]]) {
+      const tops = await Promise.all(row.map(async (name) => (await page.button(name).boundingBox()).y));
+      assert.equal(new Set(tops).size, 1, row.join());
+      for (const name of row) await assertInView(page, page.button(name));
+    }
+    const diagram = await page.panel("Sequence");
+    await page.settle();
+    const { y, height } = await diagram.boundingBox();
+    assert.ok(height >= 480 && Math.round(y + height) <= PHONE.height, `${height} px from ${y}`);
+    await assertInView(page, page.button("Play"));
   }));
 
 test("presenter mode on a phone gives the note the whole width", () =>

@@ -227,11 +227,12 @@ export class MonscopePage {
     return this.region.getByRole("menuitem", { name }).click();
   }
 
-  /** A tool; where there is little room, its row is brought forward first. */
+  /** A tool. The less common ones are unfolded first. */
   async tool(name) {
-    const tab = this.region.getByRole("tab", { name: "Tools" });
-    if (await tab.count()) await tab.click();
-    return this.region.getByRole("toolbar", { name: "Tools" }).getByRole("button", { name });
+    const tools = this.region.getByRole("toolbar", { name: "Tools" });
+    const more = tools.getByRole("button", { name: "More tools", expanded: false });
+    if (/^(Pause|Heal all|Compare|Sweep|Find)$/.test(name) && (await more.count())) await more.press("Enter");
+    return tools.getByRole("button", { name });
   }
 
   /** Waits until the headline says this. */

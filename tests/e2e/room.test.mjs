@@ -82,6 +82,7 @@ const pressable = (region) =>
 
 /** The same with every panel and list that the page has, each opened once. */
 async function reachable(page) {
+  await page.tool("Heal all");
   const all = new Set(await pressable(page.region));
   for (const tab of await page.region.getByRole("tab").all()) {
     await tab.press("Enter");

@@ -116,13 +116,15 @@ test("what was done by hand is done again, and what no longer fits is named", ()
     await panel(page).getByRole("button", { name: "Back to the previous run" }).click();
     await expectFacts(page, "5 monitors · luminous · classic · seed 1");
     await page.region.getByRole("button", { name: "Run again with seed 2" }).first().click();
-    await page.region.getByText("Your actions will be replayed at the same simulated times as before.").waitFor();
+    await expectFacts(page, "5 monitors · luminous · classic · seed 2");
+    await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(9_500));
+    await page.expectMonitor("e", "down");
     page.assertNoComplaints();
   }));
 
-test("another run is one press away", () =>
+test("the settings start a run with the next seed", () =>
   withPage({ clock: "manual" }, async (page) => {
-    await page.open("?scenario=leader-dies&t=25482&autoplay=0");
+    await withSettings(page);
     await page.region.getByRole("button", { name: "Run again with seed 43" }).click();
     await expectFacts(page, "5 monitors · luminous · classic · seed 43");
     await page.region.getByText("Each circle is a Ceph monitor.").first().waitFor();

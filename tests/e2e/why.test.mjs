@@ -267,7 +267,7 @@ test("on a phone each panel gets 300 px, and nothing scrolls sideways", () =>
     await panel(page, "Why").getByText("Every step").click();
     assert.ok((await panel(page, "Why").boundingBox()).height >= 300);
     assert.equal(await page.overhang(), 0);
-    for (const name of ["Inspect", "Log", "Tools"]) {
+    for (const name of ["Inspect", "Log", "Sequence"]) {
       await tab(page, name).click();
       assert.equal(await page.overhang(), 0);
     }

@@ -30,6 +30,8 @@ retired_phrases! {
     NoticeDown = "{mons} are outside the quorum, so they are down here.",
     NoticeIdle = "{options}: no effect here.",
     NoticeLed = "There {led} leads, by scores that were not printed; here {leads} does.",
+    ToolsTitle = "Tools",
+    SetDoneAgain = "Your actions will be replayed at the same simulated times as before.",
     ShortState = "{=tone}{state}{/} {epoch}",
     KindProbe = "probe",
     KindPropose = "propose",

@@ -226,7 +226,6 @@ phrases! {
 
     // The log.
     LogTitle = "Log",
-    ToolsTitle = "Tools",
     LogFollow = "Follow",
     LogHold = "Hold",
     LogLines = "{n} lines",
@@ -353,7 +352,6 @@ phrases! {
     SetBefore = "Back to the previous run",
     SetByHandOne = "Repeat my action",
     SetByHand = "Repeat my {n} actions",
-    SetDoneAgain = "Your actions will be replayed at the same simulated times as before.",
     SetUsual = "default {value}",
     SetBack = "reset",
     SetModern = "modern only",

@@ -148,6 +148,8 @@ pub fn App(props: &AppProps) -> Html {
     use_reveal(&root, ".tools", page.all_tools);
     use_reveal(&root, ".transport", page.time_controls);
     use_reveal(&root, ".stops", page.stops);
+    // An element that opens on this panel must not scroll its host page.
+    use_reveal(&root, ".body", standalone && panels::shows_sequence(&page));
     let first_load = *use_memo((), |()| loads);
     let last_run = opening.last_run.clone().filter(|_| loads == first_load && quiet);
 
@@ -178,7 +180,7 @@ pub fn App(props: &AppProps) -> Html {
             data-story={quiet.then(|| if story.is_followed() || story.task_open() { "told" } else { "left" })}
             data-compares={flag(second.is_some())} data-course={flag(story.has_questions())} data-asks={flag(asks)}
             data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
-            data-tab={if panels::shows_tools(&page) { "tools" } else { "panel" }}
+            data-sequence={flag(panels::shows_sequence(&page))}
             data-over={page.sheet()} data-stops={flag(page.stops)}
             data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)} data-blank={flag(page.blank)}
             data-presents={page.presents.then_some(if page.presents_panel { "panel" } else { "" })}

@@ -34,17 +34,7 @@ pub const DIE: Icon = Icon(
     "M4.8 4.7H4.9M7 7H7.1M9.2 9.3H9.3",
 );
 pub const UNDO: Icon = Icon("M5.5 2.5L2.5 5.5L5.5 8.5M2.5 5.5H9A2.8 2.8 0 0 1 9 11.2H6", "");
-pub const CURSOR: Icon = Icon("M3 2L11 7L7.4 7.8L5.8 11.6Z", "");
 pub const CROSS: Icon = Icon("M3.5 3.5L10.5 10.5M10.5 3.5L3.5 10.5", "");
-pub const RESTART: Icon = Icon("M11.5 7A4.5 4.5 0 1 1 9.6 3.3M9.8 .9V3.6H7.1", "");
-pub const CUT: Icon = Icon("M1.5 7H4.5M9.5 7H12.5M8.6 3.2L5.4 10.8", "");
-pub const PARTITION: Icon = Icon(
-    "M7 1.5V12.5M4.7 7A1.7 1.7 0 1 1 1.3 7A1.7 1.7 0 1 1 4.7 7ZM12.7 4A1.7 1.7 0 1 1 9.3 4A1.7 1.7 0 1 1 12.7 4Z\
-     M12.7 10A1.7 1.7 0 1 1 9.3 10A1.7 1.7 0 1 1 12.7 10Z",
-    "",
-);
-pub const EXIT: Icon = Icon("M2 7H9M6 4L9 7L6 10M12 2.5V11.5", "");
-pub const HEAL: Icon = Icon("M1.5 7H4.8M9.2 7H12.5M9.2 7A2.2 2.2 0 1 1 4.8 7A2.2 2.2 0 1 1 9.2 7Z", "");
 pub const OPEN: Icon = Icon("M6 3H3V11H11V8M8 2.5H11.5V6M11.5 2.5L6.5 7.5", "");
 
 pub const MORE: Icon = Icon("", "M2 7A.5 .5 0 1 0 2 6.99ZM6.5 7A.5 .5 0 1 0 6.5 6.99ZM11 7A.5 .5 0 1 0 11 6.99Z");

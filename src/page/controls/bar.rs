@@ -12,32 +12,20 @@ use super::overlays;
 use crate::page::browser::{Icon, icon};
 use crate::page::dialogs::share;
 use crate::page::navigation::{self, Mode, SavedRun};
-use crate::page::panels::settings;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
 use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_key};
 
-/// The facts as one quiet button that opens the settings of the run, and another run at one press.
+/// A summary of the run, which opens its settings.
 fn about_run(page: &PageHandle) -> Html {
     let lang = page.lang;
-    let (facts, seed) = page.run.with_player(|player| {
-        let scenario = player.scenario();
-        (facts(scenario, lang), scenario.seed.wrapping_add(1))
-    });
+    let facts = page.run.with_player(|player| facts(player.scenario(), lang));
     let name = Phrase::SetOpen.with("facts", facts.join(" · ")).text(lang);
-    let next = Phrase::SetAnother.with("seed", seed).text(lang);
-    let fact = |(place, fact): (usize, String)| {
-        html! { <>if place > 0 { <i>{ " · " }</i> }{ fact }</> }
-    };
+    let [summary @ .., _seed] = facts;
     html! {
-        <>
-            <button type="button" class="facts" aria-label={name} title={lang.say(Phrase::SetTitle)}
-                aria-expanded={page.settings.to_string()} onclick={page.press(Change::Settings(!page.settings))}>
-                { icon::SETTINGS.node() }
-                <span>{ for facts.into_iter().enumerate().map(fact) }</span>
-            </button>
-            <button type="button" class="icon-only another" aria-label={next.clone()} title={next}
-                onclick={page.on(|page, _| settings::another(page))}>{ icon::DIE.node() }</button>
-        </>
+        <button type="button" class="facts" aria-label={name.clone()} title={name}
+            aria-expanded={page.settings.to_string()} onclick={page.press(Change::Settings(!page.settings))}>
+            { icon::SETTINGS.node() }<span>{ summary.join(" · ") }</span>
+        </button>
     }
 }
 

@@ -2,6 +2,7 @@
 //! messages on their way. Time stands still while it is open: a message would fly away under it.
 
 use monscope_core::mon::MonId;
+use monscope_core::scenario::Action;
 use monscope_core::view::Rect;
 use monscope_core::view::inspect::flight;
 use monscope_core::view::inspect::flight::Coming;
@@ -46,12 +47,28 @@ fn content(page: &PageHandle, open: Menu) -> Option<menu::Menu> {
         // A comparison can end while a menu of its second run is open.
         Menu::Link(a, b, _) if is_gone(&[a, b]) => None,
         Menu::Several(..) if is_gone(&page.picked) => None,
-        Menu::Monitor(id) => menu::monitor(player, id, lang),
+        Menu::Monitor(id) | Menu::MonitorMore(id) => {
+            let mut menu = menu::monitor(player, id, lang)?;
+            menu.groups.retain_mut(|group| {
+                group.items.retain(|item| is_second_level(item) == (open == Menu::MonitorMore(id)));
+                !group.items.is_empty()
+            });
+            Some(menu)
+        }
         Menu::Link(a, b, _) => Some(menu::link(player, a, b, lang)),
         Menu::Message(id) => menu::message(player, id, lang),
         Menu::Several(..) => Some(menu::several(player, &page.picked, lang)),
         Menu::Flights | Menu::Share | Menu::Overlays | Menu::More => None,
     })
+}
+
+/// Whether an item of a monitor's menu is rarely needed, or unsupported in this cluster.
+fn is_second_level(item: &Item) -> bool {
+    match item.does {
+        Does::Link(..) | Does::Act(Action::Wipe(_) | Action::Commit { .. } | Action::Clock { .. }) => true,
+        Does::Act(Action::Allow(_) | Action::Disallow(_)) => !item.refused.is_empty(),
+        _ => false,
+    }
 }
 
 #[component]
@@ -119,7 +136,20 @@ pub fn Card(props: &CardProps) -> Html {
                 }
             </>
         };
-        (menu.name, head, groups(page, &menu.groups))
+        let items = html! {
+            <>
+                { groups(page, &menu.groups) }
+                if let Menu::Monitor(id) = open {
+                    <div role="group">
+                        <button type="button" role="menuitem" tabindex="-1" aria-haspopup="menu"
+                            onclick={page.on(move |page, event| go_on(page, &event, Menu::MonitorMore(id)))}>
+                            { lang.say(Phrase::NavMore) }{ icon::STEP.node() }
+                        </button>
+                    </div>
+                }
+            </>
+        };
+        (menu.name, head, items)
     } else {
         let head = html! { <p>{ lang.say(Phrase::FlightGone) }</p> };
         (String::new(), head, Html::default())
@@ -239,7 +269,7 @@ fn flights(page: &PageHandle, next: &[Coming], more: usize, pointed: &UseStateHa
 /// The point a card belongs to, on the ring, and how far from it it stands.
 fn anchor(ring: &Ring, open: Menu) -> (f32, f32, f32) {
     let at = match open {
-        Menu::Monitor(id) => ring.spot(id).map(|(x, y, r)| (x, y, r + 8.0)),
+        Menu::Monitor(id) | Menu::MonitorMore(id) => ring.spot(id).map(|(x, y, r)| (x, y, r + 8.0)),
         Menu::Link(_, _, Some((x, y))) | Menu::Several(x, y) => Some((x, y, 10.0)),
         // Chosen by its two ends: beside the right one, so that both stay in sight.
         Menu::Link(a, b, None) => ring.spot(a).zip(ring.spot(b)).map(|(a, b)| {

@@ -1,4 +1,4 @@
-//! The tools: one row, each with its key, and what the one in hand waits for.
+//! The row of tools below the cluster, and the hint for the active tool.
 
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Action;
@@ -6,23 +6,23 @@ use monscope_core::view::verdict::{Telling, action as told};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::browser::{Icon, icon};
+use crate::page::browser::icon;
 use crate::page::stage::svg;
 use crate::page::state::{Change, Experiment, PageHandle, Tool, use_page, use_run};
 use crate::page::widgets::{along, focus, tip, with_key};
 
-pub const TOOLS: [(Tool, Icon, Phrase, &str); 7] = [
-    (Tool::Select, icon::CURSOR, Phrase::ToolSelect, "S"),
-    (Tool::Kill, icon::CROSS, Phrase::ToolKill, "K"),
-    (Tool::Restart, icon::RESTART, Phrase::ToolRestart, "R"),
-    (Tool::Pause, icon::PAUSE, Phrase::ToolPause, "P"),
-    (Tool::Cut, icon::CUT, Phrase::ToolCut, "C"),
-    (Tool::Partition, icon::PARTITION, Phrase::ToolPartition, "G"),
-    (Tool::Exit, icon::EXIT, Phrase::ToolExit, "E"),
+/// The tools with their names and keys. The first [`ALWAYS_SHOWN`] need no unfolding, and Select has only its key.
+pub const TOOLS: [(Tool, Phrase, &str); 7] = [
+    (Tool::Kill, Phrase::ToolKill, "K"),
+    (Tool::Restart, Phrase::ToolRestart, "R"),
+    (Tool::Partition, Phrase::ToolPartition, "G"),
+    (Tool::Exit, Phrase::ToolExit, "E"),
+    (Tool::Cut, Phrase::ToolCut, "C"),
+    (Tool::Pause, Phrase::ToolPause, "P"),
+    (Tool::Select, Phrase::ToolSelect, "S"),
 ];
+const ALWAYS_SHOWN: usize = 5;
 
-/// The tools that stay in view beside a story.
-const ESSENTIAL: [Tool; 3] = [Tool::Kill, Tool::Partition, Tool::Exit];
 pub const HEAL_KEY: &str = "H";
 pub const UNDO_KEY: &str = "Z";
 
@@ -41,7 +41,7 @@ const fn purpose(tool: Tool) -> Phrase {
 
 #[derive(PartialEq, Properties)]
 pub struct ToolbarProps {
-    /// Beside a story, the less common tools are folded away.
+    /// Beside a story, there are no experiments.
     pub quiet: bool,
 }
 
@@ -63,45 +63,45 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     } else {
         tip(lang, Phrase::ToolUndo, UNDO_KEY, Phrase::HintUndo)
     };
-    let folded = props.quiet && !page.all_tools;
-    let tools: Vec<_> = TOOLS.iter().filter(|(tool, ..)| !folded || ESSENTIAL.contains(tool)).collect();
+    let (common, rare) = TOOLS.split_at(ALWAYS_SHOWN);
     // The toolbar is one tab stop.
-    let stop = if tools.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
+    let stop = if common.iter().any(|(tool, ..)| *tool == page.tool) { page.tool } else { Tool::Kill };
     let on_key = |event: KeyboardEvent| focus(along(&event));
-    let tool = |(tool, icon, name, key): &(Tool, Icon, Phrase, &'static str)| {
-        let pressed = page.tool == *tool;
+    let tool = |&(tool, name, key): &(Tool, Phrase, &'static str)| {
+        let pressed = page.tool == tool;
         html! {
-            <button type="button" key={*key} class={pressed.then_some("on")}
-                tabindex={if *tool == stop { "0" } else { "-1" }}
-                aria-pressed={pressed.to_string()} aria-keyshortcuts={*key}
-                title={tip(lang, *name, key, purpose(*tool))} onclick={page.press(Change::Tool(*tool))}>
-                { icon.node() }{ lang.say(*name) }<kbd aria-hidden="true">{ *key }</kbd>
+            <button type="button" class={if pressed { "solid" } else { "line" }}
+                tabindex={if tool == stop { "0" } else { "-1" }}
+                aria-pressed={pressed.to_string()} aria-keyshortcuts={key}
+                title={tip(lang, name, key, purpose(tool))} onclick={page.press(Change::Tool(tool))}>
+                { lang.say(name) }
             </button>
         }
     };
     html! {
-        <div class={classes!("tools", folded.then_some("folded"))} part="tools"
+        <div class={classes!("tools", (!page.all_tools).then_some("folded"))} part="tools"
             role="toolbar" aria-label={lang.say(Phrase::ToolLabel)}>
             { hint(page) }
             <div class="row" onkeydown={Callback::from(on_key)}>
-                <>{ for tools.into_iter().map(tool) }</>
-                if !folded {
-                    <button type="button" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
-                        title={tip(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
-                        onclick={page.on(|page, _| page.act(Action::Heal(None)))}>
-                        { icon::HEAL.node() }{ lang.say(Phrase::ToolHeal) }<kbd aria-hidden="true">{ HEAL_KEY }</kbd>
-                    </button>
+                <>{ for common.iter().map(tool) }</>
+                <button type="button" class="unfold" tabindex="-1" aria-expanded={page.all_tools.to_string()}
+                    aria-label={lang.say(Phrase::ToolMore)} onclick={page.press(Change::AllTools(!page.all_tools))}>
+                    <span>{ lang.say(Phrase::NavMore) }</span>{ icon::DOWN.node() }
+                </button>
+                if page.all_tools {
+                    <div class="more-tools">
+                        { for rare.iter().filter(|(tool, ..)| *tool != Tool::Select).map(tool) }
+                        <button type="button" class="line" tabindex="-1" aria-keyshortcuts={HEAL_KEY}
+                            title={tip(lang, Phrase::ToolHeal, HEAL_KEY, Phrase::HintHeal)}
+                            onclick={page.on(|page, _| page.act(Action::Heal(None)))}>
+                            { lang.say(Phrase::ToolHeal) }
+                        </button>
+                        if !props.quiet {
+                            { for Experiment::ALL.map(|experiment| experiment_button(page, experiment)) }
+                        }
+                    </div>
                 }
-                if props.quiet {
-                    <button type="button" class="unfold" tabindex="-1" aria-expanded={page.all_tools.to_string()}
-                        onclick={page.press(Change::AllTools(!page.all_tools))}>
-                        { lang.say(Phrase::ToolMore) }{ icon::DOWN.node() }
-                    </button>
-                } else {
-                    <span role="separator" aria-orientation="vertical" />
-                    { for Experiment::ALL.map(|experiment| experiment_button(page, experiment)) }
-                }
-                if !folded || shown.is_some() {
+                if !props.quiet || page.all_tools || shown.is_some() {
                     <button type="button" class="undo" tabindex="-1" aria-keyshortcuts={UNDO_KEY}
                         aria-label={undo_name} title={undo_tip} disabled={undo.is_none()}
                         onclick={page.on(|page, _| page.take_back())}>
@@ -116,8 +116,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
 fn experiment_button(page: &PageHandle, experiment: Experiment) -> Html {
     let is_open = page.experiment == Some(experiment);
     html! {
-        <button type="button" class={is_open.then_some("on")} tabindex="-1" aria-expanded={is_open.to_string()}
-            title={page.lang.say(experiment.purpose())}
+        <button type="button" class={if is_open { "solid" } else { "line" }} tabindex="-1"
+            aria-expanded={is_open.to_string()} title={page.lang.say(experiment.purpose())}
             onclick={page.press(Change::Experiment((!is_open).then_some(experiment)))}>
             { page.lang.say(experiment.title()) }
         </button>

@@ -36,9 +36,6 @@ pub struct PanelEntry {
 
 pub const PANELS: [&PanelEntry; 5] = [&why::PANEL, &sequence::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
 
-/// Under the stage the tools are a panel, too. They stand beside it, and come forward.
-const TOOLS: &str = "tools";
-
 /// The panel as the address names it.
 pub fn in_address(id: &str) -> Option<Panel> {
     let found = IN_ADDRESS.iter().find(|(name, _)| *name == id);
@@ -85,21 +82,17 @@ pub fn Panels(props: &PanelsProps) -> Html {
         let beside = beside.or(log.copied()).unwrap_or(panels[0]);
         return html! {
             <aside ref={node} class="two">
-                <div class="side">{ side(page, &[first], Some(first), Style::default()) }</div>
-                <div class="side">{ side(page, &panels, Some(beside), Style::default()) }</div>
+                <div class="side">{ side(page, &[first], first, Style::default()) }</div>
+                <div class="side">{ side(page, &panels, beside, Style::default()) }</div>
             </aside>
         };
     }
-    let has_tools = room == Room::Narrow && page.parts.all() && !props.quiet;
-    let open = open.or((!has_tools || page.tab != TOOLS).then_some(first));
-    let style = Style { has_tools, quiet: props.quiet, narrow: room == Room::Narrow };
-    html! { <aside ref={node}>{ side(page, &panels, open, style) }</aside> }
+    let style = Style { quiet: props.quiet, narrow: room == Room::Narrow };
+    html! { <aside ref={node}>{ side(page, &panels, open.unwrap_or(first), style) }</aside> }
 }
 
 #[derive(Clone, Copy, Default)]
 struct Style {
-    /// The tools are a tab.
-    has_tools: bool,
     quiet: bool,
     narrow: bool,
 }
@@ -110,9 +103,8 @@ pub fn is_expanded(page: &PageHandle) -> bool {
     is_other || page.explains || page.event.is_some() || !page.parts.has(Panel::Why)
 }
 
-/// Is it the tools that stand under the stage?
-pub fn shows_tools(page: &PageHandle) -> bool {
-    page.tab == TOOLS
+pub fn shows_sequence(page: &PageHandle) -> bool {
+    page.tab == sequence::PANEL.id
 }
 
 /// Watches the width of the page.
@@ -134,13 +126,12 @@ fn use_room(node: &NodeRef) -> Room {
     *room
 }
 
-/// The tabs, with Why the way to the events beside this one, and the panel that is open; `None`: it is the tools.
-fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, style: Style) -> Html {
+/// The tabs, with Why the way to the events beside this one, and the panel that is open.
+fn side(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style: Style) -> Html {
     let is_summary = style.quiet && !is_expanded(page);
-    let open_id = open.map_or(TOOLS, |panel| panel.id);
-    let event_buttons = (open_id == why::PANEL.id && !is_summary).then(|| why::beside_buttons(page));
-    let tab = |id: &'static str, title: Phrase, key: Option<&'static str>| {
-        let on = id == open_id;
+    let event_buttons = (open.id == why::PANEL.id && !is_summary).then(|| why::beside_buttons(page));
+    let tab = |&&PanelEntry { id, title, key, .. }: &&PanelEntry| {
+        let on = id == open.id;
         html! {
             <button type="button" role="tab" id={["tab-", id].concat()} aria-controls={["panel-", id].concat()}
                 class={on.then_some("on")} aria-selected={on.to_string()} aria-keyshortcuts={key}
@@ -153,9 +144,7 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, st
             <div class="tabs" part="tabs">
                 <div role="tablist" aria-label={page.lang.say(Phrase::TabsLabel)}
                     onkeydown={Callback::from(on_tab_key)}>
-                    { for panels.iter().map(|panel| tab(panel.id, panel.title, Some(panel.key))) }
-                    if style.has_tools {
-                        { tab(TOOLS, Phrase::ToolsTitle, None) } }
+                    { for panels.iter().map(tab) }
                 </div>
                 { event_buttons.clone().filter(|_| !style.narrow).unwrap_or_default() }
                 if style.quiet && !is_summary && page.parts.has(Panel::Why) {
@@ -164,19 +153,17 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: Option<&PanelEntry>, st
                     </span>
                 }
             </div>
-            if let Some(panel) = open {
-                <div class="body" part="panel" role="tabpanel" id={["panel-", panel.id].concat()}
-                    aria-labelledby={["tab-", panel.id].concat()}>
-                    { inspected_run(page, style.quiet) }
-                    { event_buttons.filter(|_| style.narrow).unwrap_or_default() }
-                    if is_summary {
-                        <why::Summary key={u32::from(page.run.is_second())} />
-                    } else {
-                        // Panels cache what they have computed for a run.
-                        <key={u32::from(page.run.is_second())}>{ (panel.view)(page) }</>
-                    }
-                </div>
-            }
+            <div class="body" part="panel" role="tabpanel" id={["panel-", open.id].concat()}
+                aria-labelledby={["tab-", open.id].concat()}>
+                { inspected_run(page, style.quiet) }
+                { event_buttons.filter(|_| style.narrow).unwrap_or_default() }
+                if is_summary {
+                    <why::Summary key={u32::from(page.run.is_second())} />
+                } else {
+                    // Panels cache what they have computed for a run.
+                    <key={u32::from(page.run.is_second())}>{ (open.view)(page) }</>
+                }
+            </div>
         </>
     }
 }

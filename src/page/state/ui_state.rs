@@ -56,6 +56,8 @@ pub enum Tool {
 #[derive(Clone, Copy, PartialEq)]
 pub enum Menu {
     Monitor(MonId),
+    /// The second level of a monitor's menu.
+    MonitorMore(MonId),
     /// At a point of the stage.
     Link(MonId, MonId, Option<(f32, f32)>),
     /// For a message: the id of its send.
@@ -155,7 +157,7 @@ pub struct Ui {
     pub presents_panel: bool,
     /// Nothing is shown, so that everybody looks at whoever speaks.
     pub blank: bool,
-    /// Whether a story shows all tools.
+    /// Whether the less common tools are unfolded.
     pub all_tools: bool,
     /// Whether Why lists every step of a decision.
     pub every_step: bool,
@@ -290,6 +292,7 @@ impl Reducible for Ui {
                     menu: None,
                     dialog: None,
                     settings: false,
+                    all_tools: false,
                     experiment: None,
                     tool: Tool::Select,
                     picked: Vec::new(),
@@ -305,6 +308,7 @@ impl Reducible for Ui {
                     parts: ui.parts,
                     tab: ui.tab,
                     axis: ui.axis,
+                    all_tools: ui.all_tools,
                     by_itself: ui.by_itself,
                     explains: ui.explains,
                     every_step: ui.every_step,

@@ -42,7 +42,10 @@ export async function share({ browser, origin, set }) {
       go: (at_ms) => see.evaluate((at) => document.querySelector("mon-scope").cluster.seek(at), at_ms),
       async menu(mon, item) {
         await monitor(mon).click();
-        await region.getByRole("menuitem", { name: item, exact: true }).click();
+        const named = (label) => region.getByRole("menuitem", { name: label, exact: true });
+        await named("More").waitFor();
+        if (!(await named(item).count())) await named("More").click();
+        await named(item).click();
       },
       async paste(text) {
         await region.getByRole("link", { name: "Troubleshoot" }).click();

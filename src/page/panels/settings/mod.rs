@@ -122,7 +122,7 @@ impl Hands {
         let before = self.page.run.with_player(|player| player.document());
         let begun = {
             let draft = self.draft.borrow();
-            begin_again(&self.page, &draft.settings, draft.with_deeds, None)
+            begin_again(&self.page, &draft.settings, draft.with_deeds)
         };
         if begun {
             return self.begun(before, panel);
@@ -159,22 +159,13 @@ impl Hands {
     }
 }
 
-/// Another run of the same: with the next seed.
-pub fn another(page: &PageHandle) {
-    let (mut settings, by_hand) = page.run.with_player(|player| (Settings::of(player.scenario()), player.by_hand()));
-    settings.another_seed();
-    let said = (by_hand > 0).then(|| page.lang.plain(Phrase::SetDoneAgain));
-    begin_again(page, &settings, true, said);
-}
-
-/// Begins the run anew with these settings, and says this and what had to be left out. False: something is wrong with
-/// them.
-fn begin_again(page: &PageHandle, settings: &Settings, with_deeds: bool, said: Option<Line>) -> bool {
+/// Restarts the run with these settings, and reports what had to be left out. Returns false if they are invalid.
+fn begin_again(page: &PageHandle, settings: &Settings, with_deeds: bool) -> bool {
     let again = page.run.with_player(|player| player.again(settings, with_deeds));
     let Some((scenario, left)) = again else {
         return false;
     };
-    let lines: Vec<Line> = said.into_iter().chain(left_out(page, &left)).collect();
+    let lines = left_out(page, &left);
     let notice = (!lines.is_empty()).then_some(Notice { bad: false, lines });
     page.show(scenario, Time::ZERO);
     page.dispatch(Change::Say(notice));
