@@ -9,6 +9,8 @@ pub use crate::input::anonymize::name_mapping;
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::reader::is_file_refused;
 pub use crate::input::warnings::{file_warnings, log_warnings};
+pub use crate::lesson::steps::postpone_first_step;
+pub use crate::player::lead_in::LeadIn;
 pub use crate::player::phases::clock::PhaseClock;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
 pub use crate::text::strings::Strings;

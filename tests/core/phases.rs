@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use monscope_core::internal::{Claim, PhaseBar, PhaseClock, PhaseKind, Phases};
+use monscope_core::internal::{Claim, LeadIn, PhaseBar, PhaseClock, PhaseKind, Phases};
 use monscope_core::mon::{Kind, MonId, Span, State, Time, Timer};
 use monscope_core::player::Player;
-use monscope_core::scenario::{Action, Scenario, gallery, read};
+use monscope_core::scenario::{Action, How, Scenario, gallery, read};
 use monscope_core::sim::EventKind;
 use monscope_core::text::Lang;
 use monscope_core::view::gather;
@@ -38,8 +38,12 @@ fn a_failover_has_all_seven_phases() {
     assert_eq!(kinds("monitors 5\nat 12s partition a b | c d e", 12, 60), failover);
     // With every vote in, the winner does not wait.
     assert_eq!(kinds("monitors 5\nat 12s kill a\nat 40s restart a", 40, 60), [Probe, Propose, Vote, Victory, Recover]);
-    // No message is in flight while the leader writes the update to disk.
-    assert_eq!(kinds("monitors 3\nat 12s commit 1", 12, 60), [Commit, Commit]);
+    // No message is in flight while the leader writes the update to disk, but the phase goes on.
+    assert_eq!(kinds("monitors 3\nat 12s commit 1", 12, 60), [Commit]);
+    // An isolated monitor probes forever, which is neither a round nor a part of the next failover.
+    let isolated = "monitors 5\nat 5s cut e - a\nat 5s cut e - b\nat 5s cut e - c\nat 5s cut e - d\nat 60s kill a";
+    assert_eq!(kinds(isolated, 40, 60), []);
+    assert_eq!(kinds(isolated, 60, 100)[..2], [Detect, Probe]);
 }
 
 #[test]
@@ -52,6 +56,14 @@ fn the_phases_can_follow_the_minority() {
     assert!(phases.update(&player));
     assert_eq!(phases.focus(&player).side, [MonId(0), MonId(1)]);
     assert!(matches!(Claim::of(&player, &phases), Claim::TooFewVotes { mon: MonId(0), votes: 2, needed: 3, .. }));
+
+    // The next partition starts with its largest side again.
+    let (minority, majority) = (vec![MonId(1)], [0, 2, 3, 4].map(MonId).to_vec());
+    for action in [Action::Heal(None), Action::Partition { groups: vec![minority, majority.clone()], how: How::Drop }] {
+        player.apply(action).expect("a valid action");
+        phases.update(&player);
+    }
+    assert_eq!(phases.focus(&player).side, majority);
 }
 
 #[test]
@@ -89,6 +101,16 @@ fn a_new_leader_is_crowned_after_about_eight_seconds() {
         assert!((7.5..8.2).contains(&seconds[5]) && seconds[0] > 7.5 && seconds[9] < 10.0, "{action}: {seconds:?}");
     }
     assert!((7.0..8.0).contains(&seconds_to_victory(31, 0, "kill a")));
+}
+
+#[test]
+fn slow_messages_play_in_real_time() {
+    let mut player = player("monitors 3\nlatency 900ms..1100ms\nevery 400ms from 0s to 200s restart c");
+    player.seek(Time::from_ms(20_000));
+    let mut phases = Phases::of(&player);
+    assert_eq!(phases.focus(&player).phase, Some(PhaseKind::Probe));
+    PhaseClock::default().play(1_000_000, 1_000, (&mut player, &mut phases), None);
+    assert_eq!(player.now(), Time::from_ms(21_000));
 }
 
 #[test]
@@ -132,9 +154,41 @@ fn the_bar_hides_the_phases_after_a_question() {
     player.ask_from(Time::ZERO);
     player.seek(Time::from_ms(12_000));
     let last = |player: &Player| PhaseBar::of(player, &Phases::of(player)).segments.last().map(|it| it.kind);
-    assert_eq!(last(&player), Some(PhaseKind::Detect));
+    assert_eq!(last(&player), Some(PhaseKind::Blocked), "Detect would foretell the timeout");
     player.ask_from(Time::from_ms(13_000));
     assert_eq!(last(&player), Some(PhaseKind::Quorum));
+}
+
+#[test]
+fn next_stops_at_a_question_before_the_next_phase() {
+    let mut player = player("monitors 3\nask 11s \"Who leads next?\" 0 1*\nat 12s kill 0");
+    player.ask_from(Time::ZERO);
+    player.seek(Time::from_ms(5_000));
+    Phases::of(&player).seek_next(&mut player);
+    assert_eq!(player.now(), Time::from_ms(11_000));
+}
+
+#[test]
+fn every_story_that_is_not_about_starting_up_opens_on_a_settled_cluster() {
+    let mut startups = Vec::new();
+    for entry in gallery::GALLERY {
+        let Some(LeadIn { start, first_step }) = LeadIn::of(&entry.scenario()) else {
+            startups.push(entry.slug);
+            continue;
+        };
+        let mut player = Player::new(entry.scenario());
+        player.seek(start);
+        let bar = PhaseBar::of(&player, &Phases::of(&player));
+        assert!(bar.segments.iter().map(|it| it.kind).eq([PhaseKind::Quorum]), "{}: {bar:?}", entry.slug);
+        assert!(first_step.since(start) <= Span::from_secs(3), "{}", entry.slug);
+        player.seek(first_step);
+        assert_eq!(player.step_told(), Some(0), "{}", entry.slug);
+    }
+    startups.sort_unstable();
+    assert_eq!(
+        startups,
+        ["cold-start", "late-victory", "lone-monitor", "new-cluster", "timer-while-probing", "two-victories"]
+    );
 }
 
 /// Checks a claim against the scene that is drawn beside it, and its forecast against what then happens.
@@ -196,6 +250,7 @@ fn check_claim(claim: &Claim, player: &Player, side: &[MonId]) -> bool {
             one != peer && [one, peer].iter().all(|id| is(id, State::Leader) && mon(id).epoch == Some(*epoch))
         }
         Claim::Recovering { mon: id } => is(id, State::Leader) && !mon(id).active,
+        Claim::Committing if player.world().monitors().iter().any(|it| it.paxos.phase.is_writing()) => true,
         Claim::Committing => scene
             .flights
             .iter()

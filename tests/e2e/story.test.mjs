@@ -25,6 +25,7 @@ test("time stops at each note until its reader goes on", () =>
     await page.open(STORY);
     const { note, goOn, back, step, story } = storyOf(page);
     await note.getByText("elect a leader").waitFor();
+    await goOn.waitFor();
     const first = await page.now();
     await page.frames(20);
     assert.equal(await page.now(), first, "nothing moves before somebody goes on");
@@ -57,13 +58,35 @@ test("the last note offers two stories to go on with", () =>
     await storyOf(page).story.getByText("A peon dies", { exact: true }).waitFor();
   }));
 
-test("the bare address plays at once, and waits at the second note", () =>
-  withPage({}, async (page) => {
-    await page.open("?speed=100");
-    const { note } = storyOf(page);
-    await note.getByText("it has the lowest number").waitFor();
-    await page.frames(20);
-    assert.equal(await page.now(), 6_000);
+test("the front page opens on a settled cluster, and offers Continue within 3 s", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open();
+    const { note, goOn, back, step } = storyOf(page);
+    assert.match(await page.verdict.innerText(), /^mon\.a leads/);
+    assert.match(await note.innerText(), /^Each circle/);
+    assert.ok(await page.button("Pause the run").isVisible());
+    await page.advance(2_500);
+    assert.ok(await goOn.isVisible());
+    assert.match(await note.innerText(), /^Each circle/);
+    assert.doesNotMatch(page.page.url(), /[?#]/);
+    const firstStep = await page.now();
+    await step(2).click();
+    await back.click();
+    assert.equal(await page.now(), firstStep, "going back does not replay the startup");
+
+    await (await page.gallery()).getByRole("link", { name: /^A peon dies/ }).click();
+    assert.equal(await page.now(), 10_000);
+    await page.expectVisible(goOn);
+    assert.equal(await page.now(), 12_000);
+  }));
+
+test("a link skips the startup, unless its story is about that or it was shared at 0 s", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    const starts = { "peon-dies&notes=wait": 10, "cold-start&notes=wait": 0, "peon-dies&autoplay=0": 0 };
+    for (const [link, second] of Object.entries(starts)) {
+      await page.open(`?scenario=${link}`);
+      assert.equal(Math.floor((await page.now()) / 1_000), second, link);
+    }
   }));
 
 for (const lang of ["en", "zh"]) {

@@ -19,6 +19,7 @@ const LABELS = {
   en: { modes: ["Learn", "Stories", "Sandbox", "Troubleshoot"], loading: "Loading…", start: "Start" },
   zh: { modes: ["课程", "故事", "沙盒", "故障排查"], loading: "正在加载…", start: "开始" },
 };
+const OFF = /^(0|false|no|off)$/;
 const PANELS = /why|sequence|inspect|log|what/;
 
 /**
@@ -42,10 +43,10 @@ export function wanted(host) {
     slug: own || has("mode") || has("seed") || comesBack || isBare ? undefined : (get("scenario") ?? "leader-dies"),
     count: Number(/^monitors +(\d+)/m.exec(own ? inlineText(host) : "")?.[1] ?? 5),
     at: get("t") === null ? undefined : Number(get("t")),
-    plays: !/^(0|false|no|off)$/.test(plays) && !has("speed"),
+    plays: !OFF.test(plays) && !has("speed"),
+    skipsStartup: standalone && !has("t") && OFF.test(get("embed") ?? "0") && !OFF.test(get("autoplay") ?? "1"),
     tells: waits || isBare,
     hasBar: !has("embed") && !has("present") && (standalone || !has("show")),
-    isBare,
     show: get("show"),
     theme: get("theme"),
   };
@@ -136,7 +137,7 @@ export class Poster {
    * @param {string} language
    */
   show(language) {
-    const { at, count, plays, tells, isBare, hasBar, show, theme } = this.#wishes;
+    const { at, count, plays, skipsStartup, tells, hasBar, show, theme } = this.#wishes;
     const svg = this.#svg;
     const view = document.createElement("div");
     view.className = "page until";
@@ -175,7 +176,8 @@ export class Poster {
 
     this.#clock = clockOf(film);
     const notes = [...film.querySelectorAll("desc")];
-    const begin = at ?? (tells && !isBare && notes.length ? Number(notes[0].dataset.at) : 0);
+    const leadIn = skipsStartup ? film.dataset.leadIn : undefined;
+    const begin = at ?? Number(leadIn ?? (tells && notes.length ? notes[0].dataset.at : 0));
     film.setCurrentTime(between(this.#clock, 1, 0, begin) / 1000);
     const told = notes.filter((note) => Number(note.dataset.at) <= begin).at(-1);
     if (tells && told && language === "en") view.querySelector(".note").textContent = told.textContent;

@@ -1,6 +1,6 @@
 //! Turns a scenario and picture options into SVG.
 
-use monscope_core::internal::{Sequence, SequenceLayout, SequenceOptions, focused_scene};
+use monscope_core::internal::{LeadIn, Sequence, SequenceLayout, SequenceOptions, focused_scene};
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
@@ -121,7 +121,9 @@ impl<'a> Renderer<'a> {
     }
 
     fn animation(&mut self) -> Result<String> {
-        let shot = self.requested_shot()?;
+        let mut shot = self.requested_shot()?;
+        let lead_in = (self.args.for_page && self.args.from.is_none()).then(|| LeadIn::of(self.scenario)).flatten();
+        shot.from = lead_in.map_or(shot.from, |lead_in| lead_in.start.min(shot.from));
         if self.args.at.is_some_and(|at| at != shot.still) {
             self.warnings.push(format!("`--at` is outside the animation; using {} s", shot.still));
         }
@@ -133,7 +135,12 @@ impl<'a> Renderer<'a> {
             Some(Theme::Light) => Colours::Own(&light, None),
             _ => Colours::Own(&light, Some(&dark)),
         };
-        Ok(draw::film::svg(&self.record(&shot), colours))
+        let svg = draw::film::svg(&self.record(&shot), colours);
+        // The standalone page starts its preview where the story will open.
+        Ok(match lead_in {
+            Some(LeadIn { start, .. }) => svg.replacen('>', &format!(" data-lead-in=\"{}\">", start.0 / 1_000), 1),
+            None => svg,
+        })
     }
 
     fn record(&mut self, shot: &Shot) -> draw::film::Film {

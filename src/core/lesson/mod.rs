@@ -9,7 +9,7 @@ mod answers;
 mod bookmark;
 mod course;
 mod progress;
-mod steps;
+pub(crate) mod steps;
 mod task;
 #[cfg(test)]
 mod tests;

@@ -1,6 +1,8 @@
 //! Arranges the notes, questions and loops of a scenario as steps.
 
+use super::Lesson;
 use crate::mon::Time;
+use crate::player::lead_in::LeadIn;
 use crate::scenario::Scenario;
 
 /// An instant at which the run waits. A step with neither note nor question shows the title.
@@ -47,5 +49,12 @@ fn add_loop(steps: &mut [Step], from: Time, to: Time) {
     let to = steps.get(index + 1).map_or(to, |next| to.min(next.at));
     if from < to {
         steps[index].section.get_or_insert((from, to));
+    }
+}
+
+/// Moves the first step to the end of the lead-in, so that going back to it does not replay the startup.
+pub fn postpone_first_step(lesson: &mut Lesson, lead_in: LeadIn) {
+    if let Some(first) = lesson.steps.first_mut() {
+        first.at = lead_in.first_step;
     }
 }

@@ -14,6 +14,7 @@ pub mod breakpoints;
 pub mod clock;
 pub mod expectations;
 pub mod history;
+pub(crate) mod lead_in;
 pub mod leadership;
 mod link_position;
 pub(crate) mod phases;

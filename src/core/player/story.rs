@@ -35,11 +35,6 @@ impl Player {
         self.note().and(self.step_told()).map(|note| self.scenario.note_in(note, lang))
     }
 
-    /// The time of the first question that is still unanswered.
-    pub(crate) const fn next_question_at(&self) -> Option<Time> {
-        self.stops.question
-    }
-
     /// Makes the clock stop at `at`, or nowhere.
     pub(crate) const fn pause_at(&mut self, at: Option<Time>) {
         self.stops.note = at;

@@ -5,6 +5,7 @@ use std::ops::Range;
 use super::wording::Phrase;
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
+use crate::player::lead_in::SETTLE_TIME;
 use crate::player::phases::{PhaseKind, Phases};
 use crate::text::Strings;
 
@@ -13,9 +14,6 @@ const STEADY_WEIGHT: u64 = 800_000;
 
 /// The axis of a phase without a known end doubles from this length, so that the timeline is rarely repainted.
 const FIRST_OPEN_LENGTH: Span = Span::from_secs(8);
-
-/// The election at startup is left out once the cluster has been steady for this long.
-const STARTUP_SHOWN: Span = Span::from_secs(2);
 
 /// With more rounds than this, one bar is not enough to navigate the run.
 const FEW_ROUNDS: usize = 3;
@@ -39,6 +37,8 @@ pub struct PhaseBar {
     pub current: usize,
     /// The monitor whose proposals and acks the timeline draws.
     pub candidate: Option<MonId>,
+    /// The side of a partition that the bar describes. Empty without a partition.
+    pub side: Vec<MonId>,
     /// Whether the run so far has so many rounds that it needs an overview.
     pub is_long_run: bool,
 }
@@ -49,9 +49,17 @@ impl PhaseBar {
     /// Phases after the next unanswered question are left out.
     pub fn of(player: &Player, phases: &Phases) -> Self {
         let (all, current) = (phases.all(), phases.current(player));
-        let question = player.next_question_at();
+        let question = player.question_time();
         let is_hidden = |index: usize| index > current && question.is_some_and(|at| all[index].start >= at);
         let shown = shown_range(player, phases).filter(|index| !is_hidden(*index));
+        let is_asked = question == Some(player.now());
+        // These two names foretell a timeout, which an open question may be about.
+        let kind = |index: usize| match all[index].kind {
+            PhaseKind::Detect | PhaseKind::Wait if is_asked && index == current => {
+                if player.world().serving().is_some() { PhaseKind::Quorum } else { PhaseKind::Blocked }
+            }
+            kind => kind,
+        };
         let weight = |index: usize| all[index].kind.screen_us().unwrap_or(STEADY_WEIGHT) as f32;
         let total: f32 = shown.clone().map(weight).sum();
         let segment = |index: usize| {
@@ -59,18 +67,27 @@ impl PhaseBar {
             let elapsed = player.now().since(phase.start).0 / FIRST_OPEN_LENGTH.0 + 1;
             let open_end = phase.start + Span(FIRST_OPEN_LENGTH.0 * elapsed.next_power_of_two());
             // A steady phase does not reveal when the script's next fault comes.
-            let end = phase.end.filter(|_| !phase.kind.is_steady() || index < current).unwrap_or(open_end);
-            PhaseSegment { index, kind: phase.kind, start: phase.start, end, share: weight(index) / total }
+            let end =
+                phase.end.filter(|end| !kind(index).is_steady() || *end <= player.known_until()).unwrap_or(open_end);
+            PhaseSegment { index, kind: kind(index), start: phase.start, end, share: weight(index) / total }
         };
         let known = all.iter().take_while(|phase| phase.start <= player.known_until());
         let mut rounds: Vec<u32> = known.filter(|phase| !phase.kind.is_steady()).map(|phase| phase.round).collect();
         rounds.dedup();
+        // Before the first ack, only the future shows which candidate leads.
+        let is_undecided = is_asked && all[current].kind == PhaseKind::Propose;
         Self {
-            candidate: shown.clone().find_map(|index| all[index].candidate),
+            candidate: shown.clone().find_map(|index| all[index].candidate).filter(|_| !is_undecided),
             segments: shown.map(segment).collect(),
             current,
+            side: phases.side_in(player.world()).to_vec(),
             is_long_run: rounds.len() > FEW_ROUNDS,
         }
+    }
+
+    /// The simulated duration to show in a segment, once that part of an election is over.
+    pub fn duration(&self, segment: &PhaseSegment) -> Option<Span> {
+        (segment.index < self.current && !segment.kind.is_steady()).then(|| segment.end.since(segment.start))
     }
 }
 
@@ -80,7 +97,7 @@ fn shown_range(player: &Player, phases: &Phases) -> Range<usize> {
     let mut round = phases.round_at(current);
     if is_steady(current) {
         let previous = current.checked_sub(1).filter(|index| !is_steady(*index));
-        let is_settled = player.now().since(all[current].start) >= STARTUP_SHOWN;
+        let is_settled = player.now().since(all[current].start) >= SETTLE_TIME;
         match previous.map(|index| phases.round_at(index)) {
             Some(previous) if !(is_settled && all[previous.start].start == Time::ZERO) => round = previous,
             _ => return round,

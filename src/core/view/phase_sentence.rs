@@ -312,12 +312,16 @@ impl Frame<'_> {
     }
 
     fn recovering(&self) -> Option<Claim> {
-        self.winner().filter(|it| it.paxos.phase != PaxosPhase::Active).map(|it| Claim::Recovering { mon: it.id })
+        use PaxosPhase::{Recovering, UpdatingPrevious, WritingPrevious};
+        let winner = self.winner()?;
+        matches!(winner.paxos.phase, Recovering | UpdatingPrevious | WritingPrevious)
+            .then_some(Claim::Recovering { mon: winner.id })
     }
 
     fn committing(&self) -> Option<Claim> {
-        let mut flights = self.player.world().wire().flying();
+        let mut flights = self.player.world().wire().flying().filter(|it| it.due.is_some() && self.has(it.to));
+        let is_writing = self.in_state(State::Leader).any(|leader| leader.paxos.phase.is_writing());
         let is_update = |kind| matches!(kind, Kind::Begin | Kind::Accept | Kind::Commit | Kind::Forward | Kind::Join);
-        flights.any(|flight| is_update(flight.message.body.kind())).then_some(Claim::Committing)
+        (is_writing || flights.any(|flight| is_update(flight.message.body.kind()))).then_some(Claim::Committing)
     }
 }

@@ -21,7 +21,7 @@ const ATTRIBUTES: [&str; 11] =
 pub enum Story {
     /// At the first one.
     Waits,
-    /// It plays at once, and waits at the second one.
+    /// The front page plays up to the first one.
     Plays,
 }
 
@@ -89,6 +89,12 @@ impl Asked {
     /// Whether the URL asks for the sandbox with its default cluster.
     pub fn is_empty_sandbox(&self) -> bool {
         self.mode == Some(Mode::Sandbox) && !self.names_run()
+    }
+
+    /// Whether a built-in story may open after its startup. A link that was shared at 0 s has no `t`, but it has
+    /// `autoplay=0`. A page in a frame starts at 0 s like an element.
+    pub fn skips_startup(&self) -> bool {
+        self.standalone && !self.options.embed && self.options.autoplay != Some(false)
     }
 
     const fn names_run(&self) -> bool {

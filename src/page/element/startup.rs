@@ -59,7 +59,7 @@ impl Page {
             ..Ui::default()
         };
         let story = asked.story();
-        let plays = asked.plays();
+        let mut plays = asked.plays();
         ui.by_itself = story == Some(Story::Waits) && plays && !back;
         ui.presents = asked.options.presents;
         let read = asked.scenario(lang);
@@ -97,19 +97,19 @@ impl Page {
         }
         run.set_src(host.get_attribute("src").map(Into::into));
         run.set_real_time_speed(asked.options.speed_milli);
+        // Without playback, a story would stay before its first note.
+        let plays_lead_in = view == View::Run && (story.is_none() || !prefers_less_motion());
         if let Some(at) = asked.options.at {
             run.story().skip_questions_before(at);
             run.go_to_moment(at, asked.options.events);
         } else if at > Time::ZERO {
             run.go_to(at);
+        } else if asked.skips_startup() && run.story().skip_startup(plays_lead_in) {
+            plays |= plays_lead_in;
         } else if story == Some(Story::Waits) || run.story().has_questions() {
             run.story().go_to_step(0);
         }
-        run.story().set_pauses_at_notes(story.map(|story| match story {
-            Story::Waits => Time::ZERO,
-            // The first picture moves; nobody has to press anything for it.
-            Story::Plays => run.with_player(|player| player.steps().next().unwrap_or_default()),
-        }));
+        run.story().set_pauses_at_notes(story.map(|_| Time::ZERO));
         share::point(&asked.options, &run, &mut ui);
         if run.seek_progress().is_some() {
             // It is there when the journey is over.

@@ -122,8 +122,8 @@ impl Entry {
         }
         let mut params = Params::current();
         if ["scenario", "src", "s"].iter().all(|name| params.get(name).is_none()) {
-            // The front page plays to its second step by itself, and should stay fit for a bookmark.
-            if page.run.with_player(Player::step_told) <= Some(1) && params.get("t").is_none() {
+            // The front page plays to its first step by itself, and should stay fit for a bookmark.
+            if page.run.with_player(Player::step_told) <= Some(0) && params.get("t").is_none() {
                 return;
             }
             params = describe(page).0;

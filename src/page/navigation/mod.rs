@@ -171,8 +171,8 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
 
 /// Adds the current step of a story or lesson.
 fn with_step(params: Params, page: &PageHandle) -> Params {
-    let at = page.run.story().step_time().unwrap_or_default();
-    let position = PageOptions { at: Some(at), waits_at_notes: Some(true), ..PageOptions::default() };
+    let at = page.run.story().step_time();
+    let position = PageOptions { at, waits_at_notes: Some(true), ..PageOptions::default() };
     position.told().iter().fold(params.without("events"), |params, (name, value)| params.with(name, value))
 }
 

@@ -96,13 +96,17 @@ impl PageHandle {
         }
     }
 
-    /// Puts a story on the stage. It waits at its first note.
+    /// Opens a built-in story, which plays up to its first note.
     pub fn tell(&self, entry: &Entry) {
-        let scenario = entry.scenario();
-        let begins = scenario.notes.first().map_or(Time::ZERO, |note| note.at);
-        self.put(scenario, Time::ZERO, false);
-        self.run.first().story().set_pauses_at_notes(Some(Time::ZERO));
-        self.run.go_to(begins);
+        let run = self.run.first();
+        let plays = !run.is_autoplay_disabled() && !prefers_less_motion();
+        self.put(entry.scenario(), Time::ZERO, false);
+        run.story().set_pauses_at_notes(Some(Time::ZERO));
+        if run.story().skip_startup(plays) {
+            run.set_playing(plays);
+        } else {
+            run.story().go_to_step(0);
+        }
         self.dispatch(Change::Collapse);
     }
 

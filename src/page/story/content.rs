@@ -43,8 +43,13 @@ pub(super) fn is_takeaway(page: &PageHandle, position: &Position) -> bool {
 }
 
 fn note(page: &PageHandle, position: &Position) -> Html {
-    let title = || page.run.with_player(|player| player.scenario().title_in(page.lang).to_owned());
-    let text = note_text(page).unwrap_or_else(title);
+    let text = note_text(page).unwrap_or_else(|| {
+        page.run.with_player(|player| {
+            // A postponed introduction is already shown during the lead-in.
+            let introduction = player.note_in(page.lang).filter(|_| position.step.is_none());
+            introduction.unwrap_or_else(|| player.scenario().title_in(page.lang)).to_owned()
+        })
+    });
     // While the run plays on, the note may no longer be true.
     let is_past = position.advancing && position.step > Some(0);
     let (verdicts, other_answers) = verdicts(page);

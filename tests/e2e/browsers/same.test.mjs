@@ -80,7 +80,7 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
     const same = (what, value) => assert.deepEqual(value, (known[what] ??= value), what);
 
     test("it starts, and time passes", async () => {
-      await open();
+      await open("?mode=sandbox");
       const { at, headline } = await page.ask(look);
       assert.notEqual(headline, "");
       await until(async () => (await page.ask(look)).at > at, "time passes");

@@ -25,6 +25,8 @@ export async function isPlaying(element) {
 /** What a link shows. `mon`: look who is selected, too; `plays`: it goes on by itself; `when`: without a time. */
 export async function seen(page, { mon, plays, when }) {
   await settled(page);
+  // This comes first, because the front page soon pauses at its first note.
+  const isPlayingAtStart = plays && (await isPlaying(page.locator("mon-scope")));
   const run = await page.evaluate(() => {
     const { cluster } = document.querySelector("mon-scope");
     const { at_ms, leader, quorum, monitors } = cluster.snapshot();
@@ -39,7 +41,7 @@ export async function seen(page, { mon, plays, when }) {
   if (speed && speed !== "1") found.speed = speed;
   const shows = { title: run.title !== "" && text.includes(run.title) };
   if (plays) {
-    found.plays = await isPlaying(page.locator("mon-scope"));
+    found.plays = isPlayingAtStart;
   } else {
     const headline = (await region.getByRole("heading", { level: 1 }).allInnerTexts()).join(" ");
     Object.assign(found, { leader: run.leader, quorum: run.quorum });

@@ -72,16 +72,21 @@ impl Phases {
         let time = match phase.kind {
             PhaseKind::Commit if is_in_series(phase, earlier) => return None,
             PhaseKind::Detect | PhaseKind::Commit => usual,
-            _ if self.is_storm(round[0].start, earlier) => usual / STORM_SPEEDUP,
+            _ if self.is_storm(index) => usual / STORM_SPEEDUP,
             _ if has_failed => usual / 2,
             _ => usual,
         };
-        let is_wait = matches!(phase.kind, PhaseKind::Detect | PhaseKind::Wait);
-        Some(if is_wait { time.min(length.0.max(SHORTEST_WAIT_US)) } else { time })
+        match phase.kind {
+            PhaseKind::Detect | PhaseKind::Wait => Some(time.min(length.0.max(SHORTEST_WAIT_US))),
+            // Only waits are fast-forwarded. Messages that take this long anyway would be too fast to see.
+            _ => (length.0 <= usual).then_some(time),
+        }
     }
 
-    /// Whether several rounds have already been played since the last action before `start`.
-    fn is_storm(&self, start: Time, earlier: &[Phase]) -> bool {
+    /// Whether several rounds have already been played between the last action and the phase at `index`.
+    pub(crate) fn is_storm(&self, index: usize) -> bool {
+        let first = self.round_at(index).start;
+        let (start, earlier) = (self.all()[first].start, &self.all()[..first]);
         let script = self.scout.script();
         let last_action = script[..script.partition_point(|entry| entry.at <= start)].last();
         let since = last_action.map_or(Time::ZERO, |entry| entry.at);
@@ -99,6 +104,10 @@ impl Phases {
                 // Seeking by time alone would pass the phases that start at the same instant.
                 if !player.go_to_event(EventId(event)) {
                     while player.world.last_event() < phase.first_event && player.go_on().is_some() {}
+                    if player.now() < phase.start {
+                        // A question is in the way, and this stops there.
+                        player.advance_to(phase.start);
+                    }
                     player.settle();
                 }
             }
@@ -134,21 +143,15 @@ pub struct PhaseClock {
 
 impl PhaseClock {
     /// Plays for `real_us` microseconds at `speed_milli` thousandths of the usual pace. With a second run, the slower
-    /// of their two phases sets the pace. Returns whether there is a new picture, which is always the case.
-    pub fn play(
-        &mut self,
-        real_us: u64,
-        speed_milli: u32,
-        first: PhasedRun<'_>,
-        second: Option<PhasedRun<'_>>,
-    ) -> bool {
+    /// of their two phases sets the pace.
+    pub fn play(&mut self, real_us: u64, speed_milli: u32, first: PhasedRun<'_>, second: Option<PhasedRun<'_>>) {
         self.play_phases(real_us * u64::from(speed_milli) / 1_000, usize::MAX, first, second);
-        true
     }
 
     /// Plays for reduced motion: the picture changes once a second, and at the usual pace no phase is skipped.
     ///
-    /// A `real_us` of zero means that playback has just started, and takes a step at once.
+    /// A `real_us` of zero means that playback has just started, and takes a step at once. Returns whether there is a
+    /// new picture.
     pub fn play_in_steps(
         &mut self,
         real_us: u64,

@@ -113,6 +113,10 @@ impl Phases {
 
     /// Keeps up with `player`, which must play the same scenario as before. Returns whether the phases have changed.
     pub fn update(&mut self, player: &Player) -> bool {
+        if player.world.partition().is_empty() {
+            // The choice of a side ends with its partition.
+            self.follow(None);
+        }
         let now = player.world.last_event();
         let is_same_run = self.scout.timeline.revision == player.timeline.revision;
         let in_reach = self.valid_from..=self.scout.world.last_event().saturating_add(HISTORY_EVENTS);

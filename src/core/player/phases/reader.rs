@@ -9,6 +9,9 @@ use crate::sim::{Event, EventKind, World};
 /// A burst that goes on for longer is split, so that it cannot grow without limit.
 const LONGEST_BURST: Span = Span::from_secs(30);
 
+/// An action that did not block map updates is not blamed for a timeout that fires later than this.
+const LONGEST_DETECTION: Span = Span::from_secs(20);
+
 /// When there are this many phases, the older half is dropped.
 const MAX_PHASES: usize = 2_048;
 
@@ -32,6 +35,12 @@ impl<'a> Side<'a> {
     fn flights(self) -> impl Iterator<Item = &'a Flight> {
         let counts = move |flight: &&Flight| is_notable(flight.message.body.kind()) && self.has(flight.message.from);
         self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(counts)
+    }
+
+    /// No message is in flight while the leader writes an update to disk, but the update is not over.
+    fn is_busy(self) -> bool {
+        let leader = self.world.serving().filter(|leader| self.has(*leader));
+        self.flights().next().is_some() || leader.is_some_and(|it| self.world.monitor(it).paxos.phase.is_writing())
     }
 
     fn is_serving(self) -> bool {
@@ -97,10 +106,13 @@ impl Reader {
         if self.burst.as_ref().is_some_and(|burst| step.at.since(burst.start.at) > LONGEST_BURST) {
             self.close_burst();
         }
-        let is_busy = side.flights().next().is_some();
+        let is_busy = side.is_busy();
         let own = || events.iter().filter(|event| event.mon.is_some_and(|monitor| side.has(monitor)));
         if self.burst.is_none() {
-            if !is_busy && !own().any(|event| event.kind == EventKind::Victory || starts_round(event)) {
+            // An isolated monitor retries forever. Its probes reach no other monitor, so they start no round.
+            let is_retry =
+                first.timer == Some(Timer::Probe) && self.phases.last().is_some_and(|it| it.kind.is_steady());
+            if !is_busy && !own().any(|event| event.kind == EventKind::Victory || starts_round(event) && !is_retry) {
                 return self.read_calm(first, step, side);
             }
             self.open_burst(first, step, side);
@@ -147,7 +159,7 @@ impl Reader {
             && matches!(timer, Timer::LeaseTimeout | Timer::LeaseAck | Timer::Collect | Timer::Accept | Timer::Ping)
             && trigger.state != trigger.state_before
         {
-            self.mark_detection(monitor, timer);
+            self.mark_detection(monitor, timer, step);
         }
         self.last_action = None;
         let burst = self.burst.insert(Burst::new(step));
@@ -156,11 +168,13 @@ impl Reader {
     }
 
     /// A timeout has fired, so the time since the fault was spent on detecting it.
-    fn mark_detection(&mut self, monitor: MonId, timer: Timer) {
+    fn mark_detection(&mut self, monitor: MonId, timer: Timer, timeout: Step) {
         let fault = match self.phases.last() {
             Some(last) if last.kind == PhaseKind::Blocked => Some(Step { event: last.first_event, at: last.start }),
             // Some faults, such as packet loss, do not block map updates by themselves.
-            Some(last) if last.kind == PhaseKind::Quorum => self.last_action,
+            Some(last) if last.kind == PhaseKind::Quorum => {
+                self.last_action.filter(|action| timeout.at.since(action.at) <= LONGEST_DETECTION)
+            }
             _ => None,
         };
         if let Some(fault) = fault {
@@ -184,9 +198,8 @@ impl Reader {
     /// Starts the phase that fits a cluster without notable messages in flight, unless that phase is current.
     fn rest(&mut self, step: Step, side: Side<'_>) {
         let Some(&last) = self.phases.last() else { return };
-        let is_contested =
-            matches!(last.kind, PhaseKind::Probe | PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
-        // After a victory, a monitor that was left out does not keep the new quorum waiting.
+        let is_contested = matches!(last.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
+        // A monitor that was left out, or that only probes, does not keep a working quorum waiting.
         let phase = if side.is_waiting() && (is_contested || !side.is_serving() && !last.kind.is_steady()) {
             let (candidate, epoch) = if is_contested { (last.candidate, last.epoch) } else { (None, 0) };
             Phase { candidate, epoch, ..step.phase(PhaseKind::Wait) }

@@ -1,6 +1,6 @@
 //! The phases of the run, and playback that follows them.
 
-use monscope_core::internal::{PhaseClock, Phases};
+use monscope_core::internal::Phases;
 use monscope_core::mon::MonId;
 use monscope_core::player::{Clock, Player};
 use monscope_core::view::Direction;
@@ -65,9 +65,12 @@ impl Inner {
     pub(super) fn play_phases(&self, clock: &Clock, real_us: u64, in_steps: bool) -> bool {
         let mut phase_clock = self.playback.phase_clock.borrow_mut();
         phase_clock.hurries = clock.hurries;
-        let play = if in_steps { PhaseClock::play_in_steps } else { PhaseClock::play };
         let mut play = |player: &mut Player, phases: &mut Phases, second: Option<(&mut Player, &mut Phases)>| {
-            play(&mut phase_clock, real_us, clock.speed_milli(), (player, phases), second)
+            if in_steps {
+                return phase_clock.play_in_steps(real_us, clock.speed_milli(), (player, phases), second);
+            }
+            phase_clock.play(real_us, clock.speed_milli(), (player, phases), second);
+            true
         };
         // This reads the player, so it must come before the mutable borrow.
         let second = self.second();

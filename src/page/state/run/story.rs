@@ -2,6 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 
+use monscope_core::internal::{LeadIn, postpone_first_step};
 use monscope_core::lesson::{AnswerReport, Command, Lesson, Phase};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
@@ -84,6 +85,16 @@ impl StoryHandle<'_> {
     /// Restores the answers and the task of a [`Lesson::bookmark`]. Call this right after loading the scenario.
     pub fn restore_bookmark(&self, bookmark: &str) {
         self.run.0.with_lesson_mut(|lesson, player| lesson.resume(bookmark, player));
+    }
+
+    /// Skips the startup of a built-in story. A run that `plays` starts at the lead-in, and others at the first step.
+    /// Returns false, and changes nothing, for other scenarios and for stories about starting up.
+    pub fn skip_startup(&self, plays: bool) -> bool {
+        let lead_in = self.run.with_player(|player| player.built_in().and_then(|_| LeadIn::of(player.scenario())));
+        let Some(lead_in) = lead_in else { return false };
+        self.run.0.with_lesson_mut(|lesson, _| postpone_first_step(lesson, lead_in));
+        self.run.go_to(if plays { lead_in.start } else { lead_in.first_step });
+        true
     }
 
     /// Pauses at a step, or at the first open question before it.
