@@ -23,6 +23,6 @@ pub use crate::view::phase_sentence::Claim;
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
 };
-pub use crate::view::stage::emphasis::{focused_picture, focused_scene};
+pub use crate::view::stage::emphasis::{focused_scene, phased_picture};
 pub use crate::view::stage::partition::{PartitionControls, SideControl};
 pub use crate::view::stage::partition_layout::separated_sides;

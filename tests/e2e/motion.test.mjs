@@ -35,6 +35,20 @@ test("with less motion, play goes in steps of a second each, and nothing else mo
     page.assertNoComplaints();
   }));
 
+for (const [reducedMotion, count] of /** @type {const} */ ([["no-preference", 5], ["reduce", 0]])) {
+  test(`in a partition, ${count} monitors slide if the motion setting is ${reducedMotion}`, () =>
+    withPage({ reducedMotion }, async (page) => {
+      await page.open("?scenario=leader-cut-off&t=11000&autoplay=0");
+      const sliding = await page.page.evaluate(() => {
+        const { cluster, shadowRoot } = document.querySelector("mon-scope");
+        cluster.seek(12_000);
+        return [...shadowRoot.querySelectorAll(".mon")].filter((mon) => mon.getAnimations().length > 0).length;
+      });
+      assert.equal(sliding, count);
+      await page.button(/^Heal/).waitFor();
+    }));
+}
+
 /** Counts the animation frames and timers that the page's scripts have run. */
 function countCallbacks() {
   const counted = Object.assign(window, { callbacks: 0 });

@@ -9,7 +9,7 @@ for (const landscape of [false, true]) {
   test(`a moment fits on one sheet (${landscape ? "landscape" : "portrait"})`, () =>
     withPage({ colorScheme: "dark" }, async (page) => {
       await page.open("?scenario=leader-dies&t=22500&autoplay=0&notes=wait");
-      await page.expectVerdict("Map updates blocked");
+      await page.expectVerdict("Election in epoch 5");
       const pdf = (await page.page.pdf({ format: "A4", landscape })).toString("latin1");
       assert.equal(pdf.match(/\/Type\s*\/Page\b/g).length, 1);
       assert.match(pdf, /\/URI \(http[^)]*#scenario=leader-dies&[^)]*t=22500/, "the link leads to this moment");
@@ -18,7 +18,7 @@ for (const landscape of [false, true]) {
       await page.page.emulateMedia({ media: "print" });
       await page.page.evaluate(() => dispatchEvent(new Event("beforeprint")));
       const sheet = page.region.locator(".sheet");
-      for (const words of ["The leader dies", "mon.b has four of five votes", "7.3 s: until the lease timeout"]) {
+      for (const words of ["The leader dies", "mon.b has four of five votes", "Detect"]) {
         await sheet.getByText(words).locator("visible=true").first().waitFor();
       }
       assert.equal(await page.region.getByRole("toolbar").count(), 0, "nothing that can be pressed");

@@ -56,7 +56,7 @@ test("a failover plays by phase, and the bar and the buttons move through it", (
     await expectPhase("Detect", "has not detected the fault yet");
     await page.button("Play").click();
     await page.advance(7_000);
-    await expectPhase("Wait", "mon.b has a majority, but no vote from mon.a");
+    await expectPhase("Wait", "mon.b has a majority, but needs every vote to win early");
     await page.advance(1_000);
     assert.equal(await page.region.getByRole("button", { name: /^mon\.b, .*leader/ }).count(), 1, "crowned after 8 s");
 

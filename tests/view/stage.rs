@@ -1,10 +1,10 @@
 //! What the cluster view shows of an election, a quorum and a partition.
 
 use monscope_core::internal::{PartitionControls, focused_scene};
-use monscope_core::mon::Kind;
+use monscope_core::mon::{Kind, MonId};
 use monscope_core::view::draw::{Form, glyph};
 use monscope_core::view::wording::Lang;
-use monscope_core::view::{Layout, Moving, Room, Scene, Shape, StagePicture, gather};
+use monscope_core::view::{Layout, Moving, Room, Scene, Shape, Source, StagePicture, gather, log, still};
 use monscope_core::{Player, Time, parse_scenario};
 
 const LAPTOP: (f32, f32) = (950.0, 516.0);
@@ -128,4 +128,60 @@ fn sides_move_apart_unless_a_monitor_can_reach_both() {
             assert_eq!(controls.map_or(0, |it| it.sides.len()), sides, "{groups} in {size:?}");
         }
     }
+}
+
+#[test]
+fn the_headline_names_the_election_and_its_epoch() {
+    let headline = |player: &Player| {
+        let verdict = player.verdict(&focused_scene(player), Lang::En);
+        format!("{} / {}", verdict.headline.text().trim(), verdict.line.text())
+    };
+    for (player, start) in [
+        (player("monitors 5\nat 12s kill 0", 13_000), "Map updates blocked /"),
+        (failover(5, Kind::Ack), "Election in epoch 5 / Map updates blocked for 7."),
+        (failover(5, Kind::Victory), "Election decided: epoch 6 / Map updates blocked for 12."),
+        (player("monitors 4\nat 12s partition a b | c d", 30_000), "No quorum /"),
+    ] {
+        assert!(headline(&player).starts_with(start), "{}", headline(&player));
+    }
+}
+
+#[test]
+fn a_large_cluster_shows_the_votes_of_the_leading_candidate() {
+    let scene = focused_scene(&failover(9, Kind::Ack));
+    assert!(scene.monitors.iter().filter(|mon| mon.electing_me).count() > 1);
+    let discs = StagePicture::new(&scene, &layout(&scene, LAPTOP), Lang::En).discs;
+    assert_eq!(discs.iter().filter(|disc| disc.label.ballot.is_some()).count(), 1);
+
+    let scene = focused_scene(&player("monitors 31\nat 12s kill 0", 22_000));
+    assert!(shows(&scene, "mon.b: 30 of 31 votes"), "{:?}", texts(&scene));
+    assert!(shows(&scene, "ae") || shows(&scene, "mon.ae"), "{:?}", texts(&scene));
+}
+
+#[test]
+fn a_question_hides_which_side_has_a_majority() {
+    let scene = gather(&player("monitors 4\nat 12s partition a b | c d", 12_000));
+    let layout = layout(&scene, LAPTOP);
+    let mut picture = StagePicture::new(&scene, &layout, Lang::En);
+    assert!(format!("{picture:?}").contains("no majority"));
+    picture.conceal_for_question(&scene, &layout, Lang::En);
+    let shown = format!("{picture:?}");
+    assert!(shown.contains("2 of 4") && !shown.contains("no majority"));
+}
+
+#[test]
+fn an_image_has_the_phase_bar_as_its_axis() {
+    let window = still::Window::default();
+    let frame = still::Still { width: 1_280.0, height: 500.0, text: 0.9, window, calm: false, lang: Lang::En };
+    let shown = format!("{:?}", still::picture(&failover(5, Kind::Ack), &frame).shapes);
+    for label in ["\"Detect 7.", "\"Vote\"", "\"Recover\""] {
+        assert!(shown.contains(label), "{label}");
+    }
+}
+
+#[test]
+fn long_names_are_shortened_only_if_they_stay_unique() {
+    let player = player("monitors node1 storage-node-02 pve3.example.org east-monitor-1 west-monitor-1", 0);
+    let names = [0, 1, 2, 3].map(|id| log::short_name(&player, MonId(id)));
+    assert_eq!(names, ["node1", "…-node-02", "pve3", "east-monitor-1"]);
 }

@@ -40,8 +40,8 @@ phrases! {
     ClaimOwnVote = "{=strong}{mon}{/} has its own vote and needs {needed}.",
     ClaimVotes = "{=strong}{mon}{/} has {votes} votes and needs {needed}.",
     ClaimMajority = "{=strong}{mon}{/} has a majority: {votes} of {total} votes.",
-    ClaimAwaitingVotes = "{=strong}{mon}{/} has a majority, but no vote from {missing}, so it waits {left} more for \
-        its election timer.",
+    ClaimAwaitingVotes = "{=strong}{mon}{/} has a majority, but needs every vote to win early, so it waits \
+        {left} more for {missing}.",
     ClaimManyMissing = "{count} monitors",
     ClaimTooFewVotes = "{=strong}{mon}{/} has {votes} of the {needed} votes it needs; its election timer will fire \
         in {left}.",
@@ -51,7 +51,12 @@ phrases! {
         means a result.",
     ClaimTwoLeaders = "{=strong}{mon}{/} and {=strong}{peer}{/} have both declared {=tone}victory{/} in epoch {epoch}.",
     ClaimRecovering = "{=strong}{mon}{/} is bringing its quorum to the same Paxos version before it grants leases.",
-    ClaimCommitting = "An update is in flight; it is committed once every member of the quorum has accepted it.",
+    ClaimCommitting = "An update is in progress; it is committed after every member of the quorum has accepted it.",
+    HeadlineElection = "Election in {=tone}epoch {epoch}{/}",
+    HeadlineDecided = "Election decided: {=tone}epoch {epoch}{/}",
+    TallyVotes = "{=strong}mon.{mon}{/}: {votes} of {all} votes",
+    MilestonesTitle = "So far",
+    MilestoneSent = "{mon} sent {message}",
     PhasesLabel = "Phases",
     PhasesPrevious = "Previous phase",
     PhasesNext = "Next phase",

@@ -2,10 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::stage::headline::stage_verdict;
 use super::stage::scene::Scene;
 use super::timeline::{Facts, Notes, facts_of};
 use super::wording::{Lang, Phrase, thousandths};
-use super::{Verdict, gather, log, still, verdict};
+use super::{Verdict, gather, log, still};
 use crate::mon::{MonId, Time};
 use crate::player::{Clock, Player, Target, is_mark};
 use crate::sim::Event;
@@ -189,7 +190,7 @@ impl Source for Player {
     }
 
     fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
-        verdict(scene, Self::now(self), lang)
+        stage_verdict(scene, Self::now(self), lang)
     }
 
     fn clock_text(&self, lang: Lang) -> String {

@@ -3,22 +3,26 @@
 
 use super::draw::text_width::{text_width, wrapped};
 use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, hand, svg};
+use super::phase_bar::PhaseBar;
 use super::stage::display::{Look, StagePicture};
-use super::stage::emphasis::focused_scene;
+use super::stage::emphasis::phased_picture;
+use super::stage::headline::stage_verdict;
 use super::stage::in_motion::Moving;
 use super::stage::layout::{Layout, Rect, Room};
 use super::stage::legend::{ROWS, counts, word};
 use super::stage::scene::{MonScene, Scene};
 use super::stage::scene_of_player::gather;
+use super::timeline::phase_axis::BAR_HEIGHT;
 use super::timeline::picture::GUTTER;
 use super::timeline::scale::{SUB, ZOOM_ONE};
 use super::timeline::{MARGINS, Scale, Strip};
-use super::verdict::{Verdict, verdict};
+use super::verdict::Verdict;
 use super::wording::template::push_fixed;
 use super::wording::{Lang, Line, Phrase};
 use super::{Known, Provenance, Source};
 use crate::mon::{MonId, Time};
 use crate::player::Player;
+use crate::player::phases::Phases;
 use crate::scenario::gallery::{Entry, GALLERY};
 use crate::scenario::{Origin, Scenario};
 
@@ -161,19 +165,20 @@ pub fn facts(scenario: &Scenario, lang: Lang) -> [String; 4] {
 }
 
 pub fn picture(player: &Player, still: &Still) -> Picture {
-    picture_of_scene(player, &focused_scene(player), still)
+    phased_picture(player, &Phases::of(player), still)
 }
 
 pub fn picture_of(source: &dyn Source, still: &Still) -> Picture {
-    picture_of_scene(source, &source.scene(), still)
+    picture_of_scene(source, &source.scene(), None, still)
 }
 
-pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, still: &Still) -> Picture {
+pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, bar: Option<&PhaseBar>, still: &Still) -> Picture {
     let provenance = source.provenance();
     let is_instant = !provenance.is_empty() && source.end() == Time::ZERO;
     let lanes = scene.monitors.len() as f32;
     let lane = if lanes > 10.0 { LANES.1 } else { LANES.0 };
-    let strip_height = if is_instant { 0.0 } else { MARGINS + lanes * lane };
+    let margins = if bar.is_some() { BAR_HEIGHT + 8.0 } else { MARGINS };
+    let strip_height = if is_instant { 0.0 } else { margins + lanes * lane };
     let height = still.height + CAPTION + strip_height + 8.0;
     let verdict = source.verdict(scene, still.lang);
     let (name, facts) = source.caption(still.lang);
@@ -199,7 +204,7 @@ pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, still: &Still
     out.push(Shape::text(name, (left, foot), Type::new("ink", 13.0)));
     let look = SMALL.anchor(Anchor::End);
     out.push(Shape::text(Line::plain(facts), (right, foot), look));
-    let mut time = if is_instant { Vec::new() } else { time(source, still, strip_height) };
+    let mut time = if is_instant { Vec::new() } else { time(source, bar, still, strip_height) };
     time.iter_mut().for_each(|shape| shape.move_by(0.0, still.height + CAPTION));
     out.extend(time);
     Picture::new((still.width, height), title, out)
@@ -207,7 +212,7 @@ pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, still: &Still
 
 /// The ring of monitors alone, with what the page says above it.
 pub fn ring(scene: &Scene, still: &Still) -> Picture {
-    let verdict = verdict(scene, scene.now, still.lang);
+    let verdict = stage_verdict(scene, scene.now, still.lang);
     let words: Vec<Shape> = words_of(&verdict, f32::MAX, still.text).collect();
     let clear = words.iter().map(|words| room_of(words, still.text));
     let mut shapes = stage(scene, &[], clear.collect(), still);
@@ -326,10 +331,18 @@ fn legend(scene: &Scene, still: &Still) -> Vec<Shape> {
     out
 }
 
-fn time(source: &dyn Source, still: &Still, height: f32) -> Vec<Shape> {
+fn time(source: &dyn Source, bar: Option<&PhaseBar>, still: &Still, height: f32) -> Vec<Shape> {
     let room = super::timeline::Room { width: still.width - GUTTER - MARGIN, height, text: still.text, bare: false };
     let mut facts = source.new_facts();
     source.update_facts(&mut facts);
+    if let Some(bar) = bar {
+        let room = super::timeline::Room { height: height - BAR_HEIGHT, ..room };
+        let scale = bar.scale(facts.folding(), room.width, facts.until);
+        let mut shapes = Strip::new(source, &facts, scale, 0, room, still.lang).shapes("panel");
+        shapes.iter_mut().for_each(|shape| shape.move_by(0.0, BAR_HEIGHT));
+        shapes.extend(bar.shapes(room, still.lang));
+        return shapes;
+    }
     let Window { real_time, mut zoom, left } = still.window;
     if facts.is_recorded() && left.is_none() {
         zoom = Scale::filling(facts.folding(), !real_time, room.width, facts.until);

@@ -81,7 +81,7 @@ pub(super) fn startup(scene: &Scene, now: Time) -> Option<Startup> {
 }
 
 /// Whether too few monitors are running, or connected to each other, for any election to succeed.
-fn lacks_majority(scene: &Scene) -> bool {
+pub(super) fn lacks_majority(scene: &Scene) -> bool {
     let members = scene.monitors.iter().filter(|m| m.rank.is_some());
     let running = members.clone().filter(|m| m.state != Some(StateName::Down));
     let reach = |from: MonId| running.clone().filter(|to| !scene.cuts.contains(&(from, to.id))).count();

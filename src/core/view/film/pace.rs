@@ -7,14 +7,13 @@ use crate::player::phases::Phases;
 /// Unless the animation has to keep the page's time, a steady period takes at most this many microseconds.
 const LONGEST_STEADY_US: u64 = 1_600_000;
 
-/// It also speeds up a round if earlier rounds since the last note have taken this many microseconds.
-const REPEAT_SPEEDUP: u64 = 8;
-const REPEAT_AFTER_US: u64 = 3_000_000;
+/// It also speeds up the repeated rounds of an election storm, whose messages would make the file much larger.
+const STORM_SPEEDUP: u64 = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
-    /// Part of the round with this number.
-    Round(u32),
+    Election,
+    Storm,
     Steady,
     /// A pause to read a note.
     Hold,
@@ -38,7 +37,8 @@ impl Pace {
         self.0.push(match phase.end.zip(phases.screen_us(index)) {
             Some((end, screen_us)) => {
                 let us = u128::from(span.0) * u128::from(screen_us) / u128::from(end.since(phase.start).0.max(1));
-                Interval { us: (us as u64).min(screen_us), kind: Kind::Round(phase.round) }
+                let kind = if phases.is_storm(index) { Kind::Storm } else { Kind::Election };
+                Interval { us: (us as u64).min(screen_us), kind }
             }
             None => Interval { us: span.0, kind: Kind::Steady },
         });
@@ -50,21 +50,15 @@ impl Pace {
 
     /// When each step is shown, in milliseconds from the start.
     pub fn times(&self, is_shortened: bool) -> Vec<u32> {
-        let (mut at_us, mut busy_us) = (0, 0);
+        let mut at_us = 0;
         let mut times = vec![0];
         for period in self.0.chunk_by(|one, other| one.kind == other.kind) {
             let total = period.iter().map(|interval| interval.us).sum::<u64>().max(1);
-            let is_repeat = is_shortened && busy_us > REPEAT_AFTER_US;
             for &Interval { us, kind } in period {
                 at_us += match kind {
                     Kind::Steady if is_shortened => us * total.min(LONGEST_STEADY_US) / total,
-                    Kind::Round(_) if is_repeat => us / REPEAT_SPEEDUP,
+                    Kind::Storm if is_shortened => us / STORM_SPEEDUP,
                     _ => us,
-                };
-                busy_us = match kind {
-                    Kind::Round(_) => busy_us + us,
-                    Kind::Steady => busy_us,
-                    Kind::Hold => 0,
                 };
                 times.push((at_us / 1_000) as u32);
             }

@@ -12,14 +12,17 @@ use crate::view::draw::film::{Act, Film, Track};
 use crate::view::draw::text_width::wrapped;
 use crate::view::draw::{Pen, Point, Shape, Type, glyph};
 use crate::view::stage::emphasis::Emphasis;
+use crate::view::stage::headline::stage_verdict;
 use crate::view::stage::in_motion::{MessageLabel, Moving, Queue};
 use crate::view::stage::partition::queue_label;
 use crate::view::still::{HEAD, room_of, title};
 use crate::view::wording::Line;
-use crate::view::{Layout, Room, Scene, StagePicture, gather, note, verdict};
+use crate::view::{Layout, Room, Scene, StagePicture, gather, note};
 
 /// What a flight is too short for to be seen, in milliseconds.
 const FLIGHT_LEAST_MS: u32 = 300;
+/// Dimmed messages take longer to notice, and they make up much of a file.
+const DIMMED_FLIGHT_LEAST_MS: u32 = 900;
 
 /// Monitors, labels and links change only at multiples of this time.
 const TICK_MS: u32 = 200;
@@ -157,7 +160,7 @@ impl<'a> Recorder<'a> {
     }
 
     fn draw(&self, scene: Scene, rests: Scene) -> Ring {
-        let headline = verdict(&scene, scene.now, self.shot.lang).headline;
+        let headline = stage_verdict(&scene, scene.now, self.shot.lang).headline;
         let headline = Shape::text(headline, (MARGIN, 34.0), HEAD);
         let room = Room {
             width: self.stage.0,
@@ -250,7 +253,12 @@ impl<'a> Recorder<'a> {
                 let (from, to) = (time(running[0].0), time(running[running.len() - 1].0));
                 if to > from + 150 {
                     values.push((from, [0.0; 2]));
-                    values.extend(running.iter().map(|(step, part)| (time(*step), [*part, 0.0])));
+                    // A timer that restarts in quick succession would flicker, so it is shown as full.
+                    for cycle in running.chunk_by(|one, next| next.1 <= one.1) {
+                        let is_brief = time(cycle[cycle.len() - 1].0) < time(cycle[0].0) + 2 * TICK_MS;
+                        let shown = |part: f32| if is_brief { cycle[0].1 } else { part };
+                        values.extend(cycle.iter().map(|(step, part)| (time(*step), [shown(*part), 0.0])));
+                    }
                     values.push((to, [0.0; 2]));
                 }
             }
@@ -265,10 +273,11 @@ impl<'a> Recorder<'a> {
         }
         for ((kind, _), flown) in self.flown {
             let Some(&(emphasis, label)) = flown.looks.get(flown.looks.len() / 2) else { continue };
+            let least_ms = if emphasis == Emphasis::Dimmed { DIMMED_FLIGHT_LEAST_MS } else { FLIGHT_LEAST_MS };
             // In between it was held.
             for way in flown.way.chunk_by(|one, next| next.0 <= one.0 + 1) {
                 let way: Vec<_> = way.iter().map(|(step, (x, y))| (time(*step), [*x, *y])).collect();
-                if way[way.len() - 1].0 >= way[0].0 + FLIGHT_LEAST_MS {
+                if way[way.len() - 1].0 >= way[0].0 + least_ms {
                     acts.push(Act::Moves(message(kind, flown.scale, emphasis, label), Track::new(way, 1.5)));
                 }
             }

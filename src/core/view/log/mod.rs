@@ -10,12 +10,12 @@ use super::draw::glyph;
 use super::draw::glyph::{Glyph, Paint};
 use super::inspect::fields::{Names, name};
 use super::verdict::{Telling, action};
-use super::wording::template::decimal;
 use super::wording::{Lang, Line, Phrase, Role, thousandths};
 use crate::mon::branches::VOTE;
 use crate::mon::{Branch, Kind, MonId, RankSet, Span, State, Time};
 use crate::player::Player;
 use crate::scenario::By;
+use crate::scenario::MonSpec;
 use crate::sim::invariants::Property;
 use crate::sim::trace::Loss;
 use crate::sim::{Event, EventId, EventKind};
@@ -186,15 +186,24 @@ pub fn outcome(player: &Player, event: &Event, foreseen: &[Event], lang: Lang) -
 }
 
 /// The longest name that fits the log's column.
-const NAME_MAX: usize = 2;
+const NAME_MAX: usize = 9;
 
-/// What the log calls a monitor: its name, or its rank where any name of the cluster is too long for a line.
+/// A monitor's name for a narrow column. A long one loses its domain and its beginning, if it stays unique.
 pub fn short_name(player: &Player, mon: MonId) -> String {
     let monitors = &player.scenario().monitors;
-    match monitors.get(mon.index()) {
-        Some(spec) if monitors.iter().all(|spec| spec.name.len() <= NAME_MAX) => spec.name.clone(),
-        _ => decimal(player.starting_rank(mon).0.into()),
+    let Some(MonSpec { name, .. }) = monitors.get(mon.index()) else { return String::from("?") };
+    if name.len() <= NAME_MAX {
+        return name.clone();
     }
+    let shorten = |name: &str| {
+        let host = name.split('.').next().unwrap_or(name);
+        match host.char_indices().nth_back(NAME_MAX - 2) {
+            Some((start @ 2.., _)) => format!("…{}", &host[start..]),
+            _ => host.to_owned(),
+        }
+    };
+    let short = shorten(name);
+    if monitors.iter().filter(|spec| shorten(&spec.name) == short).count() == 1 { short } else { name.clone() }
 }
 
 /// What the monitor does after it; what somebody does to it takes effect only in what follows.

@@ -1,6 +1,7 @@
 //! All that rests in a picture of an instant. It changes on events only, and when a label counts down; what moves
 //! every frame is [`Moving`].
 
+use super::crowd::crowd_shapes;
 use super::in_motion::Moving;
 use super::label::{Around, Detail, Label, label, label_for_question, state_word};
 use super::label_drawing::label_shapes;
@@ -126,22 +127,18 @@ impl StagePicture {
         let mut back = quorum_regions(scene, layout);
         back.extend(rings.map(|(center, radius)| Shape::circle(REST, center, radius)));
         back.extend(group_outlines(scene, layout).into_iter().chain(footer(scene, layout, lang)));
-        let follows = scene.monitors.iter().filter_map(|mon| draw.follow(mon));
-        Self {
-            back,
-            links: draw.links(),
-            follows: follows.chain(draw.link_scores()).flatten().chain(partition_shapes(scene, layout, lang)).collect(),
-            discs: draw.discs(),
-        }
+        Self { back, links: draw.links(), follows: draw.above_links(false), discs: draw.discs() }
     }
 
     /// Removes the details that would give away the answer to an open question.
     pub fn conceal_for_question(&mut self, scene: &Scene, layout: &Layout, lang: Lang) {
         let around = Around { scene, usual_epoch: usual_epoch(scene), lang };
+        self.follows = Draw { scene, layout, lang }.above_links(true);
         for disc in &mut self.discs {
             let Some(mon) = scene.mon(disc.id) else { continue };
             disc.label = label_for_question(mon, layout.detail, around);
             disc.words = label_shapes(&disc.label, disc.place, layout, scene);
+            disc.words.extend(crowd_shapes(mon, layout, around));
         }
     }
 
@@ -187,6 +184,14 @@ struct Draw<'a> {
 impl Draw<'_> {
     fn by_rank(&self, rank: Rank) -> Option<&MonScene> {
         self.scene.monitors.iter().find(|m| m.rank == Some(rank))
+    }
+
+    fn above_links(&self, is_question: bool) -> Vec<Shape> {
+        let Self { scene, layout, lang } = *self;
+        let arrows = scene.monitors.iter().filter_map(|mon| self.follow(mon));
+        let mut shapes: Vec<Shape> = arrows.chain(self.link_scores()).flatten().collect();
+        shapes.extend(partition_shapes(scene, layout, is_question, lang));
+        shapes
     }
 
     fn links(&self) -> Vec<Link> {
@@ -328,6 +333,11 @@ impl Draw<'_> {
             _ => return None,
         };
         let whom = self.by_rank(rank).filter(|w| w.id != mon.id)?;
+        // An arrow would obscure an ack that is still in flight, or point to a candidate that has withdrawn.
+        let is_counted = whom.electing_me && mon.rank.is_some_and(|rank| whom.acked_me.contains(&rank));
+        if acked && !is_counted && Look::of(whom) == Look::Electing {
+            return None;
+        }
         let (a, b) = self.layout.way(mon.id, whom.id, 0.0, 3.0)?;
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let far = f32::hypot(dx, dy).max(1.0);
@@ -350,6 +360,8 @@ impl Draw<'_> {
             let label = label(mon, layout.detail, around);
             let is_outlined = scene.groups.iter().any(|group| group.contains(&mon.id));
             let place = if is_outlined { spot.label_parted } else { spot.label };
+            let mut words = label_shapes(&label, place, layout, scene);
+            words.extend(crowd_shapes(mon, layout, around));
             Some(Disc {
                 id: mon.id,
                 at: (spot.x, spot.y),
@@ -357,7 +369,7 @@ impl Draw<'_> {
                 look: Look::of(mon),
                 name: self.name(mon),
                 shapes: disc_shapes(mon, (spot.x, spot.y), layout),
-                words: label_shapes(&label, place, layout, scene),
+                words,
                 label,
                 place,
             })
@@ -419,6 +431,8 @@ fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
     }
     let numeral = match mon.rank {
         _ if look == Look::Unknown => String::from("?"),
+        // Sentences name monitors, and in a large cluster there is no other room for the name.
+        Some(_) if layout.detail == Detail::Bare && layout.spots.len() > 9 && mon.name.len() <= 2 => mon.name.clone(),
         Some(rank) => rank.0.to_string(),
         None => String::from("–"),
     };

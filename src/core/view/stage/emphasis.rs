@@ -5,9 +5,9 @@ use super::scene_of_player::gather;
 use crate::mon::Kind;
 use crate::player::Player;
 use crate::player::phases::{Focus, PhaseKind, Phases};
-use crate::view::Source;
 use crate::view::draw::{Pen, glyph};
-use crate::view::still::{Picture, Still, picture_of_scene};
+use crate::view::phase_bar::PhaseBar;
+use crate::view::still::{Picture, Still, Window, picture_of_scene};
 
 const DIMMED_OPACITY: f32 = 0.28;
 
@@ -58,7 +58,8 @@ pub fn focused_scene(player: &Player) -> Scene {
     Scene { focus: Phases::of(player).focus(player), ..gather(player) }
 }
 
-/// Like [`picture_of`](crate::view::still::picture_of), with the emphasis that `focus` gives.
-pub fn focused_picture(source: &dyn Source, focus: Focus, still: &Still) -> Picture {
-    picture_of_scene(source, &Scene { focus, ..source.scene() }, still)
+/// An image of the current instant. The phase bar is its axis, unless `still` selects a part of another scale.
+pub fn phased_picture(player: &Player, phases: &Phases, still: &Still) -> Picture {
+    let bar = (still.window == Window::default()).then(|| PhaseBar::of(player, phases));
+    picture_of_scene(player, &Scene { focus: phases.focus(player), ..gather(player) }, bar.as_ref(), still)
 }

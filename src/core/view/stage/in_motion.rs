@@ -1,5 +1,6 @@
 //! What moves every frame: messages on their way and timers running out, in buffers that are used again.
 
+use super::crowd::vote_card;
 use super::display::arrowhead;
 use super::emphasis::Emphasis;
 use super::label::Detail;
@@ -163,7 +164,7 @@ impl Moving {
                 Some(_) => {}
             }
         }
-        self.omit_overlapping_labels(layout);
+        self.omit_overlapping_labels(layout, scene.focus.candidate.and_then(|mon| vote_card(mon, layout)));
         self.sweeps.clear();
         for mon in &scene.monitors {
             let (Some(timer), Some(spot)) = (mon.timer, layout.spot(mon.id)) else {
@@ -179,7 +180,7 @@ impl Moving {
         }
     }
 
-    fn omit_overlapping_labels(&mut self, layout: &Layout) {
+    fn omit_overlapping_labels(&mut self, layout: &Layout, votes: Option<Rect>) {
         let mut kept: Vec<(Kind, Rect)> = Vec::new();
         let mut strong: Vec<_> =
             (0..self.marks.len()).filter(|it| self.marks[*it].emphasis == Emphasis::Strong).collect();
@@ -195,6 +196,7 @@ impl Moving {
             };
             if kept.iter().any(|(kind, other)| other.meets(bounds) || is_crowded && *kind == mark.kind)
                 || layout.spots.iter().any(|spot| bounds.meets_disc((spot.x, spot.y), layout.disc))
+                || votes.is_some_and(|votes| votes.meets(bounds))
                 || !is_crowded && self.marks.iter().any(covers)
             {
                 self.marks[index].label = None;

@@ -225,10 +225,12 @@ fn base_label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
             label.add_badge(epoch_badge(mon, lang), detail);
         }
     }
-    if let Some(votes) = votes(mon).filter(|_| !crowded) {
+    let shown_votes = if around.all() > 5 { leading_votes(mon, around) } else { votes(mon) };
+    if let Some(votes) = shown_votes.filter(|_| !crowded) {
         let (cell, space) = match (detail, around.all()) {
             (Detail::Full, _) => (16, 26),
             (Detail::Short, ..=5) => (14, 22),
+            (Detail::Short, _) => (10, 17),
             _ => (6, 17),
         };
         label.ballot = Some(Ballot {
@@ -248,6 +250,14 @@ fn base_label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
 
 fn votes(mon: &MonScene) -> Option<&[Rank]> {
     (mon.state == Some(StateName::Electing) && mon.electing_me && mon.participating).then_some(&mon.acked_me)
+}
+
+/// The votes of a candidate, unless it can reach a rival that has more votes, or as many and a lower rank.
+pub(super) fn leading_votes<'a>(mon: &'a MonScene, around: Around<'_>) -> Option<&'a [Rank]> {
+    let standing = |mon: &MonScene| Some((votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
+    let is_ahead =
+        |rival: &MonScene| standing(rival) > standing(mon) && !around.scene.cuts.contains(&(mon.id, rival.id));
+    votes(mon).filter(|_| !around.scene.monitors.iter().any(is_ahead))
 }
 
 fn is_voter(mon: &MonScene) -> bool {

@@ -1,7 +1,9 @@
 //! The ring of monitors: who stands where, what is shown of each, and what moves.
 
+mod crowd;
 pub mod display;
 pub(crate) mod emphasis;
+pub(super) mod headline;
 pub mod in_motion;
 pub mod label;
 mod label_drawing;
@@ -13,5 +15,6 @@ pub(crate) mod partition;
 pub(crate) mod partition_layout;
 mod provenance;
 mod regions;
+mod ring_layout;
 pub mod scene;
 pub mod scene_of_player;

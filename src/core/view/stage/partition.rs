@@ -89,7 +89,8 @@ fn caption(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
     [count_line(running, all, lang), line]
 }
 
-pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, lang: Lang) -> Vec<Shape> {
+/// While a question is open, the captions do not say which side has a majority.
+pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, is_question: bool, lang: Lang) -> Vec<Shape> {
     let mut shapes: Vec<Shape> = walls(layout).flat_map(wall_shapes).collect();
     let size = font_size(layout.width);
     for (index, side) in layout.sides.iter().enumerate() {
@@ -101,6 +102,7 @@ pub(super) fn partition_shapes(scene: &Scene, layout: &Layout, lang: Lang) -> Ve
         };
         let look = Type::new("ink", size).weight(600).anchor(anchor);
         let [mut count, status] = caption(side, scene, lang);
+        let status = if is_question { Line::plain("?") } else { status };
         if bottom - top > 2.0 * size {
             shapes.push(Shape::text(status, (x, bottom - 4.0), look));
         } else {

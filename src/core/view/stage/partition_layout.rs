@@ -1,8 +1,9 @@
 //! Lays out the sides of a partition as rings in a row, with a wall between neighbors.
 
 use super::label::{Around, Detail, Extent, extent};
-use super::layout::{Layout, MARGIN, Place, Rect, Ring, Room, around_disc, attempts, order};
+use super::layout::{Layout, Place, Rect, Room, order};
 use super::partition::{caption_size, widest_caption};
+use super::ring_layout::{MARGIN, Ring, around_disc, attempts};
 use super::scene::Scene;
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point};

@@ -1,6 +1,7 @@
 //! Draws regions around monitors: the filled quorum, and the outlines of groups that are not drawn apart.
 
-use super::layout::{Layout, OUTLINE, Spot};
+use super::layout::{Layout, Spot};
+use super::ring_layout::OUTLINE;
 use super::scene::{MonScene, Scene};
 use crate::mon::{MonId, State};
 use crate::view::draw::svg::tenths;

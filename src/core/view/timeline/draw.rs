@@ -1,6 +1,6 @@
 //! From facts to a picture: what lies between two places of the strip.
 
-use super::facts::{Fate, Flight, Landmark, MarkKind, Step};
+use super::facts::{Fate, Flight, Step};
 use super::picture::{Layer, Picture, TextLook};
 use super::scale::SUB;
 use super::{FOOT, Family, Strip, Style};
@@ -8,9 +8,6 @@ use crate::mon::{MonId, Span, State, Time};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Point};
 use crate::view::wording::Phrase;
-
-/// How far a label reaches beyond its mark at most, in pixels.
-const LABEL: f32 = 260.0;
 
 /// Messages are counted in columns of so many pixels. Where arrows would be closer than a pixel, one bar stands for all
 /// of its column.
@@ -21,9 +18,6 @@ const CROWD: usize = COLUMN as usize;
 /// and can be told from each other. Stretches are counted from 0 s, so that it doesn't depend on where somebody looks.
 const STRETCH: i64 = 1_023;
 const ARROWS: usize = 1_000;
-
-/// Of marks that stand closer than so many pixels, one is painted.
-const MARK: i64 = 8;
 
 /// An arrow: one line, or two where the message was held between; and where it ends in a cross.
 #[derive(Clone, Copy, Debug, Default)]
@@ -289,7 +283,14 @@ impl Strip<'_> {
             return;
         }
         let (left, end) = self.in_sight((x, end));
-        if left + text_width(&epoch, 11.0, true, self.room.text) + 7.0 <= end {
+        let (width, height) = (text_width(&epoch, 11.0, true, self.room.text) + 8.0, self.heights.bar);
+        if left + width <= end + 1.0 {
+            let badge = [left, self.heights.lane(mon) - height / 2.0, width, height];
+            match look {
+                TextLook::EpochPeon => picture.stroke(Layer::Peon, badge),
+                TextLook::EpochElecting => picture.stroke(Layer::ElectingThin, badge),
+                _ => {}
+            }
             let at = (left + 4.0, self.heights.lane(mon) + 4.0);
             picture.text(at, Anchor::Start, look, epoch);
         }
@@ -410,133 +411,5 @@ impl Strip<'_> {
             }
         };
         Arrow { first: Some(((x, y), end)), second: None, cross: cross.then_some(end) }
-    }
-
-    // -- marks
-
-    pub(super) fn marks_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Landmark> {
-        let marks = self.facts.marks();
-        let first = marks.partition_point(|mark| mark.at < from);
-        marks[first..].iter().take_while(move |mark| mark.at <= to)
-    }
-
-    /// At which height a mark stands: in its lane, or above all of them.
-    pub(super) fn mark_y(&self, mark: &Landmark) -> f32 {
-        match mark.mon {
-            Some(mon) if mark.kind != MarkKind::Victory => self.heights.lane(mon),
-            _ => self.heights.top - 9.0,
-        }
-    }
-
-    fn marks(&self, picture: &mut Picture, from: f32, to: f32) {
-        let (start, end) = (self.time(from - LABEL), self.time(to + LABEL));
-        let mut painted = [i64::MIN; 2];
-        for mark in self.marks_in(start, end) {
-            let (sub, x) = (self.scale.x(mark.at), self.x(mark.at));
-            let y = self.mark_y(mark);
-            // Above the lanes, and in them.
-            let last = &mut painted[usize::from(y > self.heights.top)];
-            let column = sub / (MARK * SUB);
-            if std::mem::replace(last, column) == column && mark.kind != MarkKind::Violation {
-                continue;
-            }
-            match mark.kind {
-                // The phase bar shows it.
-                MarkKind::Victory if self.scale.phases.is_some() => {}
-                MarkKind::Victory => picture.crowns.push((x + 7.0, self.heights.top - 4.0)),
-                MarkKind::Deed if mark.mon.is_none() => {
-                    let bottom = self.heights.bottom;
-                    picture.stroke(Layer::Deed, [x, self.heights.top - 18.0, x, bottom]);
-                }
-                // A cross ends something.
-                MarkKind::Deed if !self.ends_process(mark) => picture.stroke(Layer::Tick, [x, y - 5.0, x, y + 5.0]),
-                MarkKind::Deed | MarkKind::End => picture.cross(Layer::Broken, (x, y), 4.0),
-                MarkKind::Violation => {
-                    let (top, bottom) = (self.heights.top, self.heights.bottom);
-                    picture.stroke(Layer::Broken, [x, top, x, bottom]);
-                }
-            }
-            if let Some((left, words)) = self.mark_label(mark) {
-                let row = self.row(mark);
-                let in_lane = row > self.heights.top;
-                let y = row + if in_lane { 4.0 } else { 3.0 };
-                let look = match mark.kind {
-                    MarkKind::Violation => TextLook::Alarm,
-                    _ => TextLook::Note,
-                };
-                picture.text((left, y), Anchor::Start, look, words);
-            }
-        }
-    }
-
-    fn ends_process(&self, mark: &Landmark) -> bool {
-        let lane = mark.mon.map_or(&[][..], |mon| self.facts.lane(mon));
-        let steps = lane.partition_point(|step| step.at <= mark.at);
-        lane[..steps].last().is_some_and(|step| step.state == Some(State::Down))
-    }
-
-    /// What is said beside a mark, and where it begins: after the mark, or before it where the strip ends too soon.
-    fn mark_label(&self, mark: &Landmark) -> Option<(f32, String)> {
-        let x = self.x(mark.at);
-        let row = self.row(mark);
-        let in_lane = row > self.heights.top;
-        let has_room = if in_lane { self.heights.pitch >= 12.0 } else { self.scale.phases.is_none() };
-        if !self.is_in_sight(x, x) || !has_room {
-            return None;
-        }
-        let (words, left, right) = self.after_mark(mark);
-        if self.is_in_sight(left, right) {
-            return self.is_free(mark, right + 6.0).then_some((left, words));
-        }
-        let left = x - 8.0 - (right - left);
-        // The last one before it in this row, with what may stand beside that.
-        let marks = self.facts.marks();
-        let earlier = marks.partition_point(|other| other.event < mark.event);
-        let near = marks[..earlier].iter().rev();
-        let mut near = near.take_while(|other| self.x(other.at) > left - LABEL);
-        let last = near.find(|other| self.is_met_in(other, row));
-        let free = last.is_none_or(|last| self.after_mark(last).2 + 6.0 <= left);
-        (left >= 0.0 && free && !in_lane).then_some((left, words))
-    }
-
-    /// In which row it is said what a mark is: in the lane of a monitor that is down from then on, as nothing else
-    /// stands there, or above all lanes.
-    fn row(&self, mark: &Landmark) -> f32 {
-        let down = mark.mon.is_some_and(|mon| {
-            let steps = self.facts.lane(mon);
-            let next = steps.partition_point(|step| step.at <= mark.at);
-            let last = next.checked_sub(1).map(|last| steps[last].state);
-            last.is_none_or(|state| state == Some(State::Down))
-        });
-        if down { self.mark_y(mark) } else { self.heights.top - 9.0 }
-    }
-
-    /// Does a mark stand in a row, or what is said of it?
-    fn is_met_in(&self, mark: &Landmark, row: f32) -> bool {
-        self.mark_y(mark) == row || self.row(mark) == row
-    }
-
-    /// What is said after a mark, and from where to where.
-    fn after_mark(&self, mark: &Landmark) -> (String, f32, f32) {
-        let x = self.x(mark.at);
-        let gap = match mark.kind {
-            MarkKind::Victory => 19.0,
-            MarkKind::Deed if mark.mon.is_none() => 5.0,
-            MarkKind::Deed | MarkKind::End => 9.0,
-            MarkKind::Violation => 5.0,
-        };
-        let words = self.notes.note(mark, self.lang);
-        let wide = text_width(&words, 11.0, false, self.room.text);
-        (words, x + gap, x + gap + wide)
-    }
-
-    /// Is there nothing else beside a mark, up to this place? Looked up in what is known, not in what is painted, so
-    /// that it doesn't depend on where somebody looks.
-    fn is_free(&self, mark: &Landmark, up_to: f32) -> bool {
-        let row = self.row(mark);
-        let later = self.marks_in(mark.at, self.time(up_to));
-        later
-            .filter(|other| other.event > mark.event)
-            .all(|other| !self.is_met_in(other, row) || self.x(other.at) > up_to)
     }
 }

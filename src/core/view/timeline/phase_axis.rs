@@ -1,10 +1,19 @@
 //! The phase bar as the timeline's scale: each phase has a fixed width, and time is linear within it.
 
-use super::Folding;
+use std::cmp::Ordering;
+
 use super::facts::Flight;
+use super::picture::GUTTER;
 use super::scale::{SUB, Scale, ZOOM_ONE};
+use super::{Folding, Room};
 use crate::mon::{Kind, Span, Time};
-use crate::view::phase_bar::{PhaseBar, PhaseSegment};
+use crate::view::draw::text_width::text_width;
+use crate::view::draw::{Form, Pen, Shape, Type};
+use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
+use crate::view::wording::{Lang, Line};
+
+/// The height of the bar in an image, in pixels.
+pub(in crate::view) const BAR_HEIGHT: f32 = 28.0;
 
 /// Times outside the bar are placed this far beyond its ends, in pixels, where nothing that is drawn for them shows.
 const OFF_SCREEN: i64 = 1_000;
@@ -22,6 +31,28 @@ impl PhaseBar {
         let mut scale = Scale::new(folding, false, ZOOM_ONE, end);
         scale.phases = Some(PhaseAxis { bar: self, width: (width * SUB as f32) as i64 });
         scale
+    }
+
+    /// The bar for an image, above lanes that are drawn in `room`. The page shows buttons instead.
+    pub(in crate::view) fn shapes(&self, room: Room, lang: Lang) -> Vec<Shape> {
+        let (mut shapes, mut left) = (Vec::new(), GUTTER);
+        for segment in &self.segments {
+            let width = segment.share * room.width;
+            let (pen, ink) = match segment.index.cmp(&self.current) {
+                Ordering::Less => (Pen::fill("line").opacity(0.5), "ink"),
+                Ordering::Equal => (Pen::fill("ink"), "panel"),
+                Ordering::Greater => (Pen::line("line", 1.0), "ink-2"),
+            };
+            shapes.push(Shape::new(Form::Boxes(4.0), pen, vec![[left, 0.0, (width - 2.0).max(0.0), BAR_HEIGHT]]));
+            let name = lang.owned(phase_name(segment.kind));
+            let timed = self.duration(segment).map(|span| format!("{name} {}", lang.span_fine(span)));
+            let fits = |label: &String| text_width(label, 12.0, false, room.text) + 7.0 <= width;
+            if let Some(label) = timed.into_iter().chain([name]).find(fits) {
+                shapes.push(Shape::text(Line::plain(label), (left + 4.0, 18.0), Type::new(ink, 12.0)));
+            }
+            left += width;
+        }
+        shapes
     }
 }
 
@@ -57,7 +88,9 @@ impl<'a> PhaseAxis<'a> {
     /// Whether a message is drawn: the leading candidate's proposals and acks, and victory messages, are.
     pub fn shows(self, flight: &Flight) -> bool {
         let is_in_view = (0..=self.width).contains(&self.x(flight.sent));
+        // Messages to the other side of a partition would only cross the lanes without arriving.
         is_in_view
+            && (self.bar.side.is_empty() || self.bar.side.contains(&flight.to))
             && match flight.kind {
                 Kind::Propose => self.bar.candidate == Some(flight.from),
                 Kind::Ack => self.bar.candidate == Some(flight.to),

@@ -143,8 +143,7 @@ impl TextLook {
     pub const fn of(self) -> Type {
         match self {
             Self::EpochLeader => Type::new("on-leader", 11.0).weight(600),
-            Self::EpochPeon => Type::new("peon-ink", 11.0).weight(600),
-            Self::EpochElecting => Type::new("electing-ink", 11.0).weight(600),
+            Self::EpochPeon | Self::EpochElecting => Type::new("panel", 11.0).weight(600),
             Self::Alarm => Type::new("fault-ink", 11.0).weight(600),
             Self::Outage => Type::new("fault-ink", 12.0).weight(600),
             Self::Wait => Type::new("ink", 12.0),
@@ -156,9 +155,8 @@ impl TextLook {
     /// The width of the background round its letters.
     const fn halo(self) -> f32 {
         match self {
-            Self::EpochPeon | Self::Alarm | Self::Note => 4.0,
-            Self::EpochElecting => 3.0,
-            Self::EpochLeader | Self::Outage | Self::Wait | Self::Tick | Self::Fold => 0.0,
+            Self::Alarm | Self::Note => 4.0,
+            _ => 0.0,
         }
     }
 }
@@ -246,7 +244,7 @@ impl Strip<'_> {
     pub fn shapes(&self, ground: &'static str) -> Vec<Shape> {
         let (room, h) = (self.room, self.heights);
         let mut out = self.draw(0.0, room.width, false);
-        let (x, foot) = (self.x(self.facts.now), h.axis());
+        let (x, foot) = (self.x(self.facts.now), h.axis().max(h.bottom));
         if self.facts.until > self.facts.now && !self.facts.is_recorded() {
             // What is known of the time after the present is pale.
             let mut after = Shape::filled_box("panel", [x, 0.0, (room.width - x).max(0.0), foot]);

@@ -5,9 +5,9 @@ mod file;
 mod print;
 mod trace;
 
-use monscope_core::internal::{SequenceLayout, SequenceOptions, Strings, focused_picture};
+use monscope_core::internal::{SequenceLayout, SequenceOptions, Strings, phased_picture};
 use monscope_core::view::draw::{Palette, svg};
-use monscope_core::view::still::{Picture, Still, Window, run_name, title};
+use monscope_core::view::still::{Picture, Still, Window, picture_of, run_name, title};
 use monscope_core::view::wording::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
@@ -163,6 +163,12 @@ fn present(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette)
         calm: prefers_less_motion(),
         lang: ui.lang,
     };
-    let focus = run.scene().focus.clone();
-    (run.with_source(|source| focused_picture(source, focus, &still)), theme)
+    (picture(run, &still), theme)
+}
+
+fn picture(run: &RunHandle, still: &Still) -> Picture {
+    if run.is_recorded() {
+        return run.with_source(|source| picture_of(source, still));
+    }
+    run.phases(|phases, player| phased_picture(player, phases, still))
 }

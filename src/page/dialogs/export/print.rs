@@ -1,7 +1,6 @@
 //! The page on paper: what one would hand out.
 
 use gloo_events::EventListener;
-use monscope_core::internal::focused_picture;
 use monscope_core::view::draw::svg;
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::still::{Still, Window};
@@ -52,8 +51,7 @@ fn sheet(page: &PageHandle, element: &Element, standalone: bool) -> Html {
     let text = theme_of(element).map_or(1.0, |theme| text_scale(&theme.font));
     let drawn = |(class, width, height): (&'static str, f32, f32)| {
         let still = Still { width, height, text, window: Window::default(), calm: false, lang: page.lang };
-        let focus = page.run.scene().focus.clone();
-        let picture = page.run.with_source(|source| focused_picture(source, focus, &still));
+        let picture = super::picture(&page.run, &still);
         let (width, height) = picture.size;
         let shapes: String = picture.shapes.iter().map(svg::element).collect();
         let svg = ["<svg viewBox='0 0 ", &tenths(width), " ", &tenths(height), "'>", &shapes, "</svg>"].concat();

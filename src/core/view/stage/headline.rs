@@ -1,0 +1,34 @@
+//! The headline above the cluster, which names an election while one is in progress.
+
+use super::scene::Scene;
+use crate::mon::{State, Time};
+use crate::player::phases::PhaseKind;
+use crate::text::Strings;
+use crate::view::verdict::{Verdict, lacks_majority, verdict};
+use crate::view::wording::{Lang, Line, Tone};
+
+/// The [`verdict`], except that during an election the outage moves to the second line.
+pub(in crate::view) fn stage_verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
+    let verdict = verdict(scene, now, lang);
+    let Some(headline) = election_headline(scene, lang) else { return verdict };
+    let mut line = verdict.headline;
+    line.append(&verdict.count);
+    Verdict { headline, count: Line::default(), line, since: verdict.since }
+}
+
+fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
+    // A working leader, the startup and a lost majority each have a more useful headline.
+    if scene.leader.is_some() || scene.unwritable_since <= Some(Time::ZERO) || lacks_majority(scene) {
+        return None;
+    }
+    let (phrase, state) = match scene.focus.phase? {
+        PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait => (Strings::HeadlineElection, State::Electing),
+        PhaseKind::Victory | PhaseKind::Recover => (Strings::HeadlineDecided, State::Leader),
+        _ => return None,
+    };
+    let side = &scene.focus.side;
+    let monitors = scene.monitors.iter().filter(|mon| side.is_empty() || side.contains(&mon.id));
+    let active = monitors.filter(|mon| mon.state == Some(state) && mon.participating && !mon.paused);
+    let epoch = active.filter_map(|mon| mon.epoch).max()?;
+    Some(phrase.with("epoch", u64::from(epoch)).toned_line(Tone::of(state), lang))
+}
