@@ -26,3 +26,4 @@ pub use crate::view::sequence::{
 pub use crate::view::stage::emphasis::{focused_scene, phased_picture};
 pub use crate::view::stage::partition::{PartitionControls, SideControl};
 pub use crate::view::stage::partition_layout::separated_sides;
+pub use crate::view::why::milestones::milestones;

@@ -170,3 +170,19 @@ test("an address is opened where it says, and what it gets wrong is named", () =
     assert.match(said, /colour/);
     await page.expectVerdict("mon.a leads in epoch 4");
   }));
+
+test("in every frame of a failover, the headline and the sentence agree with the cluster", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?scenario=leader-dies&t=19250");
+    const compared = new Set();
+    await page.until(async () => {
+      const [text, cluster] = [await page.region.innerText(), await page.region.locator(".ring").textContent()];
+      const [, votes] = /mon\.b has (?:a majority: )?(\d) (?:of 5 )?votes/.exec(text) ?? [];
+      if (votes) assert.match(cluster, new RegExp(`${votes} of 5 votes`));
+      compared.add(votes);
+      const hasWon = cluster.includes("leader");
+      assert.equal(/epoch 6/.test(await page.verdict.innerText()), hasWon);
+      return hasWon;
+    }, "mon.b has won");
+    assert.ok(compared.has("2") && compared.has("3"));
+  }));

@@ -71,8 +71,10 @@ test("what somebody does is told with what will come of it", () =>
     assert.match(await why.locator(".answer").innerText(), /mon\.b is the leader because/);
     await page.page.evaluate(() => document.querySelector("mon-scope").cluster.seek(24_350));
     await page.button("Play").click();
-    await why.getByText("Pause playback to see the latest event").waitFor();
-    assert.equal(await why.getByRole("heading").count(), 0, "no earlier event is explained during playback");
+    await why.getByRole("button", { name: "mon.b sent victory 6" }).waitFor();
+    assert.deepEqual(await why.getByRole("heading").allInnerTexts(), ["So far"], "no earlier event is explained");
+    const lines = (await why.getByRole("listitem").allInnerTexts()).join(" ");
+    assert.match(lines, /you killed mon\.a.*no lease.*mon\.b sent propose 5(.*received ack 5){3}.*victory 6/s);
     page.assertNoComplaints();
   }));
 

@@ -434,6 +434,5 @@ phrases! {
         {why}, but scores count only during an election.",
     AheadLeadsSoon = "{next} will become the leader after a short election.",
     AheadAgainSoon = "{next} will be the leader again after a short election.",
-    WhyPlaying = "Pause playback to see the latest event and its causes.",
     WhyWon = "{mon} won the election in epoch {epoch}",
 }

@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::links::page_options::Panel;
-use monscope_core::view::stage::legend::counts;
 use monscope_core::view::wording::Phrase;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -198,9 +197,9 @@ pub fn App(props: &AppProps) -> Html {
                         { comparison::difference(&page, second, has_notes) }
                         { comparison::heading(&page) }
                     } else {
-                        { verdict::with_note(&page, &verdict, has_notes) }
+                        { verdict::with_note(&page, has_notes) }
                         if parts.all() && is_run {
-                            { legend::view(counts(&run.scene()), &page.ui) }
+                            <legend::Legend />
                         }
                     }
                     { stage(&page, &opening.ring) }

@@ -111,7 +111,7 @@ fn phase_row(page: &PageHandle, play: Html, clock: Html) -> Html {
             if speed_milli != REAL_TIME && !page.time_controls {
                 <span class="speed-note">{ lang.say(Phrase::TimeSpeedLabel) }{ speed_text(speed_milli) }</span>
             }
-            <button type="button" class={classes!("real-time", is_real_time.then_some("on"))}
+            <button type="button" class={classes!("line", "real-time", is_real_time.then_some("on"))}
                 aria-pressed={is_real_time.to_string()} title={lang.say(Strings::PhasesRealTimeHint)}
                 onclick={toggle_real_time}>{ lang.say(Strings::PhasesRealTime) }</button>
             <button type="button" class="icon-only unfold" aria-expanded={page.time_controls.to_string()}
@@ -205,7 +205,7 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
             }
         };
         write();
-        let subscription = run.subscribe(Pace::Countdown, write);
+        let subscription = run.subscribe(Pace::Picture, write);
         move || drop(subscription)
     });
 }

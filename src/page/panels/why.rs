@@ -1,7 +1,7 @@
 //! Why: who leads and why; then the selected event, or the latest of interest: what happened, what led to it, what came
 //! of it, and every step of the decision.
 
-use monscope_core::internal::Strings;
+use monscope_core::internal::{Strings, milestones};
 use monscope_core::mon::{Branch, Time};
 use monscope_core::sim::EventId;
 use monscope_core::view::why::{
@@ -74,10 +74,11 @@ fn WhyView() -> Html {
     let way = use_state(Vec::<Followed>::new);
     let short = in_short(page, ahead.as_ref().as_ref());
     if is_outdated {
+        let lines = page.run.phases(|phases, player| milestones(player, phases, page.lang));
         return html! {
             <div class="panel why">
                 { answered(page, &short) }
-                <p class="since">{ page.lang.say(Strings::WhyPlaying) }</p>
+                <Milestones {lines} />
             </div>
         };
     }
@@ -127,6 +128,25 @@ fn WhyView() -> Html {
                 { stop_button(page, Some(told.event), "stop") }
             </div>
         </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct MilestonesProps {
+    lines: Vec<Cause>,
+}
+
+#[component]
+fn Milestones(MilestonesProps { lines }: &MilestonesProps) -> Html {
+    let page = &use_page();
+    let follow = page.on(show);
+    html! {
+        if !lines.is_empty() {
+            <section class="sect">
+                <h3>{ page.lang.say(Strings::MilestonesTitle) }</h3>
+                <ol class="chain">{ for lines.iter().map(|line| cause_line(page, line, &follow)) }</ol>
+            </section>
+        }
     }
 }
 

@@ -20,7 +20,7 @@ pub struct PhaseProps {
 
 #[component]
 pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
-    let claim = use_run_at(Pace::Countdown, run, |run| run.phases(|phases, player| Claim::of(player, phases)));
+    let claim = use_run_at(Pace::Picture, run, |run| run.phases(|phases, player| Claim::of(player, phases)));
     let line = run.with_player(|player| claim.sentence(player, *lang));
     let runs = line.0.into_iter().map(|part| match part.role {
         Role::Strong => html! { <b>{ part.text }</b> },
@@ -36,7 +36,7 @@ pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
 
 #[component]
 pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
-    let (bar, is_locked) = use_run_at(Pace::Countdown, run, |run| {
+    let (bar, is_locked) = use_run_at(Pace::Picture, run, |run| {
         (run.phases(|phases, player| PhaseBar::of(player, phases)), run.story().question_open())
     });
     let root = use_node_ref();
@@ -49,7 +49,7 @@ pub fn PhaseButtons(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let button = |segment: &PhaseSegment| {
         let (index, run) = (segment.index, run.clone());
         let (is_past, is_current) = (index < bar.current, index == bar.current);
-        let length = (is_past && !segment.kind.is_steady()).then(|| lang.span_fine(segment.end.since(segment.start)));
+        let length = bar.duration(segment).map(|span| lang.span_fine(span));
         html! {
             <button key={index} type="button" class={is_past.then_some("past")}
                 aria-current={is_current.then_some("step")} disabled={is_locked}

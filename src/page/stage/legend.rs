@@ -2,22 +2,21 @@
 
 use monscope_core::mon::Kind;
 use monscope_core::view::draw::glyph;
-use monscope_core::view::stage::legend::{Counts, ROWS, word};
+use monscope_core::view::stage::legend::{ROWS, counts, word};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
-use crate::page::state::{Change, Menu, UiHandle};
+use crate::page::state::{Change, Menu, Pace, use_page, use_run_at};
 use crate::page::widgets::tip;
 
 pub const FLIGHTS_KEY: &str = "F";
 
 /// One row for each type of message that is in flight. A click anywhere on it opens the list of messages.
-pub fn view(counts: Counts, ui: &UiHandle) -> Html {
-    let lang = ui.lang;
-    let list = {
-        let ui = ui.clone();
-        Callback::from(move |_: MouseEvent| ui.dispatch(Change::Open(Menu::Flights)))
-    };
+#[component]
+pub fn Legend() -> Html {
+    let page = use_page();
+    let counts = use_run_at(Pace::Picture, &page.run, |run| counts(&run.scene()));
+    let (lang, list) = (page.lang, page.press(Change::Open(Menu::Flights)));
     let row = |(kind, count): (Kind, u32)| {
         html! {
             <li>

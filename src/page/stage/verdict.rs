@@ -5,11 +5,25 @@ use monscope_core::view::{Verdict, note};
 use yew::prelude::*;
 
 use super::svg::line;
-use crate::page::state::PageHandle;
+use crate::page::state::{Pace, PageHandle, use_page, use_run_at};
 
 /// The verdict. With `has_notes` also the current note.
-pub fn with_note(page: &PageHandle, v: &Verdict, has_notes: bool) -> Html {
+pub fn with_note(page: &PageHandle, has_notes: bool) -> Html {
+    html! {
+        <div class="verdict" part="verdict">
+            <Headline />
+            if has_notes {
+                { note(page) }
+            }
+        </div>
+    }
+}
+
+#[component]
+fn Headline() -> Html {
+    let page = use_page();
     let lang = page.lang;
+    let v = use_run_at(Pace::Picture, &page.run.clone(), move |_| current(&page));
     let headline = v.headline.text();
     let calm = v.headline.0.len() == 1;
     // What a word means is no part of the headline, for those who listen.
@@ -18,7 +32,7 @@ pub fn with_note(page: &PageHandle, v: &Verdict, has_notes: bool) -> Html {
         html! { <><span data-meaning={meaning}>{ word.to_owned() }</span>{ " " }</> }
     };
     html! {
-        <div class="verdict" part="verdict">
+        <>
             <h1>
                 if calm { { for headline.split(' ').map(word) } } else { { line(&v.headline) } }
                 { line(&v.count) }
@@ -27,10 +41,7 @@ pub fn with_note(page: &PageHandle, v: &Verdict, has_notes: bool) -> Html {
             if !v.since.is_empty() {
                 <p class="since">{ line(&v.since) }</p>
             }
-            if has_notes {
-                { note(page) }
-            }
-        </div>
+        </>
     }
 }
 

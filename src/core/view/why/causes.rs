@@ -136,7 +136,7 @@ fn is_alike(a: &Event, b: &Event) -> bool {
         && a.branch() == b.branch()
 }
 
-fn told(names: Names<'_>, event: &Event, missing: bool) -> Cause {
+pub(super) fn told(names: Names<'_>, event: &Event, missing: bool) -> Cause {
     let lang = names.lang;
     Cause {
         event: event.id,

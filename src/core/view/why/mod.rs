@@ -13,6 +13,7 @@ mod answer;
 mod causes;
 mod clocks;
 mod decision_list;
+pub(crate) mod milestones;
 pub(in crate::view) mod values;
 
 pub use ahead::Ahead;

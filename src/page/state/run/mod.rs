@@ -371,11 +371,12 @@ impl Inner {
         self.update_revision(|revision| revision.last_logged = last_event);
     }
 
-    /// Shows a new event in the cluster view at once. Text is more expensive and follows on its own schedule.
+    /// Shows a new event in the cluster view at once. The panels are more expensive and follow on their own schedule.
     fn redraw_cluster(&self) {
         self.each_run(|run| drop(run.scene.take()));
         self.drawn_version.set(self.with_source(|source| source.version()));
         self.notify(Pace::Frame);
+        self.notify(Pace::Picture);
     }
 
     /// Redraws the cluster and the countdowns, and optionally the text around them.
@@ -392,6 +393,7 @@ impl Inner {
             self.notify(Pace::Text);
         }
         self.notify(Pace::Frame);
+        self.notify(Pace::Picture);
     }
 
     /// Makes the latest election event the one to explain.

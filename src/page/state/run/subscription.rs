@@ -12,6 +12,8 @@ use super::{Inner, RunHandle};
 pub enum Pace {
     /// Every frame. The callback should not change the DOM, which would make the frame expensive.
     Frame,
+    /// Whenever the cluster is redrawn, after an event or for its countdowns. For text that must match the picture.
+    Picture,
     /// Whenever the countdowns advance.
     Countdown,
     /// Whenever the text around the cluster is due for an update.
@@ -61,8 +63,9 @@ where
 
 /// Like [`use_run`], but runs the selector at the given pace.
 #[hook]
-pub fn use_run_at<T>(pace: Pace, run: &RunHandle, select: fn(&RunHandle) -> T) -> T
+pub fn use_run_at<T, F>(pace: Pace, run: &RunHandle, select: F) -> T
 where
+    F: Fn(&RunHandle) -> T + 'static,
     T: Clone + PartialEq + 'static,
 {
     let value = select(run);

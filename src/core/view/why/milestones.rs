@@ -1,0 +1,43 @@
+//! The main events of the current round, for the Why panel during playback.
+
+use super::causes::{Cause, told};
+use crate::mon::Kind;
+use crate::mon::branches::VOTE;
+use crate::player::Player;
+use crate::player::phases::Phases;
+use crate::sim::{Event, EventKind};
+use crate::text::{Lang, Strings};
+use crate::view::inspect::fields::Names;
+use crate::view::log;
+use crate::view::phase_bar::PhaseBar;
+
+/// What has happened in the round that the phase bar shows: the action, the first timeout, and the leading candidate's
+/// proposal, acks and victory, in order.
+pub fn milestones(player: &Player, phases: &Phases, lang: Lang) -> Vec<Cause> {
+    let bar = PhaseBar::of(player, phases);
+    let Some(first) = bar.segments.iter().find(|segment| !segment.kind.is_steady()) else { return Vec::new() };
+    let (all, round, now) = (phases.all(), phases.round_at(first.index), player.world().last_event());
+    let end = all.get(round.end).map_or(now, |next| next.first_event.min(now));
+    let events = player.known_between(all[round.start].first_event.saturating_sub(1), end);
+    let own = || events.iter().filter(|event| event.mon == bar.candidate);
+    let sent = |kind| own().rfind(|event| event.kind == EventKind::Send && event.message == Some(kind));
+    let is_on_side = |event: &Event| bar.side.is_empty() || event.mon.is_some_and(|mon| bar.side.contains(&mon));
+
+    let action = events.iter().find(|event| event.kind == EventKind::User);
+    let timeout = events.iter().find(|it| it.kind == EventKind::Timer && it.state != it.state_before && is_on_side(it));
+    let acks = own().filter(|event| event.branches().any(|branch| branch.outcome() == VOTE));
+    let found = [action, timeout, sent(Kind::Propose), sent(Kind::Victory)].into_iter().flatten().chain(acks);
+
+    let names = Names { player, lang };
+    let describe = |event: &Event| {
+        let mut line = told(names, event, false);
+        if let (EventKind::Send, Some(mon)) = (event.kind, event.mon) {
+            let message = log::message(lang, event);
+            line.words = Strings::MilestoneSent.with("mon", names.mon(mon)).with("message", message).text(lang);
+        }
+        line
+    };
+    let mut lines: Vec<Cause> = found.map(describe).collect();
+    lines.sort_by_cached_key(|line| u64::from(line.event.get()));
+    lines
+}
