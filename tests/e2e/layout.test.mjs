@@ -74,6 +74,7 @@ for (const viewport of [LAPTOP, { width: 360, height: 740 }, { width: 740, heigh
   test(`at ${viewport.width} × ${viewport.height} the cluster and Continue stay in place from step to step`, () =>
     withPage({ viewport }, async (page) => {
       await page.open("?scenario=leader-dies&notes=wait");
+      await page.button("Continue").waitFor();
       const positions = async () => [await discs(page), await page.button("Continue").boundingBox()];
       const first = await positions();
       for (const label of ["Continue", ...FAULTS, "Play"]) await assertInView(page, page.button(label));

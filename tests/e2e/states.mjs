@@ -141,7 +141,7 @@ export const STATES = [
   {
     name: "a word that is explained",
     part: ".story",
-    search: "?scenario=leader-dies&notes=wait",
+    search: "?scenario=leader-dies&notes=wait&t=5000",
     enter: (page) => page.region.getByRole("button", { name: /^leader: / }).first().focus(),
   },
   

@@ -71,6 +71,8 @@ test("the front page opens on a settled cluster, and offers Continue within 3 s"
     assert.doesNotMatch(page.page.url(), /[?#]/);
     const firstStep = await page.now();
     await step(2).click();
+    await page.page.reload();
+    await page.ready();
     await back.click();
     assert.equal(await page.now(), firstStep, "going back does not replay the startup");
 
@@ -83,7 +85,7 @@ test("the front page opens on a settled cluster, and offers Continue within 3 s"
 test("a link skips the startup, unless its story is about that or it was shared at 0 s", () =>
   withPage({ clock: "manual" }, async (page) => {
     const starts = { "peon-dies&notes=wait": 10, "cold-start&notes=wait": 0, "peon-dies&autoplay=0": 0 };
-    for (const [link, second] of Object.entries(starts)) {
+    for (const [link, second] of Object.entries({ ...starts, "peon-dies&notes=wait&speed=0.05": 12 })) {
       await page.open(`?scenario=${link}`);
       assert.equal(Math.floor((await page.now()) / 1_000), second, link);
     }

@@ -182,7 +182,8 @@ export class Poster {
     const told = notes.filter((note) => Number(note.dataset.at) <= begin).at(-1);
     if (tells && told && language === "en") view.querySelector(".note").textContent = told.textContent;
     const next = tells && notes.find((note) => Number(note.dataset.at) > begin);
-    if (next) this.#until = Number(next.dataset.at);
+    // The simulator plays the lead-in itself, because only it knows where the first step is.
+    if (next) this.#until = leadIn ? begin + 1 : Number(next.dataset.at);
   }
 
   /**

@@ -91,7 +91,7 @@ impl Asked {
         self.mode == Some(Mode::Sandbox) && !self.names_run()
     }
 
-    /// Whether a built-in story may open after its startup. A link that was shared at 0 s has no `t`, but it has
+    /// Whether a built-in story may open after its startup. A free run that is shared at 0 s has no `t`, only
     /// `autoplay=0`. A page in a frame starts at 0 s like an element.
     pub fn skips_startup(&self) -> bool {
         self.standalone && !self.options.embed && self.options.autoplay != Some(false)

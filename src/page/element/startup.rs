@@ -98,13 +98,18 @@ impl Page {
         run.set_src(host.get_attribute("src").map(Into::into));
         run.set_real_time_speed(asked.options.speed_milli);
         // Without playback, a story would stay before its first note.
-        let plays_lead_in = view == View::Run && (story.is_none() || !prefers_less_motion());
+        let may_play = view == View::Run && (story.is_none() || !prefers_less_motion());
         if let Some(at) = asked.options.at {
+            if asked.standalone && story.is_some() {
+                run.story().skip_startup_before(at);
+            }
             run.story().skip_questions_before(at);
             run.go_to_moment(at, asked.options.events);
         } else if at > Time::ZERO {
             run.go_to(at);
-        } else if asked.skips_startup() && run.story().skip_startup(plays_lead_in) {
+        } else if asked.skips_startup()
+            && let Some(plays_lead_in) = run.story().skip_startup(may_play)
+        {
             plays |= plays_lead_in;
         } else if story == Some(Story::Waits) || run.story().has_questions() {
             run.story().go_to_step(0);

@@ -156,6 +156,7 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
         run.story().set_pauses_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
         run.load(saved.scenario.clone());
         run.story().restore_bookmark(lesson);
+        run.story().skip_startup_before(at.unwrap_or_default());
         run.set_src(saved.src.as_deref().map(Into::into));
         page.dispatch(Change::Loaded);
     }

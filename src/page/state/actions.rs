@@ -99,10 +99,10 @@ impl PageHandle {
     /// Opens a built-in story, which plays up to its first note.
     pub fn tell(&self, entry: &Entry) {
         let run = self.run.first();
-        let plays = !run.is_autoplay_disabled() && !prefers_less_motion();
+        let may_play = !run.is_autoplay_disabled() && !prefers_less_motion();
         self.put(entry.scenario(), Time::ZERO, false);
         run.story().set_pauses_at_notes(Some(Time::ZERO));
-        if run.story().skip_startup(plays) {
+        if let Some(plays) = run.story().skip_startup(may_play) {
             run.set_playing(plays);
         } else {
             run.story().go_to_step(0);

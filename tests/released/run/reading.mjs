@@ -24,9 +24,10 @@ export async function isPlaying(element) {
 
 /** What a link shows. `mon`: look who is selected, too; `plays`: it goes on by itself; `when`: without a time. */
 export async function seen(page, { mon, plays, when }) {
-  await settled(page);
+  await page.waitForFunction(() => document.querySelector("mon-scope")?.cluster);
   // This comes first, because the front page soon pauses at its first note.
   const isPlayingAtStart = plays && (await isPlaying(page.locator("mon-scope")));
+  await settled(page);
   const run = await page.evaluate(() => {
     const { cluster } = document.querySelector("mon-scope");
     const { at_ms, leader, quorum, monitors } = cluster.snapshot();

@@ -253,8 +253,9 @@ fn votes(mon: &MonScene) -> Option<&[Rank]> {
 }
 
 /// The votes of a candidate, unless it can reach a rival that has more votes, or as many and a lower rank.
+/// A paused candidate is behind all others.
 pub(super) fn leading_votes<'a>(mon: &'a MonScene, around: Around<'_>) -> Option<&'a [Rank]> {
-    let standing = |mon: &MonScene| Some((votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
+    let standing = |mon: &MonScene| Some((!mon.paused, votes(mon)?.len(), std::cmp::Reverse(mon.rank)));
     let is_ahead =
         |rival: &MonScene| standing(rival) > standing(mon) && !around.scene.cuts.contains(&(mon.id, rival.id));
     votes(mon).filter(|_| !around.scene.monitors.iter().any(is_ahead))

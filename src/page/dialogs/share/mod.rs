@@ -112,7 +112,7 @@ fn wishes(page: &PageHandle) -> PageOptions {
             text: entry.is_none().then(|| player.document().to_text()),
             scenario: entry.map(|entry| entry.slug),
             seed: entry.filter(|entry| entry.seed() != seed).map(|_| seed),
-            at: begun.then_some(at),
+            at: (begun || tells).then_some(at),
             events: events.filter(|_| begun),
             waits_at_notes: tells.then_some(true),
             // It stays until somebody has seen it, as a run does that waits at its notes.

@@ -87,14 +87,26 @@ impl StoryHandle<'_> {
         self.run.0.with_lesson_mut(|lesson, player| lesson.resume(bookmark, player));
     }
 
-    /// Skips the startup of a built-in story. A run that `plays` starts at the lead-in, and others at the first step.
-    /// Returns false, and changes nothing, for other scenarios and for stories about starting up.
-    pub fn skip_startup(&self, plays: bool) -> bool {
-        let lead_in = self.run.with_player(|player| player.built_in().and_then(|_| LeadIn::of(player.scenario())));
-        let Some(lead_in) = lead_in else { return false };
+    /// Skips the startup of a built-in story, and returns whether it is now at the lead-in, ready to play. Otherwise,
+    /// it is at the first step. Returns `None`, and changes nothing, if the scenario has no lead-in.
+    pub fn skip_startup(&self, may_play: bool) -> Option<bool> {
+        let lead_in = self.lead_in()?;
+        // In slow motion, the lead-in would keep the reader waiting for the first note.
+        let plays = may_play && self.run.clock().speed_milli() >= 1_000;
         self.run.0.with_lesson_mut(|lesson, _| postpone_first_step(lesson, lead_in));
         self.run.go_to(if plays { lead_in.start } else { lead_in.first_step });
-        true
+        Some(plays)
+    }
+
+    /// Keeps the startup out of the steps of a story that is reopened at a later time.
+    pub fn skip_startup_before(&self, at: Time) {
+        if let Some(lead_in) = self.lead_in().filter(|lead_in| lead_in.start <= at) {
+            self.run.0.with_lesson_mut(|lesson, _| postpone_first_step(lesson, lead_in));
+        }
+    }
+
+    fn lead_in(&self) -> Option<LeadIn> {
+        self.run.with_player(|player| player.built_in().and_then(|_| LeadIn::of(player.scenario())))
     }
 
     /// Pauses at a step, or at the first open question before it.
