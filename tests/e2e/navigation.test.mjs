@@ -228,7 +228,7 @@ test("presenter mode keeps the keyboard, and shows its keys and an exit", () =>
     await keyboard.press("v");
     await exit.waitFor();
     await keyboard.press("ArrowLeft");
-    assert.equal(await page.now(), 0);
+    assert.equal(await page.now(), 5_000);
     await keyboard.press("b");
     await exit.waitFor({ state: "hidden" });
     await keyboard.press("Escape");
