@@ -175,7 +175,7 @@ test("in every frame of a failover, the headline and the sentence agree with the
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?scenario=leader-dies&t=19250");
     const compared = new Set();
-    await page.until(async () => {
+    const checkFrame = async () => {
       const [text, cluster] = [await page.region.innerText(), await page.region.locator(".ring").textContent()];
       const [, votes] = /mon\.b has (?:a majority: )?(\d) (?:of 5 )?votes/.exec(text) ?? [];
       if (votes) assert.match(cluster, new RegExp(`${votes} of 5 votes`));
@@ -183,6 +183,8 @@ test("in every frame of a failover, the headline and the sentence agree with the
       const hasWon = cluster.includes("leader");
       assert.equal(/epoch 6/.test(await page.verdict.innerText()), hasWon);
       return hasWon;
-    }, "mon.b has won");
-    assert.ok(compared.has("2") && compared.has("3"));
+    };
+    // Two acks arrive within one default frame, so use the frames of a 60 Hz screen.
+    await page.until(checkFrame, "mon.b has won", 16);
+    assert.ok(compared.has("2") && compared.has("3"), `vote counts compared: ${[...compared]}`);
   }));

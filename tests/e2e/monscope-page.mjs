@@ -27,6 +27,11 @@ function useSmallFrameIds() {
   window.cancelAnimationFrame = (id) => cancel(ids[id - 1]);
 }
 
+/** SVG animations ignore Playwright's clock. A playing preview would add the download time to the run's start. */
+function keepPreviewsPaused() {
+  SVGSVGElement.prototype.unpauseAnimations = () => {};
+}
+
 export class MonscopePage {
   /** What went wrong without anybody asking: errors on the console, policy violations, requests to other hosts. */
   complaints = [];
@@ -58,6 +63,7 @@ export class MonscopePage {
     if (clock === "manual") {
       await context.clock.pauseAt(0);
       await context.addInitScript(useSmallFrameIds);
+      await context.addInitScript(keepPreviewsPaused);
     }
     const opened = new MonscopePage(await context.newPage(), origin);
     opened.#hasManualClock = clock === "manual";
@@ -114,9 +120,9 @@ export class MonscopePage {
   }
 
   /** Advances the manual clock, frame by frame. */
-  async advance(ms) {
+  async advance(ms, frameMs = FRAME_MS) {
     assert.ok(this.#hasManualClock, 'advance() needs the option clock: "manual"');
-    for (let elapsed = 0; elapsed < ms; elapsed += FRAME_MS) await this.page.clock.fastForward(FRAME_MS);
+    for (let elapsed = 0; elapsed < ms; elapsed += frameMs) await this.page.clock.fastForward(frameMs);
   }
 
   /** Lets the manual clock follow real time from now on. */
@@ -137,11 +143,11 @@ export class MonscopePage {
   }
 
   /** Waits for a condition. A manual clock advances to the first frame in which it holds. */
-  async until(condition, description) {
+  async until(condition, description, frameMs = FRAME_MS) {
     if (!this.#hasManualClock) return void (await until(condition, description));
-    for (let elapsed = 0; !(await condition()); elapsed += FRAME_MS) {
+    for (let elapsed = 0; !(await condition()); elapsed += frameMs) {
       assert.ok(elapsed < MAX_MANUAL_WAIT_MS, `not within ${elapsed} ms of the manual clock: ${description}`);
-      await this.advance(FRAME_MS);
+      await this.advance(frameMs, frameMs);
     }
   }
 
