@@ -105,6 +105,7 @@ test("a task is solved only by actions that it allows", () =>
     await (await page.tool("Quorum exit")).click();
     await page.monitor("a").click();
     await story.getByText("Solved.", { exact: true }).waitFor();
+    assert.equal(await page.region.getByText("stopped:").count(), 0, "the goal is not repeated in scenario syntax");
     await button("Back to the lesson").click();
     await page.until(async () => (await page.now()) === 81_000, "the lesson is as it was");
     await page.expectMonitor("a", "leader");

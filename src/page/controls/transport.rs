@@ -170,6 +170,8 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
         return Some(lang.owned(Phrase::RecordedChip));
     }
     let stopped = run.with_player(|player| Some(in_words(run, lang, &player.stopped()?.words)));
+    // A task reports its own result. Its goal is scenario syntax, which has ranks instead of names.
+    let stopped = stopped.filter(|_| !run.story().task_open());
     let (stretch, haste) = (run.clock().stretch(), run.clock().haste());
     Some(match () {
         // A question ends nothing.
