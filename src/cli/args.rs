@@ -69,11 +69,15 @@ pub(crate) enum Command {
     /// Write the files needed to embed a simulated cluster in your web pages
     #[command(after_help = "Examples:
   monscope embed docs/static
+  monscope embed --figures docs/static
   monscope embed --sphinx docs/_ext")]
     Embed {
         /// Where to create the monscope-VERSION/ folder, which is also an npm package
         #[arg(value_hint = ValueHint::DirPath)]
         folder: PathBuf,
+        /// Write only the files for figures, without the full application
+        #[arg(long)]
+        figures: bool,
         /// Create the Sphinx extension sphinx_monscope instead of the npm package
         #[arg(long)]
         sphinx: bool,

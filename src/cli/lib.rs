@@ -70,8 +70,8 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
         Command::Find(args) => return find::execute(&args, lang),
         Command::Picture(args) => return picture::execute(&args, lang),
         Command::List => list::execute(lang)?,
-        Command::Embed { folder, sphinx: false } => site::embed::execute(&folder, site)?,
-        Command::Embed { folder, sphinx: true } => site::sphinx::execute(&folder, site)?,
+        Command::Embed { folder, figures, sphinx: false } => site::embed::execute(&folder, site, figures)?,
+        Command::Embed { folder, figures, sphinx: true } => site::sphinx::execute(&folder, site, figures)?,
         Command::WritePreviews { folder } => site::previews::write_all(&folder)?,
         Command::Completions { shell } => completions::execute(shell)?,
     }

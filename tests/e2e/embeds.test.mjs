@@ -5,6 +5,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
+import { expectFailover } from "./failover-figure.mjs";
 import { harness } from "./harness.mjs";
 import { printedUrl } from "./wait.mjs";
 
@@ -264,10 +265,11 @@ describe("embeds", () => {
       assert.equal(await captions.count(), 0);
     }));
 
-  test("the two lines of the README work when pasted", () =>
+  test("the lines of the README work when pasted", () =>
     withPage({ clock: "manual" }, async (page) => {
       await page.page.goto(`${page.origin}/embed/html/`);
-      await expectLeaders(page, 1);
+      await expectFailover(page);
+      await page.expectVisible(page.page.getByRole("link", { name: "Open in monscope" }));
       page.assertNoComplaints();
     }));
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { expectFailover } from "./failover-figure.mjs";
 import { harness } from "./harness.mjs";
 
 const withPage = harness();
@@ -59,6 +60,10 @@ describe("the manual", () => {
           await paste(page, code);
           assert.equal((await picture).status(), 200);
           await page.page.getByRole("img").waitFor();
+        } else if (code.includes("<mon-figure")) {
+          await paste(page, code);
+          await expectFailover(page);
+          page.assertNoComplaints();
         } else {
           await paste(page, code);
           const within = code.includes("<iframe") ? page.page.frameLocator("iframe") : page.page;
@@ -70,6 +75,14 @@ describe("the manual", () => {
       }));
   }
 
+  test("the figure's Markdown and reStructuredText are those of the examples", () => {
+    const read = (name) => flat(readFileSync(root + name, "utf8"));
+    for (const [name, start] of [["mdbook/src/index.md", "```"], ["sphinx/index.rst", ":mon-do:"]]) {
+      const example = read(`examples/embed/figures/${name}`);
+      assert.ok(read("docs/embedding.md").includes(example.slice(example.indexOf(start))), name);
+    }
+  });
+
   for (const { place, code } of blocks("handlebars", "json", "yaml")) {
     test(`the setting of ${place} is that of an example`, () => assert.ok(isSetting(code)));
   }
@@ -77,11 +90,10 @@ describe("the manual", () => {
   for (const { place, code } of blocks("js").filter((block) => !isSetting(block.code))) {
     test(`JavaScript of ${place} runs`, () =>
       withPage({}, async (page) => {
-        const [, bare] = /^import "([^.][^"]*)"/m.exec(code) ?? [];
-        if (bare) {
-          // Its author has a bundler: examples/embed/bundlers is such a page, and is tried with the others there.
-          const main = readFileSync(`${root}examples/embed/bundlers/main.js`, "utf8");
-          assert.ok(main.includes(`import "${bare}"`), "the example imports the same");
+        const imports = code.match(/^import "[^.][^"]*"/gm);
+        if (imports) {
+          // These need a bundler, so the example sites test them.
+          for (const line of imports) assert.ok(isSetting(line), `an example has ${line}`);
           return;
         }
         const said = page.page.waitForEvent("console");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readFile, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -118,11 +118,42 @@ test("embed writes a folder in which a page finds all it needs", async () => {
     const [made] = await readdir(folder);
     assert.match(made, /^monscope-\d+\.\d+\.\d+$/);
     const files = await readdir(path.join(folder, made));
-    for (const name of ["monscope-element.js", "monscope-blocks.js", "monscope.d.ts", "films", "stills"]) {
+    assert.match(stderr, /<mon-figure .*\n.*stills\/leader-dies\.svg/);
+    const scripts = ["monscope-figure.js", "monscope-element.js", "monscope-blocks.js"];
+    for (const name of [...scripts, "monscope.d.ts", "films", "stills"]) {
       assert.ok(files.includes(name), name);
     }
   } finally {
     await rm(folder, { recursive: true });
+  }
+});
+
+for (const flags of [["--figures"], ["--figures", "--sphinx"]]) {
+  test(`embed ${flags.join(" ")} writes fewer than 20 files to publish`, async (t) => {
+    const folder = await mkdtemp(path.join(tmpdir(), "monscope-"));
+    t.after(() => rm(folder, { recursive: true }));
+    const { status, stdout, stderr } = run(["embed", ...flags, folder]);
+    assert.equal(status, 0, stderr);
+    const site = path.join(stdout.trim(), flags.includes("--sphinx") ? "dist" : "");
+    const files = await readdir(site, { recursive: true });
+    assert.ok(files.length < 20, files.join(" "));
+  });
+}
+
+test("the package from embed --figures has types, and is safe to import on a server", async (t) => {
+  const folder = await mkdtemp(path.join(tmpdir(), "monscope-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const { status, stdout, stderr } = run(["embed", "--figures", path.join(folder, "node_modules")]);
+  assert.equal(status, 0, stderr);
+  await rename(stdout.trim(), path.join(folder, "node_modules/monscope"));
+  const code = `import "monscope/figure";
+    import "monscope/monscope-blocks.js";
+    globalThis.document?.querySelector("mon-figure")?.cluster?.seek(0);`;
+  await writeFile(path.join(folder, "main.mjs"), code);
+  const tsc = inRepository("tests/e2e/node_modules/typescript/bin/tsc");
+  for (const args of [[], [tsc, ..."--noEmit --strict --checkJs --module nodenext".split(" ")]]) {
+    const result = spawnSync(process.execPath, [...args, "main.mjs"], { cwd: folder, encoding: "utf8" });
+    assert.equal(result.status, 0, result.stdout + result.stderr);
   }
 });
 

@@ -14,6 +14,8 @@
 // All values that are given out are plain: objects, arrays, numbers, strings, booleans and null. Times are virtual, in
 // milliseconds, and may have three decimals.
 
+export type { MonFigureElement } from "./figure.js";
+
 /** Fetches the wasm, once for the whole page. Whatever else is here needs it, but for an element's own cluster. */
 export default function init(): Promise<void>;
 

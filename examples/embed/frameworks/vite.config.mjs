@@ -2,7 +2,7 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import vue from "@vitejs/plugin-vue";
 
 const forVue = {
-  plugins: [vue({ template: { compilerOptions: { isCustomElement: (tag) => tag === "mon-scope" } } })],
+  plugins: [vue({ template: { compilerOptions: { isCustomElement: (tag) => tag.startsWith("mon-") } } })],
 };
 
 export default {

@@ -15,4 +15,6 @@ theme:
 extra_javascript: [{ path: "monscope-0.1.0/monscope-blocks.js?autoplay", type: module }]
 markdown_extensions:
   - pymdownx.superfences:
-      custom_fences: [{ name: monscope, class: monscope, format: !!python/name:pymdownx.superfences.fence_code_format }]
+      custom_fences:
+        - { name: mon-figure, class: mon-figure, format: !!python/name:pymdownx.superfences.fence_code_format }
+        - { name: monscope, class: monscope, format: !!python/name:pymdownx.superfences.fence_code_format }

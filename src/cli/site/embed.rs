@@ -4,37 +4,54 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::process::Command;
 
-use monscope_core::scenario::links::embed::{Host, snippet};
+use monscope_core::internal::figure_snippet;
+use monscope_core::scenario::links::embed::Host;
 use monscope_core::scenario::links::page_options::PageOptions;
 
 use super::previews::{self, Preview};
-use super::{Files, Site};
+use super::{Site, figures};
 use crate::error::Result;
 use crate::output;
 use crate::progress::Progress;
 
 const FOLDER_NAME: &str = concat!("monscope-", env!("CARGO_PKG_VERSION"));
 
-pub(crate) fn execute(parent: &Path, site: Site) -> Result<()> {
+/// Sorting functions by name keeps similar code together, which compresses better.
+const WASM_OPT_FLAGS: [&str; 2] = ["-Oz", "--reorder-functions-by-name"];
+
+pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<()> {
     let folder = parent.join(FOLDER_NAME);
-    write_site(&folder, site)?;
+    write_site(&folder, site, figures_only)?;
+    if figures_only {
+        figures::write_package(&folder, site)?;
+    }
     output::print_line(folder.to_string_lossy())?;
     output::note("publish this folder next to your pages, and add this to one of them:");
     let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
-    let _ = writeln!(io::stderr(), "\n{}", snippet(Host::Html, &format!("{FOLDER_NAME}/"), "", &options));
+    let snippet = figure_snippet(Host::Html, &format!("{FOLDER_NAME}/"), &options, !figures_only);
+    let _ = writeln!(io::stderr(), "\n{snippet}");
+    if !figures_only {
+        output::note("to embed the full application, use <mon-scope>; see README.txt in the folder");
+    }
     note_web_server();
     Ok(())
 }
 
-pub(super) fn write_site(folder: &Path, site: Site) -> Result<()> {
+pub(super) fn write_site(folder: &Path, site: Site, figures_only: bool) -> Result<()> {
     let files = site.files()?;
-    for (name, contents) in files {
-        output::write_file(&folder.join(name), contents)?;
-    }
-    let missing = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
-    previews::write(folder, &missing.collect::<Vec<_>>())?;
+    let names: Vec<&str> = if figures_only {
+        figures::write_element(folder, site)?;
+        figures::ELEMENT_FILES.to_vec()
+    } else {
+        for (name, contents) in files {
+            output::write_file(&folder.join(name), contents)?;
+        }
+        let missing = Preview::all().filter(|preview| files.iter().all(|(name, _)| *name != preview.path()));
+        previews::write(folder, &missing.collect::<Vec<_>>())?;
+        files.iter().map(|(name, _)| *name).collect()
+    };
     if !site.optimized
-        && let Err(error) = optimize(folder, files)
+        && let Err(error) = optimize(folder, &names)
     {
         output::warn(format!("cannot run `wasm-opt`, so the files work but are larger than necessary: {error}"));
         output::help("install it with `npm install --global binaryen`, then run this command again");
@@ -43,17 +60,19 @@ pub(super) fn write_site(folder: &Path, site: Site) -> Result<()> {
 }
 
 pub(super) fn note_web_server() {
-    output::note("your pages need a web server; if opened from disk, they show only an image of the cluster");
+    output::note("your pages need a web server; if opened from disk, they cannot start the simulator");
     output::help("to preview them, run `python3 -m http.server --bind 127.0.0.1` in their folder");
+    output::help("when you publish them, enable gzip or Brotli compression for .wasm files");
 }
 
-fn optimize(folder: &Path, files: Files) -> io::Result<()> {
+fn optimize(folder: &Path, names: &[&str]) -> io::Result<()> {
     let _progress = Progress::start("Running wasm-opt", None);
     // npm's wasm-opt uses one core, so start all processes before waiting for any.
-    let children: Vec<_> = files
+    let children: Vec<_> = names
         .iter()
-        .filter(|(name, _)| name.ends_with(".wasm"))
-        .map(|(name, _)| Command::new("wasm-opt").current_dir(folder).args(["-Oz", name, "-o", name]).spawn())
+        .copied()
+        .filter(|name| name.ends_with(".wasm"))
+        .map(|name| Command::new("wasm-opt").current_dir(folder).args(WASM_OPT_FLAGS).args([name, "-o", name]).spawn())
         .collect();
     let statuses: Vec<_> = children.into_iter().map(|child| child?.wait()).collect();
     for status in statuses {

@@ -1,6 +1,7 @@
 //! The page's files, and the commands that need them.
 
 pub(crate) mod embed;
+mod figures;
 pub(crate) mod open;
 pub(crate) mod previews;
 mod routes;
@@ -36,6 +37,11 @@ impl Site {
     /// Adds the Python files that `monscope embed --sphinx` writes.
     pub const fn with_sphinx_extension(self, files: &'static [(&'static str, &'static [u8])]) -> Self {
         Self { sphinx_extension: files, ..self }
+    }
+
+    fn file(self, name: &str) -> Result<&'static [u8]> {
+        let contents = self.files()?.iter().find(|(path, _)| *path == name).map(|(_, contents)| *contents);
+        contents.ok_or_else(|| Error::new(format!("this build of monscope does not include `{name}`")))
     }
 
     fn files(self) -> Result<Files> {

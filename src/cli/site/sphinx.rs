@@ -9,9 +9,9 @@ use crate::output;
 
 const PACKAGE_NAME: &str = "sphinx_monscope";
 
-pub(crate) fn execute(parent: &Path, site: Site) -> Result<()> {
+pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<()> {
     let package = parent.join(PACKAGE_NAME);
-    embed::write_site(&package.join("dist"), site)?;
+    embed::write_site(&package.join("dist"), site, figures_only)?;
     for (name, contents) in site.sphinx_extension {
         output::write_file(&package.join(name), contents)?;
     }
@@ -19,7 +19,7 @@ pub(crate) fn execute(parent: &Path, site: Site) -> Result<()> {
     output::write_file(&package.join(".gitignore"), "!dist/\n__pycache__/\n")?;
     output::print_line(package.to_string_lossy())?;
 
-    output::note("add these lines to conf.py, then write `.. monscope:: leader-dies` in a document:");
+    output::note("add these lines to conf.py, then write `.. mon-figure:: leader-dies` in a document:");
     // A JSON string is also a Python string.
     let import_path = output::escape(&serde_json::Value::from(import_path(parent)).to_string());
     let _ = writeln!(

@@ -48,7 +48,7 @@ fn the_examples_match_their_commands() {
 
 #[test]
 fn without_the_page_its_commands_name_the_fix() {
-    for args in ["--no-browser", "--no-browser leader-dies", "embed out", "embed --sphinx out"] {
+    for args in ["--no-browser", "--no-browser leader-dies", "embed out", "embed --figures out", "embed --sphinx out"] {
         let output = capture(monscope(args).env("MONSCOPE_FIXTURE", "no-page"));
         assert_eq!((output.status, output.stderr.as_str()), (2, "error: built without the page\nhelp: rebuild it\n"));
     }

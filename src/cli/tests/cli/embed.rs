@@ -18,3 +18,41 @@ fn the_sphinx_extension_is_written_with_the_site_and_the_lines_for_conf_py() {
         assert!(project.path().join("docs/_ext/sphinx_monscope").join(name).is_file(), "{name}");
     }
 }
+
+#[test]
+fn a_figures_folder_is_a_small_package_without_the_application() {
+    let project = tempfile::tempdir().expect("a temporary folder");
+    let output = capture(monscope("embed --figures .").current_dir(&project));
+    assert_eq!(output.status, 0, "{}", output.stderr);
+    assert!(output.stderr.contains("<mon-figure ") && !output.stderr.contains("stills/"), "{}", output.stderr);
+
+    let folder = project.path().join(output.stdout.trim());
+    let read = |name: &str| fs::read_to_string(folder.join(name)).expect("the file was written");
+    assert!(fs::read_dir(&folder).expect("the folder was written").count() < 20);
+    assert!(!folder.join("index.html").exists() && !folder.join("stills").exists());
+    assert_eq!(read("site.js"), "export const hasPage = false;\n");
+    assert_eq!(read("monscope-blocks.js"), "// figures");
+
+    let manifest: serde_json::Value = serde_json::from_str(&read("package.json")).expect("valid JSON");
+    assert!(manifest["exports"]["."].is_null());
+    for target in manifest["exports"]["./figure"].as_object().expect("export conditions").values() {
+        assert!(folder.join(target.as_str().expect("a path")).is_file(), "{target}");
+    }
+}
+
+#[test]
+fn figures_update_their_own_folder_but_do_not_overwrite_the_application() {
+    let project = tempfile::tempdir().expect("a temporary folder");
+    let embed = || capture(monscope("embed --figures --sphinx .").current_dir(&project));
+    let dist = project.path().join("sphinx_monscope/dist");
+    assert_eq!((embed().status, embed().status), (0, 0));
+    assert!(dist.join("monscope-figure.js").is_file() && !dist.join("package.json").exists());
+
+    for name in ["monscope-element.js", "site.js"] {
+        fs::write(dist.join(name), "// application").expect("it is writable");
+    }
+    let output = embed();
+    assert_eq!(output.status, 2);
+    assert!(output.stderr.contains("omit `--figures`"), "{}", output.stderr);
+    assert_eq!(fs::read_to_string(dist.join("site.js")).expect("the file is kept"), "// application");
+}

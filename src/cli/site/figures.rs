@@ -1,0 +1,50 @@
+//! The subset of the site that `monscope embed --figures` writes.
+
+use std::path::Path;
+
+use super::Site;
+use crate::error::{Error, Result};
+use crate::output;
+
+/// The files that `<mon-figure>` loads, except `site.js`, and their license.
+pub(super) const ELEMENT_FILES: [&str; 12] = [
+    "LICENSE-MIT",
+    "cluster.js",
+    "failure.js",
+    "figure.sheet.txt",
+    "loader.js",
+    "monscope-figure-app.js",
+    "monscope-figure-app_bg.wasm",
+    "monscope-figure.js",
+    "older.js",
+    "painter.js",
+    "telling.js",
+    "words.zh.txt",
+];
+
+pub(super) fn write_element(folder: &Path, site: Site) -> Result<()> {
+    // Published pages may use the other files, so neither delete them nor mix them with those of another build.
+    if folder.join("monscope-element.js").exists() {
+        return Err(Error::write(folder, "it already contains the full application")
+            .help("to update it, omit `--figures`; the full application includes figures")
+            .help("if your pages use only figures, delete the folder and run this command again"));
+    }
+    copy(folder, site, &ELEMENT_FILES)?;
+    output::write_file(&folder.join("site.js"), "export const hasPage = false;\n")
+}
+
+/// Adds the files for Markdown sites and bundlers.
+pub(super) fn write_package(folder: &Path, site: Site) -> Result<()> {
+    copy(folder, site, &["fences.js", "figure.d.ts", "figure.jsx", "monscope.d.ts"])?;
+    // Under this name, a site's configuration works with either kind of folder.
+    output::write_file(&folder.join("monscope-blocks.js"), site.file("figure-blocks.js")?)?;
+
+    // The main export is `<mon-scope>`. It is removed as text: serde_json sorts keys, but their order matters here.
+    let manifest = String::from_utf8_lossy(site.file("package.json")?);
+    let lines = manifest.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("\".\":"));
+    output::write_file(&folder.join("package.json"), lines.collect::<String>())
+}
+
+fn copy(folder: &Path, site: Site, names: &[&str]) -> Result<()> {
+    names.iter().try_for_each(|name| output::write_file(&folder.join(name), site.file(name)?))
+}
