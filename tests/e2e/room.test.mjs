@@ -146,3 +146,76 @@ test("every control has its room while it says more", () =>
       await check(`${width}: while time is slowed down`);
     }
   }));
+
+/**
+ * Embeds a finished election in a column. Returns the element's height before the wasm has loaded.
+ * @param {import("./monscope-page.mjs").MonscopePage} page
+ * @param {number} width
+ * @param {Record<string, string>} attributes
+ */
+async function embed(page, width, attributes) {
+  await page.openFixture("blank.html");
+  const height = await page.page.evaluate(
+    async (options) => {
+      await import("/docs/monscope/monscope-element.js");
+      const element = document.createElement("mon-scope");
+      for (const [name, value] of Object.entries(options.attributes)) element.setAttribute(name, value);
+      element.style.width = `${options.width}px`;
+      return document.body.appendChild(element).offsetHeight;
+    },
+    { width, attributes: { scenario: "leader-dies", t: "29000", ...attributes } },
+  );
+  await page.ready();
+  await page.settle();
+  return height;
+}
+
+/** @param {Element} label */
+const isLegible = (label) =>
+  label.checkVisibility({ visibilityProperty: true }) &&
+  getComputedStyle(label).clipPath === "none" &&
+  label.scrollWidth <= label.clientWidth;
+
+const EMBEDS = [
+  {},
+  { show: "timeline" },
+  { show: "timeline,why" },
+  { show: "stage,transport,timeline" },
+  { show: "stage,transport,timeline", notes: "wait" },
+];
+
+for (const attributes of EMBEDS) {
+  test(`the timeline is labelled in a 700 px column with ${JSON.stringify(attributes)}`, () =>
+    withPage({}, async (page) => {
+      await embed(page, 700, attributes);
+      const time = page.region.locator("[part=time]");
+      for (const text of ["mon.a", "mon.e", "Detect", "Propose", "Vote", "Wait", "4.90 s", "Victory"]) {
+        assert.ok(await time.getByText(text, { exact: true }).evaluate(isLegible), text);
+      }
+      const lanes = await time.locator(".lanes").boundingBox();
+      const phases = await time.locator(".phase-bar").boundingBox();
+      assert.ok(lanes.height >= 84, `${lanes.height} px is too low for messages and epochs`);
+      assert.deepEqual([phases.x, phases.width], [lanes.x, lanes.width]);
+      assert.deepEqual(await page.region.evaluate(crowded), []);
+      page.assertNoComplaints();
+    }));
+}
+
+for (const width of [360, 700, 1100]) {
+  test(`a timeline without other parts fills an element that is ${width} px wide`, () =>
+    withPage({ hasTouch: width < 700 }, async (page) => {
+      for (const scenario of ["leader-dies", "exit-vs-kill"]) {
+        for (const show of ["timeline", "transport,timeline"]) {
+          const reserved = await embed(page, width, { scenario, show });
+          const box = await page.page.locator("mon-scope").boundingBox();
+          const lanes = await page.region.locator(".lanes").last().boundingBox();
+          const unused = box.y + box.height - lanes.y - lanes.height;
+          // Compared lanes have a fixed height.
+          const limit = scenario === "leader-dies" ? 8 : 100;
+          assert.ok(unused >= 0 && unused <= limit, `${scenario}, ${show}: ${unused} px below the lanes`);
+          assert.ok(reserved <= 280, `${reserved} px`);
+          assert.equal(box.height, reserved);
+        }
+      }
+    }));
+}

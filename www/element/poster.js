@@ -143,6 +143,7 @@ export class Poster {
     view.className = "page until";
     
     const hasPanels = show === null || PANELS.test(show);
+    const isOnlyTimeline = !hasPanels && !tells && show.includes("timeline") && !show.includes("stage");
     const bar = hasBar ? barOf(LABELS[language].modes) : "";
     view.innerHTML = `<section class="monscope">${bar}${OUTLINE}</section>`;
     const { dataset } = /** @type {HTMLElement} */ (view.firstElementChild);
@@ -160,8 +161,15 @@ export class Poster {
     if (!tells) view.querySelector(".story").remove();
     const ring = view.querySelector(".ring");
     const own = this.#host.getAttribute("poster");
-    if (own === null) ring.innerHTML = svg || ringOf(Math.min(count, 31));
-    else ring.append(Object.assign(new Image(), { src: own, alt: "" }));
+    if (own !== null) {
+      ring.append(Object.assign(new Image(), { src: own, alt: "" }));
+      if (isOnlyTimeline) view.querySelector(".time").remove();
+    } else if (isOnlyTimeline) {
+      dataset.layout = "panels";
+      ring.parentElement.remove();
+    } else {
+      ring.innerHTML = svg || ringOf(Math.min(count, 31));
+    }
     this.#host.shadowRoot.append(view);
     this.#view = view;
     const film = ring.querySelector("svg");

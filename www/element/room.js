@@ -1,3 +1,6 @@
+/** Matches an element that shows a part above its timeline. */
+const ABOVE_TIMELINE = "[show*=stage], [show*=why], [show*=sequence], [show*=inspect], [show*=log], [show*=what]";
+
 // The room that an element takes on its page. It stands in a script, so that it is there before any style sheet is:
 // what is below the element doesn't move when that comes.
 const ROOM = `
@@ -22,9 +25,15 @@ const ROOM = `
       height: var(--monscope-height, max(440px, 24em));
     }
   }
+  /* Only the timeline, with or without the playback controls. */
+  :host([show*=timeline]:not(${ABOVE_TIMELINE}))::before { height: var(--monscope-height, 180px); }
+  :host([show*=timeline][show*=transport]:not(${ABOVE_TIMELINE}))::before { height: var(--monscope-height, 280px); }
   /* Words stand beside the ring, or below it. */
   :host([notes=wait][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
     height: var(--monscope-height, 400px);
+  }
+  :host([notes=wait][show*=timeline]:not([show*=why], [show*=inspect], [show*=log]))::before {
+    height: var(--monscope-height, 520px);
   }
   @container (max-width: 559px) {
     :host([notes=wait][show]:not([show*=why], [show*=inspect], [show*=log]))::before {
@@ -52,6 +61,8 @@ const ROOM = `
       min-height: var(--monscope-height, 860px);
     }
   }
+  /* Two timelines fit in the height of one. */
+  :host([data-compares][show*=timeline]:not([notes=wait], ${ABOVE_TIMELINE}))::before { min-height: 0; }
 `;
 
 /** A style sheet, where the browser can have one without a file; older ones are told that they are too old. */
