@@ -12,7 +12,7 @@ import { measureChapter } from "./chapter.mjs";
 import { measureExperiments } from "./experiments.mjs";
 import { measureLongLogs } from "./long-logs.mjs";
 import { measureSize } from "./size.mjs";
-import { measureStartup } from "./startup.mjs";
+import { measureEmbeds, measureStartup } from "./startup.mjs";
 
 const { values: asked } = parseArgs({
   options: {
@@ -111,6 +111,7 @@ const { runs } = settings;
 const measurements = {
   size: () => measureSize(browser, server.origin),
   "slow line": (name) => measureStartup(browser, name, { runs, slowLine: true, peer: asked.peer }),
+  embeds: () => measureEmbeds(browser, { runs, slowLine: !asked.smoke }),
   chapter: () => measureChapter(browser, settings.scrollMs),
   "long logs": () => measureLongLogs(browser, settings.logMegabytes),
   experiments: () => measureExperiments(browser, server.origin, settings),

@@ -28,6 +28,7 @@ export async function measureSize(browser, origin) {
   await page.close();
   console.log("size, kB (gzip)", {
     "monscope-page_bg.wasm": await gzipKilobytes([`${origin}/docs/monscope/monscope-page_bg.wasm`]),
+    "monscope-figure-app_bg.wasm": await gzipKilobytes([`${origin}/docs/monscope/monscope-figure-app_bg.wasm`]),
     "monscope-files_bg.wasm": await gzipKilobytes([`${origin}/docs/monscope/monscope-files_bg.wasm`]),
     "total until a click is answered": await gzipKilobytes(untilInteractive),
     "total with a diagnosis": await gzipKilobytes([...requested]),

@@ -20,6 +20,12 @@ const ROADS = {
   "an element in a text": "/fixtures/moving.html",
 };
 
+/** Each element as its documented snippet, with the preload link. */
+const EMBEDS = {
+  "<mon-scope>": "/fixtures/snippet-scope.html",
+  "<mon-figure>": "/fixtures/snippet-figure.html",
+};
+
 /** Notes when something moves, when a click on a monitor is answered, and how much the layout has shifted till then. */
 function watch() {
   window.seen = { shifts: [] };
@@ -34,6 +40,7 @@ function watch() {
     return clearRect.apply(this, area);
   };
   const look = (now) => {
+    if (document.querySelector("mon-figure")) return lookAtFigure(now);
     const root = document.querySelector("mon-scope")?.shadowRoot ?? document;
     const films = [...root.querySelectorAll("svg")].filter((svg) => svg.querySelector("animate, animateMotion"));
     if (films.some((film) => !film.animationsPaused() && film.getCurrentTime() > 0)) changes += 1;
@@ -44,8 +51,18 @@ function watch() {
     const monitor = window.seen.moves && root.querySelector(".mon [role=button]");
     if (monitor) window.seen.clicked ??= now;
     monitor?.dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
-    if (root.querySelector("[role=menuitem]")) window.seen.answers = now;
+    if (root.querySelector("[role=menuitem]")) window.seen.answers = performance.now();
     else requestAnimationFrame(look);
+  };
+  const lookAtFigure = (/** @type {number} */ now) => {
+    const cluster = document.querySelector("mon-figure")["cluster"];
+    // Only one click, because a second one would reset the figure.
+    if (cluster && !window.seen.clicked) {
+      window.seen.clicked = now;
+      /** @type {HTMLElement} */ (document.querySelector('[data-do="kill a"]')).click();
+    }
+    if (cluster?.snapshot().monitors[0].state === "down") window.seen.answers = performance.now();
+    else requestAnimationFrame(lookAtFigure);
   };
   const begin = () => {
     if (!document.body) return requestAnimationFrame(begin);
@@ -76,12 +93,15 @@ async function visit(browser, address, answers, { slowLine, cpuSlowdown = 1 }) {
   const result = await page.evaluate(() => {
     const { seen } = window;
     const files = performance.getEntries().filter((entry) => "encodedBodySize" in entry);
-    const there = /** @type {PerformanceResourceTiming[]} */ (files).filter((file) => file.responseEnd < seen.moves);
-    const bytes = there.reduce((sum, file) => sum + file.encodedBodySize, 0);
+    const bytesUntil = (/** @type {number} */ time) =>
+      /** @type {PerformanceResourceTiming[]} */ (files)
+        .filter((file) => file.responseEnd < time)
+        .reduce((sum, file) => sum + file.encodedBodySize, 0);
+    const sizes = { bytes: bytesUntil(seen.moves), bytesUntilAnswer: bytesUntil(seen.answers) };
     const [painted] = performance.getEntriesByName("first-contentful-paint");
     // What a click moves is as it should be.
     const shifts = seen.shifts.filter(([at]) => !(at >= seen.clicked)).map(([, value]) => value);
-    return { ...seen, painted: painted?.startTime, bytes, shift: shifts.reduce((sum, value) => sum + value, 0) };
+    return { ...seen, painted: painted?.startTime, ...sizes, shift: shifts.reduce((sum, value) => sum + value, 0) };
   });
   await context.close();
   return result;
@@ -155,4 +175,31 @@ export async function measureStartup(browser, title, options) {
     });
   }
   servers.forEach((server) => server.close());
+}
+
+/**
+ * Reports the download and the time until each element has handled a click: a monitor's menu is open in
+ * `<mon-scope>`, and a link has killed the leader in `<mon-figure>`.
+ * @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser
+ * @param {Options} options
+ */
+export async function measureEmbeds(browser, options) {
+  const files = await serve();
+  const server = await compressing(files.origin);
+  try {
+    for (const [name, fixture] of Object.entries(EMBEDS)) {
+      const url = server.origin + fixture;
+      const visits = [];
+      for (let run = 0; run < options.runs; run += 1) visits.push(await visit(browser, url, true, options));
+      const medianOf = (/** @type {string} */ key) => median(visits.map((visited) => visited[key]));
+      console.log(`embeds: ${name}`, {
+        "first handled click, ms": Math.round(medianOf("answers")),
+        "kB (gzip) until then": Math.round(medianOf("bytesUntilAnswer") / 100) / 10,
+        "layout shift": Math.round(medianOf("shift") * 1_000) / 1_000,
+      });
+    }
+  } finally {
+    server.close();
+    await files.close();
+  }
 }
