@@ -1,4 +1,4 @@
 // mdBook changes chapters on the arrow keys. Inside a cluster, those keys belong to the cluster.
-for (const cluster of document.querySelectorAll("mon-scope")) {
+for (const cluster of document.querySelectorAll("mon-figure")) {
   cluster.addEventListener("keydown", (event) => event.stopPropagation());
 }

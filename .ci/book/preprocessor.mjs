@@ -1,4 +1,4 @@
-// An mdBook preprocessor. It turns each figure that links to a scenario into a paused <mon-scope>, and marks the
+// An mdBook preprocessor. It turns each figure that links to a scenario into a paused <mon-figure>, and marks the
 // language of translated chapters. The Markdown itself stays readable on a code host, which shows the SVG.
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -18,27 +18,26 @@ const CAPTIONS = { en: "Scenario file", zh: "场景文件" };
 const escapeHtml = (text) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /**
- * The time of a scenario's only note, in milliseconds.
+ * The time of a scenario's only note, with its unit.
  * @param {string} file
  */
 function noteTime(file) {
-  const notes = [...readFileSync(file, "utf8").matchAll(/^note +([\d.]+)(m?s) /gm)];
+  const notes = [...readFileSync(file, "utf8").matchAll(/^note +([\d.]+m?s) /gm)];
   if (notes.length !== 1) throw new Error(`${file}: a figure needs exactly one note, but found ${notes.length}`);
-  const [, number, unit] = notes[0];
-  return Math.round(Number(number) * (unit === "s" ? 1000 : 1));
+  return notes[0][1];
 }
 
 /**
  * @param {{ alt: string, image: string, scenario: string }} figure with paths relative to the chapter
  * @param {string} lang
- * @param {number} time
+ * @param {string} time
  */
 function renderFigure({ alt, image, scenario }, lang, time) {
   return [
     '<figure class="scenario">',
-    `<mon-scope src="${escapeHtml(scenario)}" t="${time}" lang="${lang}" show="stage,transport">`,
-    `<img src="${escapeHtml(image)}" alt="${escapeHtml(alt)}" loading="lazy">`,
-    "</mon-scope>",
+    `<mon-figure src="${escapeHtml(scenario)}" from="${time}" lang="${lang}">`,
+    `<img src="${escapeHtml(image)}" alt="${escapeHtml(alt)}" loading="lazy" width="100%">`,
+    "</mon-figure>",
     `<figcaption><a href="${escapeHtml(scenario)}">${CAPTIONS[lang] ?? CAPTIONS.en}</a></figcaption>`,
     "</figure>",
   ].join("\n");

@@ -1,4 +1,4 @@
-//! Finishes `index.html`.
+//! Finishes the site's HTML pages.
 
 use anyhow::{Result, ensure};
 
@@ -19,7 +19,7 @@ pub(crate) fn finish(html: &str, profile: Profile) -> Result<String> {
     if profile == Profile::Debug {
         return Ok(html);
     }
-    ensure!(html.contains(CHARSET), "index.html has no `{CHARSET}` to put the security policy after");
+    ensure!(html.contains(CHARSET), "the page has no `{CHARSET}` to put the security policy after");
     let policy = format!(r#"<meta http-equiv="Content-Security-Policy" content="{SECURITY_POLICY}">"#);
     Ok(html.replacen(CHARSET, &format!("{CHARSET}\n    {policy}"), 1))
 }

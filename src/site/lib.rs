@@ -2,6 +2,7 @@
 //!
 //! This crate is internal to monscope's build and has no stable API.
 
+mod article;
 mod assets;
 mod course;
 mod files;
@@ -43,6 +44,7 @@ pub enum Profile {
 /// Completes `site`, which must already contain `index.html` and the output of wasm-bindgen.
 pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> {
     assets::write(sources, site)?;
+    article::write(&sources.page.join("docs"), site, profile)?;
     let index = site.join("index.html");
     fs::write(&index, html::finish(&fs::read_to_string(&index)?, profile)?)?;
     if profile == Profile::Release {

@@ -47,12 +47,12 @@ describe("the book", () => {
     test(`each figure of ${chapter}.md is a cluster that is paused just after its branch`, () =>
       withPage({}, async (page) => {
         await open(page, chapter);
-        const elements = await page.page.locator("mon-scope").all();
+        const elements = await page.page.locator("mon-figure").all();
         assert.equal(elements.length, read(`${chapter}.md`).split("\n## ").length - 1);
         for (const [index, { file, at_ms, branch, text }] of notes.entries()) {
           const element = elements[index];
           await start(page, element);
-          await element.getByText(text[lang]).first().waitFor();
+          await element.getByRole("note").filter({ hasText: text[lang] }).waitFor();
           await element.getByRole("button", { name: play, exact: true }).waitFor();
           await page.frames();
           assert.equal(await timeOf(element), at_ms, file);
@@ -67,7 +67,7 @@ describe("the book", () => {
   test("a figure plays, and its arrow keys do not change the chapter", () =>
     withPage({}, async (page) => {
       await open(page, "election");
-      const element = page.page.locator("mon-scope").first();
+      const element = page.page.locator("mon-figure").first();
       await start(page, element);
       const play = element.getByRole("button", { name: "Play", exact: true });
       await play.press("ArrowRight");
@@ -77,10 +77,31 @@ describe("the book", () => {
       page.assertNoComplaints();
     }));
 
+  for (const chapter of ["index", "primer", "primer.zh"]) {
+    test(`the links of the article control its figures in ${chapter}.html`, () =>
+      withPage({}, async (page) => {
+        await open(page, chapter);
+        assert.equal(await page.page.locator("mon-figure").count(), 8);
+        const element = page.page.locator("mon-figure#rank");
+        await start(page, element);
+        await page.page.locator('a[href="#rank"][data-do="restart a"]').click();
+        await element.scrollIntoViewIfNeeded();
+        const hasRestarted = () => element.evaluate((host) => host.cluster.snapshot().monitors[0].state !== "down");
+        await page.until(hasRestarted, "mon.a restarts");
+        page.assertNoComplaints();
+      }));
+  }
+
+  test("a link to a section of the former front page opens the election reference", () =>
+    withPage({}, async (page) => {
+      await page.page.goto(`${page.origin}/docs/book/index.html#defer`, { waitUntil: "commit" });
+      await page.page.waitForURL(/election\.html#defer$/);
+    }));
+
   test("without JavaScript, a figure is an image in the language of the page", () =>
     withPage({ javaScriptEnabled: false }, async (page) => {
       await open(page, "election.zh");
-      const image = page.page.locator("mon-scope img").first();
+      const image = page.page.locator("mon-figure img").first();
       await image.waitFor();
       assert.match(await image.getAttribute("src"), /\.zh\.svg$/);
     }));

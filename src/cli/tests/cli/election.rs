@@ -1,28 +1,14 @@
 //! The scenarios and figures of `docs/election.md`. `make figures` redraws the figures.
 
 use std::path::Path;
-use std::{env, fs, io};
+use std::{fs, io};
 
 use monscope_core::mon::branches::Branch;
 use monscope_core::view::manual::Topic;
 
-use crate::{capture, monscope};
+use crate::figures::{DOCS, LANGUAGES, check_image, read, run_in};
 
-const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
 const SIZE: &str = "600x400";
-/// Each language, with the suffix of its files.
-const LANGUAGES: [(&str, &str); 2] = [("en", ""), ("zh", ".zh")];
-
-fn read(path: &str) -> String {
-    fs::read_to_string(Path::new(DOCS).join(path)).unwrap_or_else(|error| panic!("docs/{path}: {error}"))
-}
-
-/// The output of a command that must succeed without a warning.
-fn run_in_docs(args: &str) -> String {
-    let output = capture(monscope(args).current_dir(DOCS));
-    assert_eq!((output.status, output.stderr.as_str()), (0, ""), "{args}");
-    output.stdout
-}
 
 /// The text of each section of a page, and the path of its figure's scenario without the extension.
 fn sections(suffix: &str) -> Vec<(String, String)> {
@@ -64,7 +50,7 @@ fn each_scenario_stops_just_after_a_branch_of_its_section() {
         for expectation in [format!("expect by {time} branch {branch} "), format!(" never branch {branch} ")] {
             assert!(scenario.contains(&expectation), "{name}: missing `{expectation}`");
         }
-        run_in_docs(&format!("run {name}.txt --format text"));
+        run_in(DOCS, &format!("run {name}.txt --format text"));
     }
 }
 
@@ -90,12 +76,9 @@ fn the_figures_are_up_to_date() -> io::Result<()> {
         for (_, name) in sections(suffix) {
             let scenario = read(&format!("{name}.txt"));
             let (time, _) = note(&scenario);
-            let svg = run_in_docs(&format!("picture {name}.txt --at {time} --size {SIZE} --notes --lang {lang}"));
+            let svg = run_in(DOCS, &format!("picture {name}.txt --at {time} --size {SIZE} --notes --lang {lang}"));
             let image = format!("{name}{suffix}.svg");
-            if env::var_os("UPDATE").is_some() {
-                fs::write(Path::new(DOCS).join(&image), &svg)?;
-            }
-            assert!(read(&image) == svg, "docs/{image} is out of date: run `make figures`");
+            check_image(&image, &svg)?;
         }
     }
     Ok(())
@@ -104,13 +87,10 @@ fn the_figures_are_up_to_date() -> io::Result<()> {
 #[test]
 fn the_figures_of_the_overview_are_up_to_date() -> io::Result<()> {
     for (lang, suffix) in LANGUAGES {
-        let svg = run_in_docs(&format!("picture leader-dies --sequence --lang {lang}"));
+        let svg = run_in(DOCS, &format!("picture leader-dies --sequence --lang {lang}"));
         let image = format!("election/sequence{suffix}.svg");
-        if env::var_os("UPDATE").is_some() {
-            fs::write(Path::new(DOCS).join(&image), &svg)?;
-        }
         assert!(read(&format!("election{suffix}.md")).contains(&format!("]({image})")), "{image} is not used");
-        assert!(read(&image) == svg, "docs/{image} is out of date: run `make figures`");
+        check_image(&image, &svg)?;
     }
     Ok(())
 }

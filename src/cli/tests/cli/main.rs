@@ -6,8 +6,10 @@ mod embed;
 mod evidence;
 mod experiments;
 mod experiments_manual;
+mod figures;
 mod page;
 mod picture;
+mod primer;
 mod server;
 mod snapshots;
 

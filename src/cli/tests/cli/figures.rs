@@ -1,0 +1,30 @@
+//! Helpers for the tests of the manual's figures.
+
+use std::path::Path;
+use std::{env, fs, io};
+
+use crate::{capture, monscope};
+
+pub const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
+/// Each language, with the suffix of its files.
+pub const LANGUAGES: [(&str, &str); 2] = [("en", ""), ("zh", ".zh")];
+
+pub fn read(path: &str) -> String {
+    fs::read_to_string(Path::new(DOCS).join(path)).unwrap_or_else(|error| panic!("docs/{path}: {error}"))
+}
+
+/// The output of a command that must succeed without a warning.
+pub fn run_in(folder: impl AsRef<Path>, args: &str) -> String {
+    let output = capture(monscope(args).current_dir(folder));
+    assert_eq!((output.status, output.stderr.as_str()), (0, ""), "{args}");
+    output.stdout
+}
+
+/// Compares an image with `svg`. Under `make figures`, replaces the image first.
+pub fn check_image(image: &str, svg: &str) -> io::Result<()> {
+    if env::var_os("UPDATE").is_some() {
+        fs::write(Path::new(DOCS).join(image), svg)?;
+    }
+    assert!(read(image) == svg, "docs/{image} is out of date: run `make figures`");
+    Ok(())
+}

@@ -1,0 +1,170 @@
+//! The claims and figures of `docs/primer.md`. `make figures` redraws the images.
+//!
+//! A figure loads `docs/primer/NAME.txt`. `NAME.claims` continues that scenario as a reader would: its `at` lines are
+//! the section's `data-do` links, and its `expect` lines are the results that the text describes, ending with the final
+//! state. Its `# Image:` line gives the time of the fallback image. All its times are in seconds.
+
+use std::path::Path;
+use std::{fs, io};
+
+use monscope_core::internal::Phases;
+use monscope_core::mon::Time;
+use monscope_core::player::{Met, Player};
+use monscope_core::scenario;
+
+use crate::figures::{DOCS, LANGUAGES, check_image, read, run_in};
+
+const EDITIONS: [&str; 2] = ["luminous", "modern"];
+/// These cover one lease renewal interval, including the moments when a lease or its ack is in flight.
+const CLICK_DELAYS_S: [f64; 8] = [0.0, 0.5, 1.0, 1.5, 2.0, 2.26, 2.3, 2.5];
+/// These put the next click into different phases of the election that the previous click caused.
+const CLICK_INTERVALS_S: [f64; 9] = [0.0, 0.06, 0.1, 0.14, 3.0, 7.0, 9.34, 11.0, 14.38];
+
+struct Section {
+    text: String,
+    id: String,
+    scenario: String,
+    claims: String,
+}
+
+impl Section {
+    fn new(text: &str) -> Self {
+        let [id] = attributes(text, "id")[..] else { panic!("a section needs exactly one figure: {text}") };
+        let [scenario, claims] = ["txt", "claims"].map(|extension| read(&format!("primer/{id}.{extension}")));
+        Self { text: text.to_owned(), id: id.to_owned(), scenario, claims }
+    }
+
+    fn start_s(&self) -> f64 {
+        parse_seconds(attributes(&self.text, "from")[0]).expect("`from` is in seconds")
+    }
+
+    /// The scenario followed by `lines`. Its own expectations are omitted, because they assume no further actions.
+    fn continue_with(&self, lines: &str) -> String {
+        let setup = self.scenario.lines().filter(|line| !line.starts_with("expect "));
+        setup.chain([lines]).collect::<Vec<_>>().join("\n")
+    }
+}
+
+fn sections(suffix: &str) -> Vec<Section> {
+    read(&format!("primer{suffix}.md")).split("\n## ").skip(1).map(Section::new).collect()
+}
+
+/// Every value of an HTML attribute, in order.
+fn attributes<'a>(text: &'a str, name: &str) -> Vec<&'a str> {
+    text.split(&format!(" {name}=\"")).skip(1).filter_map(|rest| rest.split('"').next()).collect()
+}
+
+fn parse_seconds(word: &str) -> Option<f64> {
+    word.strip_suffix('s')?.parse().ok()
+}
+
+fn to_time(seconds: f64) -> Time {
+    Time((seconds * 1e6).round() as u64)
+}
+
+fn delay_times(lines: &str, delay_s: f64) -> String {
+    let delay =
+        |word: &str| parse_seconds(word).map_or_else(|| word.to_owned(), |time| format!("{:.3}s", time + delay_s));
+    lines.split(' ').map(delay).collect::<Vec<_>>().join(" ")
+}
+
+fn load(text: &str) -> Player {
+    Player::new(scenario::read(text).unwrap_or_else(|error| panic!("{error}\n{text}")))
+}
+
+fn check_expectations(text: &str) {
+    let mut player = load(text);
+    let last = player.scenario().expects.iter().map(|expect| expect.when.time()).max().expect("an expectation");
+    player.advance_to(Time(last.0 + 1));
+    for (expect, met) in player.score().rows() {
+        assert_eq!(*met, Met::Yes, "{}\n\n{text}", player.scenario().expect_line(expect));
+    }
+}
+
+#[test]
+fn both_languages_have_the_same_figures_and_links() -> io::Result<()> {
+    let [english, chinese] = LANGUAGES.map(|(_, suffix)| sections(suffix));
+    assert_eq!(english.len(), chinese.len());
+    for (english, chinese) in english.iter().zip(&chinese) {
+        for name in ["id", "from", "to", "view", "actions", "href", "data-do", "data-play", "data-mon"] {
+            assert_eq!(attributes(&english.text, name), attributes(&chinese.text, name), "{}: {name}", english.id);
+        }
+    }
+    // Each figure has a scenario, its claims, and one image for each language.
+    assert_eq!(fs::read_dir(Path::new(DOCS).join("primer"))?.count(), english.len() * (2 + LANGUAGES.len()));
+    Ok(())
+}
+
+#[test]
+fn the_links_and_buttons_fit_the_figure_of_their_section() {
+    for section in sections("") {
+        let Section { text, id, claims, .. } = &section;
+        assert!(attributes(text, "href").iter().all(|href| *href == format!("#{id}")), "{id}: links elsewhere");
+        let actions = claims.lines().filter_map(|line| Some(line.strip_prefix("at ")?.split_once(' ')?.1));
+        assert_eq!(actions.collect::<Vec<_>>(), attributes(text, "data-do"), "{id}: the claims test other actions");
+        for action in attributes(text, "actions").iter().flat_map(|actions| actions.split(';')) {
+            load(&section.continue_with(&format!("at 60s {action}")));
+        }
+        let phases = Phases::of(&load(&section.continue_with(claims)));
+        let shown = phases.all().iter().filter(|phase| phase.start >= to_time(section.start_s()));
+        let names: Vec<_> = shown.map(|phase| format!("{:?}", phase.kind).to_lowercase()).collect();
+        for target in attributes(text, "data-play") {
+            let is_checked_time = section.scenario.contains(&format!("expect at {target} "));
+            assert!(is_checked_time || names.iter().any(|name| name == target), "{id}: no phase or claim at {target}");
+        }
+    }
+}
+
+#[test]
+fn the_claims_hold_if_the_reader_only_watches() {
+    for section in sections("") {
+        check_expectations(&section.scenario);
+    }
+}
+
+#[test]
+fn the_claims_hold_in_both_editions_whenever_the_reader_starts() {
+    for section in sections("") {
+        for edition in EDITIONS {
+            for delay_s in CLICK_DELAYS_S {
+                let claims = delay_times(&section.claims, delay_s);
+                check_expectations(&section.continue_with(&format!("edition {edition}\n{claims}")));
+            }
+        }
+    }
+}
+
+#[test]
+fn the_final_state_is_the_same_if_the_reader_does_not_wait() {
+    for section in sections("") {
+        let final_state = section.claims.lines().last().expect("a claim");
+        for interval_s in CLICK_INTERVALS_S {
+            let times = (1..).map(|count: u32| section.start_s() + f64::from(count) * interval_s);
+            let clicks = times.zip(attributes(&section.text, "data-do"));
+            let lines: Vec<_> = clicks.map(|(time, action)| format!("at {time:.3}s {action}")).collect();
+            check_expectations(&section.continue_with(&format!("{}\n{final_state}", lines.join("\n"))));
+        }
+    }
+}
+
+#[test]
+fn the_figures_are_up_to_date() -> io::Result<()> {
+    let folder = tempfile::tempdir()?;
+    for (lang, suffix) in LANGUAGES {
+        for section in sections(suffix) {
+            let Section { text, id, claims, .. } = &section;
+            let view = if attributes(text, "view") == ["sequence"] {
+                "--sequence".to_owned()
+            } else {
+                let time = claims.lines().find_map(|line| line.strip_prefix("# Image: ")).expect("an image time");
+                format!("--at {time} --size 700x420")
+            };
+            fs::write(folder.path().join(format!("{id}.txt")), section.continue_with(claims))?;
+            let svg = run_in(folder.path(), &format!("picture {id}.txt {view} --lang {lang}"));
+            let image = format!("primer/{id}{suffix}.svg");
+            check_image(&image, &svg)?;
+            assert_eq!(attributes(text, "src"), [format!("primer/{id}.txt"), image]);
+        }
+    }
+    Ok(())
+}
