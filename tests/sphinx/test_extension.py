@@ -18,6 +18,8 @@ from sphinx.errors import ConfigError, SphinxError
 from sphinx.util.docutils import docutils_namespace, patch_docutils
 from sphinx_monscope import files
 
+PATH_WITH_CLI = f"{Path(__file__).parents[2] / 'target/bin'}{os.pathsep}{os.environ['PATH']}"
+
 BOTH = """
     Monitors
     ========
@@ -59,8 +61,8 @@ class Documentation(unittest.TestCase):
         (self.root / name).parent.mkdir(exist_ok=True)
         (self.root / f"{name}.rst").write_text(textwrap.dedent(text).lstrip())
 
-    def build(self, builder: str, **settings: Any) -> Path:
-        """Builds, and returns the folder with what was made; whatever is complained about fails the test."""
+    def build(self, builder: str, *expected: str, **settings: Any) -> Path:
+        """Builds, and returns the folder with what was made; each warning must be listed in ``expected``."""
         out = self.root / "_build" / builder
         self.complaints = io.StringIO()
         settings = {"html_baseurl": "https://docs.example.org/", "exclude_patterns": ["_build"], **settings}
@@ -68,7 +70,11 @@ class Documentation(unittest.TestCase):
             app = Sphinx(self.root, self.root, out, self.doctrees, builder, settings,
                          status=None, warning=self.complaints, parallel=2)
             app.build()
-        self.assertEqual(self.complaints.getvalue(), "")
+        remaining = self.complaints.getvalue()
+        for warning in expected:
+            self.assertIn(warning, remaining)
+            remaining = re.sub(rf".*{re.escape(warning)}.*\n", "", remaining, count=1)
+        self.assertEqual(remaining, "")
         self.read = app.builder.env.all_docs
         return out
 
@@ -184,10 +190,13 @@ class Extension(Documentation):
 
     def test_the_manual_of_the_extension_works_as_it_stands(self) -> None:
         manual = (Path(__file__).parents[2] / "www/sphinx/README.md").read_text()
-        blocks = dict(re.findall(r"^```(\w+)\n(.*?)^```$", manual, re.MULTILINE | re.DOTALL))
+        found = re.findall(r"^```(\w+)\n(.*?)^```$", manual, re.MULTILINE | re.DOTALL)
+        blocks = {kind: "\n".join(text for other, text in found if other == kind) for kind, _ in found}
         (self.root / "conf.py").write_text(blocks["python"])
         self.write("index", "Title\n=====\n\n" + blocks["rst"])
-        page = (self.build("html") / "index.html").read_text()
+        with mock.patch.dict(os.environ, {"PATH": PATH_WITH_CLI}):
+            page = (self.build("html") / "index.html").read_text()
+        self.assertEqual(page.count("<mon-figure "), blocks["rst"].count(".. mon-figure::"))
         self.assertEqual(page.count("<mon-scope "), blocks["rst"].count(".. monscope::"))
 
     def test_the_element_may_come_from_elsewhere(self) -> None:

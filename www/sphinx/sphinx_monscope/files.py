@@ -1,8 +1,9 @@
-"""Finds the page's files: in this package if it has them, otherwise by running ``monscope embed``."""
+"""Provides the web assets and the pictures: from this package if it has them, otherwise by running the CLI."""
 
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import subprocess
 from hashlib import sha256
@@ -16,6 +17,7 @@ from sphinx.util import logging
 if TYPE_CHECKING:
     from sphinx.application import Sphinx
     from sphinx.config import Config
+    from sphinx.environment import BuildEnvironment
 
 logger = logging.getLogger(__name__)
 
@@ -24,6 +26,12 @@ BUNDLED = Path(__file__).parent / "dist"
 
 #: An internal setting that holds the folder, so that Sphinx reads all documents again when it changes.
 SETTING = "monscope_located_folder"
+
+#: The script and the wasm of each element.
+ELEMENTS = {
+    "mon-scope": ("monscope-element.js", "monscope-page_bg.wasm"),
+    "mon-figure": ("monscope-figure.js", "monscope-figure-app_bg.wasm"),
+}
 
 MISSING = (
     "sphinx_monscope needs the `monscope` CLI, which is not on PATH. Install it with "
@@ -37,10 +45,24 @@ def folder(config: Config) -> Path | None:
     return Path(config[SETTING]) if config[SETTING] else None
 
 
+def has_element(config: Config, tag: str) -> bool:
+    """A folder written with ``--figures`` lacks ``<mon-scope>``. A published folder cannot be checked."""
+    return bool(config.monscope_url) or Path(config[SETTING], ELEMENTS[tag][0]).exists()
+
+
 def version(config: Config) -> str:
     """The version of the page's files; empty if they are missing."""
     found = folder(config)
-    return read_version(found) if found else ""
+    if not found:
+        return ""
+    if (found / "package.json").exists():
+        return read_version(found)
+    # A figures-only folder has no manifest.
+    return digest(b"".join(path.read_bytes() for path in sorted(found.iterdir()) if path.is_file()))
+
+
+def digest(contents: bytes) -> str:
+    return sha256(contents).hexdigest()[:16]
 
 
 def read_version(page: Path) -> str:
@@ -58,7 +80,7 @@ def extension_version() -> str:
 
 
 def locate(app: Sphinx, config: Config) -> None:
-    if (BUNDLED / "package.json").exists():
+    if any((BUNDLED / script).exists() for script, _ in ELEMENTS.values()):
         config[SETTING] = str(BUNDLED)
         return
     try:
@@ -81,7 +103,7 @@ def extract(cache: Path) -> Path:
     if not program:
         raise ConfigError(MISSING)
     # Builds from different commits can have the same version.
-    target = cache / sha256(Path(program).read_bytes()).hexdigest()[:16]
+    target = cache / digest(Path(program).read_bytes())
     if target.exists():
         return target
     logger.info("monscope: writing the web assets with %s", program)
@@ -97,6 +119,41 @@ def extract(cache: Path) -> Path:
         raise ConfigError(f"`{program} embed` did not write the web assets; reinstall monscope")
     # Renamed last, so that an interrupted run is not mistaken for a complete one.
     return manifest.parent.rename(target)
+
+
+class CommandError(Exception):
+    """A command failed. The message is its error output."""
+
+
+def run(name: str, arguments: list[str], text: str = "") -> bytes | None:
+    """The output of a command that reads ``text``; None if the command is not installed."""
+    program = shutil.which(name)
+    if not program:
+        return None
+    try:
+        done = subprocess.run([program, *arguments], input=text.encode(), capture_output=True, timeout=60, check=True)
+    except subprocess.CalledProcessError as error:
+        raise CommandError(error.stderr.decode(errors="replace").strip()) from error
+    except (OSError, subprocess.TimeoutExpired) as error:
+        raise CommandError(str(error)) from error
+    return done.stdout
+
+
+def draw(env: BuildEnvironment, arguments: list[str], scenario: str) -> str:
+    """Runs ``monscope picture``, and returns the URI of the image; empty without the CLI."""
+    svg = run("monscope", ["picture", *arguments], scenario)
+    if svg is None:
+        return ""
+    path = Path(env.doctreedir) / f"{digest(svg)}.monscope.svg"
+    # A newer file would make Sphinx reread the other documents that use it.
+    if not path.exists():
+        path.write_bytes(svg)
+    return image_uri(env, path)
+
+
+def image_uri(env: BuildEnvironment, path: Path) -> str:
+    """The path relative to the current document."""
+    return os.path.relpath(path, Path(env.doc2path(env.docname)).parent).replace(os.sep, "/")
 
 
 def setup(app: Sphinx) -> None:

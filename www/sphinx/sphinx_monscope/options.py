@@ -1,15 +1,29 @@
-"""What the directive's options may say: the values that the element takes."""
+"""Validates the values of options and roles, and reports what is invalid."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from decimal import Decimal, InvalidOperation
 from difflib import get_close_matches
+from typing import TYPE_CHECKING
+
+from sphinx.errors import SphinxError
+from sphinx.util import logging
+
+if TYPE_CHECKING:
+    from docutils.nodes import Node
+    from sphinx.application import Sphinx
+    from sphinx.environment import BuildEnvironment
+
+logger = logging.getLogger(__name__)
 
 PARTS = ("stage", "transport", "timeline", "why", "inspect", "log", "sequence")
+PHASES = ("detect", "probe", "propose", "vote", "wait", "victory", "recover", "commit")
 THEMES = ("auto", "light", "dark")
 SPEED_RANGE = "a number from 0.01 to 100, with at most three decimal places"
 TEN_DAYS_MS = 10 * 24 * 3600 * 1000
+UNIT_MS = {"s": Decimal(1000), "ms": Decimal(1), "us": Decimal("0.001")}
 
 
 def one_of(kind: str, value: str, known: tuple[str, ...]) -> str:
@@ -47,6 +61,31 @@ def _parts(value: str) -> str:
     return ",".join(one_of("a part of the page", part.strip(), PARTS) for part in value.split(","))
 
 
+def milliseconds(time: str) -> Decimal:
+    found = re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)(s|ms|us)", time)
+    if found and (number := Decimal(found[1]) * UNIT_MS[found[2]]) <= TEN_DAYS_MS:
+        return number
+    raise ValueError(f"expected a time such as `10s` or `350ms`, up to 10 days, found `{time}`")
+
+
+def _time(value: str) -> str:
+    milliseconds(value)
+    return value
+
+
+def _actions(value: str) -> str:
+    actions = [" ".join(action.split()) for action in value.split(";") if action.strip()]
+    if not actions:
+        raise ValueError("expected actions such as `kill a; restart a`")
+    return "; ".join(actions)
+
+
+def _monitor(value: str) -> str:
+    if len(value.split()) != 1:
+        raise ValueError(f"expected the name of one monitor, found `{value}`")
+    return value.removeprefix("mon.")
+
+
 ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "seed": _seed,
     "t": lambda value: _number(value, "0", str(TEN_DAYS_MS), "a time in milliseconds, up to 10 days"),
@@ -59,3 +98,53 @@ ATTRIBUTES: dict[str, Callable[[str], str]] = {
     "notes": lambda value: one_of("a display mode for notes", value, ("wait", "run")),
     "present": _flag,
 }
+
+FIGURE_ATTRIBUTES: dict[str, Callable[[str], str]] = {
+    **{name: ATTRIBUTES[name] for name in ("seed", "autoplay", "theme", "lang")},
+    "from": _time,
+    "to": _time,
+    "loop": _flag,
+    "view": lambda value: one_of("a view", value, ("cluster", "sequence")),
+    "actions": _actions,
+    "page": str,
+}
+
+LINK_ATTRIBUTES: dict[str, Callable[[str], str]] = {
+    "data-do": _actions,
+    "data-play": lambda value: _time(value) if value[:1].isdigit() else one_of("a phase", value, PHASES),
+    "data-mon": _monitor,
+}
+
+
+def warn(kind: str, message: object, location: str | Node) -> None:
+    """Logs a warning that ``suppress_warnings`` knows as ``monscope.KIND``."""
+    logger.warning("monscope: %s", message, location=location, type="monscope", subtype=kind)
+
+
+class DirectiveError(SphinxError):
+    """Fails the build, after every unusable directive has been reported."""
+
+    category = "monscope"
+
+
+def remember(env: BuildEnvironment, place: str) -> None:
+    """There is a directive that can't be used; what is wrong with it has been said already."""
+    env.__dict__["monscope_problems"] = getattr(env, "monscope_problems", frozenset()) | {place}
+
+
+def merge(_app: Sphinx, env: BuildEnvironment, _documents: list[str], other: BuildEnvironment) -> None:
+    """Documents may be read by several processes; one that starts late knows what others found."""
+    for place in getattr(other, "monscope_problems", ()):
+        remember(env, place)
+
+
+def fail(_app: Sphinx, env: BuildEnvironment) -> None:
+    """Before anything is written or kept, so that the next build reads these documents again."""
+    bad = len(env.__dict__.pop("monscope_problems", ()))
+    if bad:
+        raise DirectiveError(f"{bad} invalid {'directive' if bad == 1 else 'directives'}: see the errors above")
+
+
+def setup(app: Sphinx) -> None:
+    app.connect("env-merge-info", merge)
+    app.connect("env-updated", fail)

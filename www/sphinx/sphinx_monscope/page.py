@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+import shutil
+from collections import Counter
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urlencode
 
 from docutils import nodes
+from sphinx.transforms.post_transforms.images import ImageConverter
 
 from . import files
+from .options import warn
 
 if TYPE_CHECKING:
+    from sphinx.application import Sphinx
     from sphinx.config import Config
 
 #: Shown in place of the element if its script does not run.
@@ -18,19 +23,41 @@ NEEDS_SERVER = {
     "zh": "交互版本需要 JavaScript 和 Web 服务器。直接从磁盘打开页面时无法启动。",
 }
 
+NEEDS_PICTURE = "this figure has no picture; install the `monscope` CLI, or set :image:"
+NEEDS_CONVERTER = (
+    "LaTeX cannot include this figure's SVG picture; install `rsvg-convert` (librsvg), "
+    "or set :image: to a PDF or PNG file"
+)
+
+
+class monscope(nodes.General, nodes.Element):  # noqa: N801 (docutils calls visitors by this name)
+    """A cluster. ``attributes`` are the element's, ``scenario`` is its text, the children are for those without it;
+    with ``has_poster`` the picture among them is seen until the cluster is there; with ``is_drawn`` that picture is
+    monscope's and not the author's."""
+
+
+class mon_figure(monscope):  # noqa: N801
+    """A figure. ``key`` identifies it in the whole project, and ``text`` is its scenario, if known."""
+
+
+class mon_link(nodes.inline):  # noqa: N801
+    """A link that controls the figure with the same ``key``. Without an ``href``, it is written as plain text."""
+
 
 def static_path(config: Config) -> str:
     """Where the files go below ``_static``. It includes the version, so that caches never mix two."""
     return f"monscope/{files.version(config)}/"
 
 
-def element_address(config: Config) -> str:
-    """Of the element's script, as ``add_js_file`` takes it."""
-    return (folder(config.monscope_url) if config.monscope_url else static_path(config)) + "monscope-element.js"
+def assets_address(config: Config) -> str:
+    """The URL of the folder, as ``add_js_file`` takes it."""
+    return folder(config.monscope_url) if config.monscope_url else static_path(config)
 
 
 def public_address(config: Config) -> str:
     """Of the folder, for readers of books; empty when nobody said where it is."""
+    if not files.has_element(config, "mon-scope"):
+        return ""
     if config.monscope_url:
         return folder(config.monscope_url)
     return folder(config.html_baseurl) + "_static/" + static_path(config) if config.html_baseurl else ""
@@ -57,12 +84,14 @@ def image_url(builder: Any, image: nodes.image) -> str:
     return f"{builder.imgpath}/{quote(copied)}" if copied else str(image["uri"])
 
 
+def image_tag(writer: Any, image: nodes.image) -> str:
+    url, alt = writer.attval(image_url(writer.builder, image)), writer.attval(image["alt"])
+    return f'<img src="{url}" alt="{alt}" width="100%" loading="lazy">'
+
+
 def fallback(writer: Any, image: nodes.image | None) -> str:
     """What the element shows until it is defined. It never reads a ``<figure>`` as scenario text."""
-    picture = ""
-    if image is not None:
-        url, alt = writer.attval(image_url(writer.builder, image)), writer.attval(image["alt"])
-        picture = f'<img src="{url}" alt="{alt}" width="100%" loading="lazy">'
+    picture = "" if image is None else image_tag(writer, image)
     caption = NEEDS_SERVER.get(writer.config.language[:2], NEEDS_SERVER["en"])
     return f"<figure>{picture}<figcaption>{caption}</figcaption></figure>"
 
@@ -91,6 +120,27 @@ def leave_html(writer: Any, _node: nodes.Element) -> None:
         writer.body.append("</noscript>\n")
 
 
+def visit_figure(writer: Any, node: mon_figure) -> None:
+    if not is_page(writer.builder):
+        return
+    writer.body.append(writer.starttag(node, "mon-figure", "", **node["attributes"]))
+    picture = "".join(image_tag(writer, image) for image in node.findall(nodes.image))
+    if node["scenario"]:
+        writer.body.append(f"<pre{' hidden' if picture else ''}>{writer.encode(node['scenario'])}</pre>")
+    writer.body.append(f"{picture}</mon-figure>\n")
+    raise nodes.SkipNode
+
+
+def visit_link(writer: Any, node: mon_link) -> None:
+    if "href" in node:
+        writer.body.append(writer.starttag(node, "a", "", href=node["href"], **node["attributes"]))
+
+
+def leave_link(writer: Any, node: mon_link) -> None:
+    if "href" in node:
+        writer.body.append("</a>")
+
+
 def visit_book(_writer: Any, _node: nodes.Element) -> None:
     """Before and after what the node contains, which is written like everything else."""
 
@@ -99,3 +149,72 @@ def visit_text(_writer: Any, node: nodes.Element) -> None:
     """Plain text has no links, and man pages hide where they lead: the address is said."""
     for link in list(node.findall(nodes.reference)):
         link.parent.replace(link, nodes.Text(f"{link.astext()} <{link['refuri']}>"))
+
+
+class FigureConverter(ImageConverter):
+    """Converts the pictures of figures for LaTeX, unless one of the project's own converters already has."""
+
+    default_priority = ImageConverter.default_priority + 1
+    conversion_rules = [("image/svg+xml", "application/pdf")]  # noqa: RUF012 (declared by Sphinx)
+
+    def match(self, node: nodes.image) -> bool:
+        return isinstance(node.parent, mon_figure) and self.is_available() and super().match(node)
+
+    def is_available(self) -> bool:
+        return bool(shutil.which("rsvg-convert"))
+
+    def convert(self, _from: Any, _to: Any) -> bool:
+        try:
+            files.run("rsvg-convert", ["--format=pdf", "--output", str(_to), str(_from)])
+        except files.CommandError as error:
+            warn("image", f"`rsvg-convert` failed for {_from}: {error}", self.document)
+            return False
+        return True
+
+
+def prepare_output(app: Sphinx, doctree: nodes.document, _name: str) -> None:
+    if is_page(app.builder):
+        address_links(doctree)
+        return
+    for node in list(doctree.findall(monscope)):
+        is_dropped = drop_unsupported_picture(app.builder, node)
+        if not isinstance(node, mon_figure):
+            continue
+        if app.builder.format in ("html", "latex"):
+            if node.next_node(nodes.image):
+                node.children = [child for child in node.children if not isinstance(child, nodes.literal_block)]
+            else:
+                warn("image", NEEDS_CONVERTER if is_dropped else NEEDS_PICTURE, node)
+        # No element carries the IDs here. LaTeX itself writes the labels that precede the directive.
+        written = {target.get("refid") for target in doctree.findall(nodes.target) if app.builder.format == "latex"}
+        anchor = nodes.target(ids=[name for name in node["ids"] if name not in written])
+        # After a bare label, LaTeX would put the picture on the last line of the preceding paragraph.
+        node.insert(0, nodes.paragraph("", "", anchor) if app.builder.format == "latex" else anchor)
+
+
+def drop_unsupported_picture(builder: Any, node: monscope) -> bool:
+    """Drops a picture that exists only as SVG if the output cannot show that, as in LaTeX."""
+    image = node.next_node(nodes.image)
+    if image is None or "image/svg+xml" in builder.supported_image_types:
+        return False
+    # The pattern for a built-in scenario also matches its text.
+    is_svg_only = all(path.endswith((".svg", ".txt")) for path in image["candidates"].values())
+    if is_svg_only and (node["is_drawn"] or isinstance(node, mon_figure)):
+        node.remove(image)
+        return True
+    return False
+
+
+def address_links(doctree: nodes.document) -> None:
+    """Gives each figure an ID that is unique on the page, which in singlehtml holds many documents."""
+    figures = {figure["key"]: figure for figure in doctree.findall(mon_figure)}
+    if not figures:
+        return
+    uses = Counter(name for node in doctree.findall(nodes.Element) for name in node["ids"])
+    for key, figure in figures.items():
+        if not figure["ids"] or uses[figure["ids"][0]] > 1:
+            figure["ids"].insert(0, key)
+    for link in doctree.findall(mon_link):
+        # A table of contents copies headings into links, and links cannot be nested.
+        if link.get("key") in figures and not isinstance(link.parent, nodes.reference):
+            link["href"] = "#" + figures[link["key"]]["ids"][0]
