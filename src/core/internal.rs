@@ -5,6 +5,11 @@ pub use crate::experiment::compare::comparison_warnings;
 pub use crate::experiment::sweep::{
     cut_off_runs, lower_bounds, marked_quantiles, omits_second_run, result_warnings, sweep_warnings,
 };
+pub use crate::figure::actions::{action_label, is_redundant};
+pub use crate::figure::clip::{Clip, ClipSegment, stop_playback_at};
+pub use crate::figure::layout::figure_layout;
+pub use crate::figure::links::{PlayTarget, ProseLink, badge_hues};
+pub use crate::figure::spec::{FigureSpec, FigureView};
 pub use crate::input::anonymize::name_mapping;
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::reader::is_file_refused;
@@ -13,6 +18,8 @@ pub use crate::lesson::steps::postpone_first_step;
 pub use crate::player::lead_in::LeadIn;
 pub use crate::player::phases::clock::PhaseClock;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
+pub use crate::scenario::links::snippets::{figure_attributes, figure_snippet};
+pub use crate::text::lang::{install_catalog, install_embedded_catalogs};
 pub use crate::text::strings::Strings;
 pub use crate::view::case::private::{masked_files, real_names};
 pub use crate::view::comparison_bounds::{blocked_text, stopped_at};

@@ -65,6 +65,7 @@ mod compat;
 pub mod diagnosis;
 #[doc(hidden)]
 pub mod experiment;
+mod figure;
 #[doc(hidden)]
 pub mod input;
 #[doc(hidden)]

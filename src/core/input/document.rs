@@ -14,10 +14,7 @@ use crate::text::Phrase;
 /// # Errors
 /// Fails if the document is empty, too large or invalid.
 pub fn read(document: &str) -> Result<Scenario, DocError> {
-    scenario::parse(document).or_else(|error| {
-        // An error message may quote the text.
-        let masked = without_keys(document);
-        let error = masked.as_deref().and_then(|masked| scenario::parse(masked).err()).unwrap_or(error);
+    parse_own_format(document).or_else(|error| {
         if is_scenario(document) {
             return Err(error);
         }
@@ -26,6 +23,12 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
             if is_unrecognized { error } else { refusal }
         })
     })
+}
+
+/// Parses a scenario only. An error may quote the text, so keys are masked in it.
+pub(crate) fn parse_own_format(document: &str) -> Result<Scenario, DocError> {
+    scenario::parse(document)
+        .map_err(|error| without_keys(document).and_then(|masked| scenario::parse(&masked).err()).unwrap_or(error))
 }
 
 /// `None` if masking changes nothing.

@@ -26,6 +26,7 @@ mod status_text;
 mod timeline;
 pub(crate) mod warnings;
 
+pub(crate) use document::parse_own_format;
 pub use document::{open, open_text, read, read_value};
 pub use logs::{Assumed, Instant, Window};
 pub use observation::Evidence;

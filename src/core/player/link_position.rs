@@ -4,8 +4,8 @@ use std::num::NonZeroU32;
 
 use super::Player;
 use crate::mon::Time;
+use crate::scenario::Scenario;
 use crate::scenario::gallery::{Entry, GALLERY};
-use crate::scenario::{Scenario, read};
 use crate::sim::EventId;
 
 #[doc(hidden)]
@@ -38,10 +38,8 @@ impl Player {
     /// The built-in scenario that this is, whatever its seed, as long as nobody did anything in it.
     pub fn built_in(&self) -> Option<&'static Entry> {
         let same = |entry: &&Entry| {
-            read(entry.text).is_ok_and(|built_in| {
-                let Scenario { seed, overlays, .. } = self.scenario;
-                Scenario { seed, overlays, ..built_in } == self.scenario
-            })
+            let Scenario { seed, overlays, .. } = self.scenario;
+            Scenario { seed, overlays, ..entry.scenario() } == self.scenario
         };
         GALLERY.iter().filter(|entry| entry.title() == self.scenario.title).filter(|_| self.by_hand() == 0).find(same)
     }

@@ -1,26 +1,42 @@
 //! The supported languages and their catalogs.
 
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 use super::Phrase;
 use super::catalog::{self, Catalog};
 use crate::compat::text::override_english;
 
-/// Embeds the catalogs in `locales/<tag>/`. They are parsed on first use.
+/// The sources of the catalogs in `locales/<tag>/`.
 macro_rules! catalogs {
     ($tag:literal) => {
-        catalogs!($tag: branches ceph cli clock comparison diagnosis document experiment experiment_forms files findings
-            gallery glossary lesson logs outcomes overlays page paste phases recorded run sequence settings steps
-            troubleshoot)
+        catalogs!($tag: branches ceph cli clock comparison diagnosis document experiment experiment_forms figure files
+            findings gallery glossary lesson logs outcomes overlays page paste phases recorded run sequence settings
+            steps troubleshoot)
     };
     ($tag:literal: $($file:ident)+) => {
-        LazyLock::new(|| catalog::load(&[$(include_str!(concat!("locales/", $tag, "/", stringify!($file), ".txt"))),+]))
+        &[$(include_str!(concat!("locales/", $tag, "/", stringify!($file), ".txt"))),+]
     };
 }
 
 // All other English texts are next to their ids in the source.
-static EN: LazyLock<Catalog> = catalogs!("en": branches);
-static ZH: LazyLock<Catalog> = catalogs!("zh");
+static EN: LazyLock<Catalog> = LazyLock::new(|| catalog::load(catalogs!("en": branches)));
+static ZH: OnceLock<Catalog> = OnceLock::new();
+
+/// With the feature `fetch-catalogs`, only a binary that calls this contains the translations.
+pub fn install_embedded_catalogs() {
+    ZH.get_or_init(|| catalog::load(catalogs!("zh")));
+}
+
+/// Makes `lang` available, if necessary from the catalog that `source` returns. Returns whether that worked.
+pub fn install_catalog(lang: Lang, source: impl FnOnce() -> Option<String>) -> bool {
+    if lang == Lang::Zh
+        && lang.catalog().is_none()
+        && let Some(source) = source()
+    {
+        ZH.get_or_init(|| catalog::load(&[source.leak()]));
+    }
+    lang.catalog().is_some()
+}
 
 /// The language in which text is rendered. A text without a translation falls back to English.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,16 +56,20 @@ impl Lang {
     /// Finds the language of a tag or locale name, such as `zh`, `zh-CN` or `en_US.UTF-8`. Case is ignored.
     pub fn from_tag(tag: &str) -> Option<Self> {
         let primary = tag.split(['-', '_', '.']).next()?;
-        let has_tag = |lang: &Self| {
-            let Phrase { id, english } = Phrase::PageLanguage;
-            lang.lookup(id).unwrap_or(english).eq_ignore_ascii_case(primary)
-        };
-        Self::ALL.iter().copied().find(has_tag)
+        Self::ALL.iter().copied().find(|lang| lang.code().eq_ignore_ascii_case(primary))
     }
 
     /// The BCP 47 tag, as used in a `lang` attribute.
     pub fn tag(self) -> &'static str {
         self.say(Phrase::PageLanguage)
+    }
+
+    /// Unlike the tag, this is known before the catalog has been fetched.
+    const fn code(self) -> &'static str {
+        match self {
+            Self::En => "en",
+            Self::Zh => "zh",
+        }
     }
 
     /// The template of a phrase, with its placeholders.
@@ -70,10 +90,18 @@ impl Lang {
     }
 
     pub(crate) fn lookup(self, id: &str) -> Option<&'static str> {
-        let catalog = match self {
-            Self::En => &EN,
-            Self::Zh => &ZH,
-        };
-        catalog.get(id).copied()
+        self.catalog()?.get(id).copied()
+    }
+
+    fn catalog(self) -> Option<&'static Catalog> {
+        match self {
+            Self::En => Some(&EN),
+            Self::Zh => {
+                if !cfg!(feature = "fetch-catalogs") {
+                    install_embedded_catalogs();
+                }
+                ZH.get()
+            }
+        }
     }
 }

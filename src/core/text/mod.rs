@@ -41,10 +41,11 @@ mod diagnosis;
 mod document;
 mod experiment;
 mod experiment_forms;
+mod figure;
 mod files;
 mod findings;
 pub mod glossary;
-mod lang;
+pub(crate) mod lang;
 mod lesson;
 mod logs;
 mod overlays;
@@ -96,6 +97,7 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("troubleshoot", troubleshoot::ALL),
     ("phases", phases::ALL),
     ("sequence", sequence::ALL),
+    ("figure", figure::ALL),
 ];
 
 /// A translatable template. `{name}` is a placeholder; a lone `}` is literal, a `{` never is.

@@ -1,8 +1,7 @@
 //! What an author pastes into a page, so that a cluster stands there.
 
 use super::page_options::PageOptions;
-use crate::scenario::gallery;
-use crate::scenario::gallery::correct_title;
+use super::snippets::{MON_SCOPE, Snippet, escape};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Host {
@@ -16,84 +15,11 @@ pub enum Host {
 /// The lines to paste. `folder` is the address of monscope's files, with a `/` at its end; `link` that of the page
 /// with these options, for a frame.
 pub fn snippet(into: Host, folder: &str, link: &str, options: &PageOptions) -> String {
-    let text = options.text.as_deref().unwrap_or_default();
-    let told = options.told();
-    let element = || {
-        let mut tag = String::from("<mon-scope");
-        for (name, value) in &told {
-            tag.extend([" ", name]);
-            if !value.is_empty() {
-                tag.extend(["=\"", value, "\""]);
-            }
-        }
-        let first = if text.is_empty() { "" } else { "\n" };
-        tag.extend([">", first, &escape(text)]);
-        tag
-    };
-    // For readers without scripts, and for paper. Where the element is there, it is not even fetched.
-    let picture = || {
-        let entry = options.scenario.and_then(gallery::find);
-        entry.map_or_else(String::new, |entry| {
-            let (address, title) = ([folder, "stills/", entry.slug, ".svg"].concat(), correct_title(entry.title()));
-            let (address, title) = (escape(&address), escape(title));
-            // An attribute, because a strict security policy blocks inline styles.
-            format!("\n  <img src=\"{address}\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
-        })
-    };
-    const END: &str = "</mon-scope>\n";
-    match into {
-        Host::Html => {
-            // What is below the element would else move when the script comes.
-            let script = "<script type=\"module\" blocking=\"render\" src=\"";
-            [script, &escape(folder), "monscope-element.js\"></script>\n", &element(), &picture(), END].concat()
-        }
-        Host::Sphinx => {
-            let mut lines = String::from(".. monscope::");
-            if let Some(scenario) = options.scenario {
-                lines.extend([" ", scenario]);
-            }
-            lines.push('\n');
-            for (name, value) in told.iter().filter(|(name, _)| *name != "scenario") {
-                let blank = if value.is_empty() { "" } else { " " };
-                lines.extend(["   :", name, ":", blank, value, "\n"]);
-            }
-            if !text.is_empty() {
-                lines.push('\n');
-            }
-            for line in text.lines() {
-                lines.extend(["   ", &one_line(line), "\n"]);
-            }
-            lines
-        }
-        Host::MdBook if text.is_empty() => element() + END,
-        Host::MdBook => {
-            let mut fence = String::from("```");
-            while text.contains(&fence) {
-                fence.push('`');
-            }
-            let mut block = [&fence, "monscope"].concat();
-            for (name, value) in &told {
-                let equals = if value.is_empty() { "" } else { "=" };
-                block.extend([",", name, equals, value]);
-            }
-            block.extend(["\n", text, &fence, "\n"]);
-            block
-        }
-        Host::Frame => {
-            ["<iframe src=\"", &escape(link), "\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n"]
-                .concat()
-        }
+    if into == Host::Frame {
+        let link = escape(link);
+        return format!("<iframe src=\"{link}\" title=\"monscope\" width=\"100%\" height=\"440\"></iframe>\n");
     }
-}
-
-/// A line as reStructuredText keeps it whole: more signs end a line there than in a scenario.
-fn one_line(line: &str) -> String {
-    let ends = |c| matches!(c, '\r' | '\u{b}' | '\u{c}' | '\u{1c}'..='\u{1e}' | '\u{85}' | '\u{2028}' | '\u{2029}');
-    line.replace(ends, " ")
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+    Snippet { element: &MON_SCOPE, attributes: options.told(), options }.render(into, folder, true)
 }
 
 #[cfg(test)]
@@ -102,9 +28,10 @@ mod tests {
     use crate::mon::Time;
 
     #[test]
-    fn a_built_in_scenario_takes_the_lines_of_the_readme() {
+    fn a_built_in_scenario_is_embedded_by_name() {
         let options = PageOptions { scenario: Some("leader-dies"), autoplay: Some(true), ..PageOptions::default() };
-        let html = "<script type=\"module\" blocking=\"render\" src=\"monscope-0.1.0/monscope-element.js\"></script>\n\
+        let html = "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"monscope-0.1.0/monscope-page_bg.wasm\">\n\
+                    <script type=\"module\" blocking=\"render\" src=\"monscope-0.1.0/monscope-element.js\"></script>\n\
                     <mon-scope scenario=\"leader-dies\" autoplay>\n  \
                     <img src=\"monscope-0.1.0/stills/leader-dies.svg\" alt=\"The leader dies\" \
                     width=\"100%\" loading=\"lazy\">\n\

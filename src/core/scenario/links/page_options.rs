@@ -207,7 +207,7 @@ fn built_in(slug: &str) -> Result<&'static str, DocError> {
 }
 
 /// A monitor: a number is its starting rank, anything else its name.
-fn named(value: &str) -> Result<Named, DocError> {
+pub(crate) fn named(value: &str) -> Result<Named, DocError> {
     let name = strip_mon(value);
     if Number::parse(value).is_none() && check_name(name).is_ok() {
         return Ok(Named::Name(name.to_owned()));
@@ -225,12 +225,12 @@ fn number(name: &str, value: &str, unit: u32, (lowest, highest): (u64, u64), wha
     number.filter(|number| (lowest..=highest).contains(number)).ok_or_else(|| expected(name, value, what))
 }
 
-fn one_of(name: &str, kind: Phrase, value: &str, known: &[&str]) -> Result<usize, DocError> {
+pub(crate) fn one_of(name: &str, kind: Phrase, value: &str, known: &[&str]) -> Result<usize, DocError> {
     known.iter().position(|one| *one == value).ok_or_else(|| unknown(name, kind, value, known))
 }
 
 /// A flag is on when it is named; `0` and `false` turn it off.
-fn flag(name: &str, value: &str) -> Result<bool, DocError> {
+pub(crate) fn flag(name: &str, value: &str) -> Result<bool, DocError> {
     match value {
         "" | "1" | "true" => Ok(true),
         "0" | "false" => Ok(false),

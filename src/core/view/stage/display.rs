@@ -72,7 +72,7 @@ pub enum Look {
 }
 
 impl Look {
-    pub(in crate::view) fn of(mon: &MonScene) -> Self {
+    pub(crate) fn of(mon: &MonScene) -> Self {
         match mon.state {
             None => Self::Unknown,
             Some(StateName::Down) => Self::Down,

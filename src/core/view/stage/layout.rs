@@ -147,9 +147,14 @@ pub struct Layout {
 
 impl Layout {
     pub fn new(room: &Room, scene: &Scene, lang: Lang) -> Self {
+        Self::with_aspect(room, scene, lang, 1.0)
+    }
+
+    pub(crate) fn with_aspect(room: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
         let reserved = f32::from(scene.overlay.footer_rows()) * FOOTER_ROW_HEIGHT;
         let above_footer = Room { height: (room.height - reserved).max(0.0), ..room.clone() };
-        let layout = layout_sides(&above_footer, scene, lang).unwrap_or_else(|| Self::best(&above_footer, scene, lang));
+        let layout =
+            layout_sides(&above_footer, scene, lang).unwrap_or_else(|| Self::best(&above_footer, scene, lang, aspect));
         Self { height: room.height, ..layout }
     }
 
@@ -171,8 +176,8 @@ impl Layout {
         side.map_or((self.middle, self.radius), |side| (side.center, side.radius))
     }
 
-    fn best(room: &Room, scene: &Scene, lang: Lang) -> Self {
-        let centred = Self::centred(room, scene, lang);
+    fn best(room: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
+        let centred = Self::centred(room, scene, lang, aspect);
         if centred.detail <= Detail::Tiny || room.clear.is_empty() || centred.spots.len() > 9 {
             return centred;
         }
@@ -181,7 +186,7 @@ impl Layout {
         let left = at_left.iter().map(|rect| rect.right).fold(0.0, f32::max);
         let right = at_right.iter().map(|rect| rect.left).fold(room.width, f32::min);
         let between = Room { width: (right - left).max(0.0), clear: Vec::new(), ..*room };
-        let mut layout = Self::centred(&between, scene, lang);
+        let mut layout = Self::centred(&between, scene, lang, aspect);
         let is_covered = |spot: &Spot| room.clear.iter().any(|rect| rect.meets_disc((spot.x, spot.y), centred.disc));
         let is_clearer = centred.spots.iter().any(is_covered) && layout.radius > 4.0 * layout.disc;
         if layout.detail >= centred.detail && !is_clearer {
@@ -192,7 +197,7 @@ impl Layout {
         layout
     }
 
-    fn centred(room: &Room, scene: &Scene, lang: Lang) -> Self {
+    fn centred(room: &Room, scene: &Scene, lang: Lang, aspect: f32) -> Self {
         let order = order(scene);
         let around = Around { scene, usual_epoch: 88, lang };
         let mut extents: Vec<Extent> = Vec::new();
@@ -202,14 +207,14 @@ impl Layout {
                 extents = order.iter().map(|id| extent(*id, detail, around, room.text)).collect();
                 measured = Some(detail);
             }
-            let ring = Ring { room, order: &order, detail, extents: &extents };
+            let ring = Ring { room, order: &order, detail, extents: &extents, aspect };
             if let Some(layout) = ring.largest(r) {
                 return layout;
             }
         }
         // A room too small for anything: the discs alone, as they come.
         let extents = vec![Extent::default(); order.len()];
-        let ring = Ring { room, order: &order, detail: Detail::Bare, extents: &extents };
+        let ring = Ring { room, order: &order, detail: Detail::Bare, extents: &extents, aspect };
         let (w, h) = (room.width / 2.0, room.height / 2.0);
         ring.laid_out((w.min(h) - 18.0).max(0.0), 7.0, (w, h))
     }

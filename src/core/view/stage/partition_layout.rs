@@ -61,7 +61,8 @@ pub(super) fn layout_sides(room: &Room, scene: &Scene, lang: Lang) -> Option<Lay
             let measure = |side: &Vec<MonId>| side.iter().map(|id| extent(*id, detail, around, room.text)).collect();
             extents = sides.iter().map(measure).collect();
         }
-        let rings = sides.iter().zip(&extents).map(|(order, extents)| Ring { room, order, detail, extents });
+        let rings =
+            sides.iter().zip(&extents).map(|(order, extents)| Ring { room, order, detail, extents, aspect: 1.0 });
         let row = Row { room, rings: rings.collect(), disc, caption: widest_caption(room, sides.len(), count, lang) };
         let fitting = |spread| [true, false].into_iter().find_map(|labels_below| row.arrange(spread, labels_below));
         // Large discs give way to longer links, on which messages are easier to follow.

@@ -52,6 +52,8 @@ pub(super) struct Ring<'a> {
     pub order: &'a [MonId],
     pub detail: Detail,
     pub extents: &'a [Extent],
+    /// The ratio of the ring's width to its height.
+    pub aspect: f32,
 }
 
 impl Ring<'_> {
@@ -80,7 +82,7 @@ impl Ring<'_> {
         let hands = || (0..n).map(|i| hand(i as f32 / n as f32));
         let spread =
             |along: fn(Point) -> f32| hands().map(along).fold(0.0, f32::max) - hands().map(along).fold(0.0, f32::min);
-        let (wide, high) = (spread(|at| at.0), spread(|at| at.1));
+        let (wide, high) = (spread(|at| at.0) * self.aspect, spread(|at| at.1));
         let (reach, top) = around_disc(r);
         let (width, height) = (self.room.width - 2.0 * (MARGIN + reach), self.room.height - 2.0 * MARGIN - reach - top);
         while radius >= least && (radius * wide > width || radius * high > height) {
@@ -122,7 +124,7 @@ impl Ring<'_> {
             layout.by_id[id.index()] = i;
             layout.spots.push(Spot {
                 id: *id,
-                x: middle.0 + radius * away.0,
+                x: middle.0 + radius * self.aspect * away.0,
                 y: middle.1 + radius * away.1,
                 turn,
                 away,
@@ -240,7 +242,7 @@ impl Ring<'_> {
         let mut boxes: Vec<Rect> = discs.collect();
         if self.detail != Detail::Bare {
             // A partition moves words a little; on small rings there is to be room for that, too.
-            let parted = layout.spots.len() <= 7 && self.detail <= Detail::Short;
+            let parted = layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect <= 1.0;
             for (i, spot) in layout.spots.iter().enumerate() {
                 boxes.push(self.bounds(spot.label, i));
                 if parted {

@@ -1,0 +1,50 @@
+//! The actions that a figure offers to its reader.
+
+use crate::mon::MonId;
+use crate::player::Player;
+use crate::scenario::{Action, DocError, Scenario, read_change};
+use crate::text::Lang;
+use crate::view::verdict::{self, Telling};
+
+/// Parses actions that are separated by semicolons.
+pub(super) fn parse_actions(attribute: &str, list: &str, scenario: &Scenario) -> Result<Vec<Action>, DocError> {
+    let mut actions = Vec::new();
+    for text in list.split(';').filter(|text| !text.trim().is_empty()) {
+        let change = read_change(&["at 0s ", text].concat(), scenario);
+        let change = change.map_err(|error| error.with_path(attribute.to_owned()))?;
+        actions.extend(change.action().map(|(_, action)| action.clone()));
+    }
+    Ok(actions)
+}
+
+/// The text of an action's button, such as "Kill mon.a".
+pub fn action_label(action: &Action, scenario: &Scenario, lang: Lang) -> String {
+    let name = |id: &MonId| scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
+    let mut label = verdict::action(action, &name, Telling::Command, lang);
+    if let Some(initial) = label.get_mut(..1).filter(|_| lang == Lang::En) {
+        initial.make_ascii_uppercase();
+    }
+    label
+}
+
+/// Whether the cluster is already in the state that `action` would put it in, or the monitor cannot obey.
+pub fn is_redundant(action: &Action, player: &Player) -> bool {
+    let world = player.world();
+    let is_up = |mon: &MonId| world.process(*mon).up;
+    let is_paused = |mon: &MonId| world.process(*mon).paused_by.is_some();
+    let scene = || crate::view::Source::scene(player);
+    let participates = |mon: &MonId| scene().mon(*mon).is_some_and(|mon| mon.participating);
+    match action {
+        Action::Kill(mons) | Action::KillHost(mons) | Action::Terminate(mons) => !mons.iter().any(is_up),
+        Action::Pause(mons) => mons.iter().all(|mon| !is_up(mon) || is_paused(mon)),
+        Action::Resume(mons) => !mons.iter().any(is_paused),
+        Action::QuorumExit(mon) => !is_up(mon) || !participates(mon),
+        Action::QuorumEnter(mon) => !is_up(mon) || participates(mon),
+        Action::Partition { groups, .. } => world.partition() == groups,
+        Action::Heal(None) => {
+            let scene = scene();
+            scene.cuts.is_empty() && scene.filters.is_empty() && scene.groups.is_empty()
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,197 @@
+//! The part of a run that a figure plays, divided into phases for the scrubber.
+
+use super::spec::FigureSpec;
+use crate::mon::{Span, Time};
+use crate::player::Player;
+use crate::player::phases::{PhaseKind, Phases};
+use crate::scenario::By;
+use crate::text::Lang;
+
+/// How long a clip continues after the cluster has settled, so that the first leases have arrived.
+const TAIL: Span = Span::from_secs(1);
+
+/// The length of a clip in which nothing happens. It includes two lease renewals.
+const CALM_LENGTH: Span = Span::from_secs(6);
+
+/// If the cluster has not settled after `MAX_ROUNDS`, the clip ends after `REPEATED_ROUNDS`.
+const MAX_ROUNDS: usize = 10;
+const REPEATED_ROUNDS: usize = 3;
+
+/// The limits for reading phases. The rest of a longer clip is one segment.
+const MAX_SEGMENTS: usize = 96;
+const MAX_EVENTS: u32 = 200_000;
+
+/// How far to skip in a phase whose end is not yet known. It is less than the lookahead of [`Phases`].
+const STRIDE: Span = Span::from_secs(60);
+
+/// A segment's width follows its screen time in microseconds, within these limits, so that every name fits.
+const MIN_WEIGHT: u64 = 1_400_000;
+const MAX_WEIGHT: u64 = 2_000_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ClipSegment {
+    /// `None` for the rest of a clip that has too many phases.
+    pub kind: Option<PhaseKind>,
+    pub start: Time,
+    pub end: Time,
+    round: usize,
+}
+
+impl ClipSegment {
+    /// Its relative width in the scrubber.
+    pub fn weight(&self) -> u64 {
+        self.kind.and_then(PhaseKind::screen_us).unwrap_or(0).clamp(MIN_WEIGHT, MAX_WEIGHT)
+    }
+}
+
+/// Consecutive segments. There is at least one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Clip(Vec<ClipSegment>);
+
+impl Clip {
+    /// The author's range or, once the reader has acted, the consequences of the reader's last action.
+    pub fn new(spec: &FigureSpec, player: &Player) -> Self {
+        if let Some(entry) = player.script().iter().rfind(|entry| entry.by == By::User) {
+            return Self::read(player, entry.at, entry.at, true);
+        }
+        let last_change = player.script().iter().map(|entry| entry.at).chain(player.steps()).fold(spec.from, Time::max);
+        Self::read(player, spec.from, spec.to.unwrap_or(last_change), spec.to.is_none())
+    }
+
+    /// The same clip, extended to include `at`.
+    pub fn including(&self, at: Time, player: &Player) -> Self {
+        Self::read(player, self.start().min(at), self.end().max(at), false)
+    }
+
+    /// Reads the phases from `start` to `until` and, with `settles`, on to the next lasting steady phase.
+    fn read(player: &Player, start: Time, until: Time, settles: bool) -> Self {
+        let next_action = player.script().iter().map(|entry| entry.at).find(|at| *at > until);
+        let mut player = player.clone();
+        player.seek(start);
+        let mut phases = Phases::of(&player);
+        let last_event = player.world().last_event().saturating_add(MAX_EVENTS);
+        let mut clip = Self(Vec::new());
+        let mut later_rounds = Vec::new();
+        while clip.0.len() < MAX_SEGMENTS && player.world().last_event() < last_event {
+            phases.update(&player);
+            let index = phases.current(&player);
+            let (phase, now) = (phases.all()[index], player.now());
+            let end = phase.end.unwrap_or(now + STRIDE);
+            let starts_round = phases.round_at(index).start == index;
+            clip.push(Some(phase.kind), now, end, starts_round);
+            if end > until {
+                if !settles {
+                    return clip.ending_at(until);
+                }
+                if phase.kind.is_steady() && phase.end.is_none_or(|end| next_action.is_some_and(|at| at <= end)) {
+                    let tail = if until == start && clip.0.len() == 1 { CALM_LENGTH } else { TAIL };
+                    let limit = next_action.filter(|at| *at > now).map_or(end, |at| end.min(at));
+                    return clip.ending_at((now.max(until) + tail).min(Time(limit.0 - 1)));
+                }
+                later_rounds.extend((starts_round && !phase.kind.is_steady()).then_some(now));
+                if later_rounds.len() > MAX_ROUNDS {
+                    break;
+                }
+            }
+            match phase.end {
+                Some(_) => phases.seek_next(&mut player),
+                None => player.advance_to(end),
+            }
+        }
+        if clip.end() < until {
+            clip.push(None, clip.end(), until, true);
+        }
+        let end = later_rounds.get(REPEATED_ROUNDS).map_or(clip.end(), |at| Time(at.0.saturating_sub(1)));
+        clip.ending_at(end)
+    }
+
+    fn push(&mut self, kind: Option<PhaseKind>, start: Time, end: Time, starts_round: bool) {
+        match self.0.last_mut() {
+            Some(last) if last.kind == kind && kind.is_some_and(PhaseKind::is_steady) => last.end = end,
+            last => {
+                let round = last.map_or(0, |last| last.round + usize::from(starts_round));
+                self.0.push(ClipSegment { kind, start, end, round });
+            }
+        }
+    }
+
+    fn ending_at(mut self, end: Time) -> Self {
+        let last = self.index_at(end);
+        self.0.truncate(last + 1);
+        self.0[last].end = end.max(self.0[last].start);
+        self
+    }
+
+    pub fn segments(&self) -> &[ClipSegment] {
+        &self.0
+    }
+
+    pub fn start(&self) -> Time {
+        self.0.first().map_or(Time::ZERO, |segment| segment.start)
+    }
+
+    pub fn end(&self) -> Time {
+        self.0.last().map_or(Time::ZERO, |segment| segment.end)
+    }
+
+    /// The index of the segment that contains `at`, or of the nearest one.
+    pub fn index_at(&self, at: Time) -> usize {
+        self.0.partition_point(|segment| segment.start <= at).saturating_sub(1)
+    }
+
+    /// The first phase of this kind in a round with a victory, or else in any round.
+    pub fn find(&self, kind: PhaseKind) -> Option<ClipSegment> {
+        let is_won = |round| self.0.iter().any(|it| it.round == round && it.kind == Some(PhaseKind::Victory));
+        self.0.iter().filter(|segment| segment.kind == Some(kind)).min_by_key(|it| !is_won(it.round)).copied()
+    }
+
+    /// Where to stop after playing one phase. Usually that is just before its end, while its messages are still
+    /// visible. A timeout and a full count of votes appear only at the very end.
+    pub fn final_frame(&self, segment: ClipSegment) -> Time {
+        match (segment.kind, self.0[self.index_at(segment.end)].kind) {
+            (Some(PhaseKind::Detect | PhaseKind::Commit), _) | (Some(PhaseKind::Vote), Some(PhaseKind::Wait)) => {
+                segment.end
+            }
+            _ => segment.start + Span(segment.end.since(segment.start).0 * 4 / 5),
+        }
+    }
+
+    /// The position of `at` on the scrubber, from 0 to 1.
+    pub fn position(&self, at: Time) -> f64 {
+        let played = |segment: &ClipSegment| match at {
+            at if at >= segment.end => 1.0,
+            at if at <= segment.start => 0.0,
+            at => at.since(segment.start).0 as f64 / segment.end.since(segment.start).0 as f64,
+        };
+        self.0.iter().map(|segment| played(segment) * segment.weight() as f64).sum::<f64>() / self.weight()
+    }
+
+    /// The inverse of [`Self::position`].
+    pub fn time_at(&self, position: f64) -> Time {
+        let mut left = position.max(0.0) * self.weight();
+        for segment in &self.0 {
+            let weight = segment.weight() as f64;
+            if left < weight {
+                return segment.start + Span((segment.end.since(segment.start).0 as f64 * left / weight) as u64);
+            }
+            left -= weight;
+        }
+        self.end()
+    }
+
+    fn weight(&self) -> f64 {
+        self.0.iter().map(ClipSegment::weight).sum::<u64>() as f64
+    }
+
+    /// The note to show now. It describes one moment of the author's run, so it ends with its phase.
+    pub fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
+        let index = player.step_told().filter(|_| player.by_hand() == 0)?;
+        let is_current = self.index_at(player.scenario().notes[index].at) == self.index_at(player.now());
+        is_current.then(|| player.scenario().note_in(index, lang))
+    }
+}
+
+/// Makes the clock stop at `at`. Call it before each frame.
+pub const fn stop_playback_at(player: &mut Player, at: Time) {
+    player.pause_at(Some(at));
+}

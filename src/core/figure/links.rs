@@ -1,0 +1,102 @@
+//! The links in the prose around a figure: `data-do`, `data-play` and `data-mon`.
+
+use super::actions::{is_redundant, parse_actions};
+use super::clip::Clip;
+use super::spec::{FigureSpec, check_reachable, error_in, parse_time};
+use crate::mon::{MonId, Time};
+use crate::player::Player;
+use crate::player::phases::PhaseKind;
+use crate::scenario::links::page_options::{named, one_of};
+use crate::scenario::{Action, By, DocError, Scenario};
+use crate::text::Strings;
+use crate::view::MonScene;
+use crate::view::stage::display::Look;
+
+const PHASES: [(&str, PhaseKind); 8] = [
+    ("detect", PhaseKind::Detect),
+    ("probe", PhaseKind::Probe),
+    ("propose", PhaseKind::Propose),
+    ("vote", PhaseKind::Vote),
+    ("wait", PhaseKind::Wait),
+    ("victory", PhaseKind::Victory),
+    ("recover", PhaseKind::Recover),
+    ("commit", PhaseKind::Commit),
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PlayTarget {
+    Phase(PhaseKind),
+    Time(Time),
+}
+
+/// The attributes of one link. It may have several: its actions are applied first.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ProseLink {
+    pub actions: Vec<Action>,
+    pub play: Option<PlayTarget>,
+    pub monitor: Option<MonId>,
+}
+
+impl ProseLink {
+    pub fn parse(attribute: &dyn Fn(&str) -> Option<String>, scenario: &Scenario) -> Result<Self, DocError> {
+        let actions = attribute("data-do").map(|list| parse_actions("data-do", &list, scenario)).transpose()?;
+        if actions.as_ref().is_some_and(Vec::is_empty) {
+            return Err(error_in("data-do", Strings::FigureNoAction));
+        }
+        let play = |value: String| match value.trim() {
+            time if time.starts_with(|c: char| c.is_ascii_digit()) => {
+                parse_time("data-play", time, scenario).map(PlayTarget::Time)
+            }
+            name => one_of("data-play", Strings::FigurePhase, name, &PHASES.map(|(name, _)| name))
+                .map(|index| PlayTarget::Phase(PHASES[index].1)),
+        };
+        let monitor = attribute("data-mon").map(|name| named(name.trim())?.find(scenario)).transpose();
+        Ok(Self {
+            actions: actions.unwrap_or_default(),
+            play: attribute("data-play").map(play).transpose()?,
+            monitor: monitor.map_err(|error| error.with_path("data-mon".to_owned()))?,
+        })
+    }
+
+    /// Readers skip and repeat links. If this link makes no sense in the current run, returns the run that the text
+    /// assumes: the author's, followed by the actions of the `earlier` links.
+    pub fn assumed_run(
+        &self,
+        earlier: &[Self],
+        spec: &FigureSpec,
+        player: &Player,
+    ) -> Result<Option<Player>, DocError> {
+        if let Some(PlayTarget::Time(at)) = self.play {
+            check_reachable("data-play", at, &mut player.clone())?;
+        }
+        let last_action = player.script().iter().rfind(|entry| entry.by == By::User).map(|entry| &entry.action);
+        if let Some(first) = self.actions.first() {
+            return Ok(is_redundant(first, player).then(|| rehearse(earlier, spec)));
+        }
+        let Some(PlayTarget::Phase(kind)) = self.play else { return Ok(None) };
+        let has_phase = |player: &Player| Clip::new(spec, player).find(kind).is_some();
+        let expected = earlier.iter().rev().find_map(|link| link.actions.last());
+        if (last_action.is_none() || last_action == expected) && has_phase(player) {
+            return Ok(None);
+        }
+        Ok(Some(rehearse(earlier, spec)).filter(has_phase))
+    }
+}
+
+/// The colors of the badge in a `data-mon` link: its edge, its numeral and its fill.
+pub fn badge_hues(monitor: &MonScene) -> [&'static str; 3] {
+    Look::of(monitor).hues()
+}
+
+/// Applies the actions of each link, and lets the cluster settle after each.
+fn rehearse(links: &[ProseLink], spec: &FigureSpec) -> Player {
+    let mut player = spec.player();
+    for link in links.iter().filter(|link| !link.actions.is_empty()) {
+        for action in &link.actions {
+            // The parser has validated it.
+            let _ = player.apply(action.clone());
+        }
+        player.seek(Clip::new(spec, &player).end());
+    }
+    player
+}

@@ -1,0 +1,9 @@
+//! The model of `<mon-figure>`: its attributes, the part of the run that it plays, and the links that control it.
+
+pub(crate) mod actions;
+pub(crate) mod clip;
+pub(crate) mod layout;
+pub(crate) mod links;
+pub(crate) mod spec;
+#[cfg(test)]
+mod tests;

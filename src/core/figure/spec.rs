@@ -1,0 +1,143 @@
+//! Reads and validates the scenario and the attributes of a figure.
+
+use super::actions::parse_actions;
+use crate::input::parse_own_format;
+use crate::mon::{Span, Time};
+use crate::player::Player;
+use crate::player::lead_in::LeadIn;
+use crate::player::phases::{PhaseKind, Phases};
+use crate::scenario::links::page_options::{PageOptions, flag, one_of};
+use crate::scenario::syntax::quoted;
+use crate::scenario::{Action, By, Change, DocError, Place, Scenario, gallery, read_change};
+use crate::text::{Phrase, Strings};
+
+/// A figure seeks synchronously, so this bounds how long it can block its page.
+const MAX_SEEK_STEPS: usize = 500_000;
+
+/// By default, a figure opens this long before the first action.
+const LEAD_IN: Span = Span::from_secs(2);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FigureView {
+    Cluster,
+    Sequence,
+}
+
+/// What the author of a figure has asked for.
+#[derive(Clone, Debug)]
+pub struct FigureSpec {
+    pub scenario: Scenario,
+    pub from: Time,
+    pub to: Option<Time>,
+    pub loops: bool,
+    pub autoplay: bool,
+    pub view: FigureView,
+    pub actions: Vec<Action>,
+}
+
+impl FigureSpec {
+    /// `text` is the element's content or the file at its `src`. `attribute` looks up an attribute by name.
+    pub fn parse(text: &str, attribute: &dyn Fn(&str) -> Option<String>) -> Result<Self, DocError> {
+        let mut options = PageOptions::default();
+        for name in ["scenario", "seed", "autoplay", "theme"] {
+            attribute(name).map_or(Ok(()), |value| options.set(name, &value))?;
+        }
+        if let Some(name) = ["t", "show", "speed", "notes"].into_iter().find(|name| attribute(name).is_some()) {
+            return Err(error_in(name, Strings::FigureForeignAttribute));
+        }
+        let scenario = load_scenario(text, &options)?;
+        let time = |name| attribute(name).map(|value| parse_time(name, &value, &scenario)).transpose();
+        let (from, to, loops) = match (time("from")?, time("to")?, scenario.loops.first()) {
+            (None, None, Some(section)) => (Some(section.from), Some(section.to), true),
+            (from, to, _) => (from, to, false),
+        };
+        let default = || default_start(&scenario).filter(|start| to.is_none_or(|to| *start < to));
+        let from = from.or_else(default).unwrap_or(Time::ZERO);
+        if to.is_some_and(|to| to <= from) {
+            return Err(error_in("to", Strings::FigureEmptyRange));
+        }
+        let mut player = Player::new(scenario.clone());
+        check_reachable("from", from, &mut player)?;
+        check_reachable("to", to.unwrap_or(from), &mut player)?;
+        let view = |value: String| one_of("view", Strings::FigureView, &value, &["cluster", "sequence"]);
+        Ok(Self {
+            from,
+            to,
+            loops: attribute("loop").map_or(Ok(loops), |value| flag("loop", &value))?,
+            autoplay: options.autoplay == Some(true),
+            view: [FigureView::Cluster, FigureView::Sequence][attribute("view").map_or(Ok(0), view)?],
+            actions: parse_actions("actions", &attribute("actions").unwrap_or_default(), &scenario)?,
+            scenario,
+        })
+    }
+
+    /// The author's run, at the start of the figure.
+    pub(super) fn player(&self) -> Player {
+        let mut player = Player::new(self.scenario.clone());
+        player.seek(self.from);
+        player
+    }
+}
+
+fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError> {
+    let mut scenario = match options.scenario.and_then(gallery::find) {
+        Some(entry) if text.trim().is_empty() => entry.scenario(),
+        None if text.trim().is_empty() => return Err(error_in("", Strings::FigureNoScenario)),
+        _ => parse_own_format(text)
+            .map_err(|error| if is_ceph_output(text) { error_in("", Strings::FigureCephOutput) } else { error })?,
+    };
+    if !scenario.asks.is_empty() {
+        return Err(DocError::new(place_of("ask", text), Strings::FigureQuestions));
+    }
+    if !scenario.compare.is_empty() {
+        return Err(DocError::new(place_of("compare", text), Strings::FigureComparison));
+    }
+    scenario.seed = options.seed.unwrap_or(scenario.seed);
+    // The actions in a shared run are now the author's. Notes from then on were written for another run.
+    if let Some(at) = scenario.script.iter().find(|entry| entry.by == By::User).map(|entry| entry.at) {
+        scenario.notes.retain(|note| note.at < at);
+        scenario.expects.retain(|expect| expect.when.time() < at);
+        scenario.script.iter_mut().for_each(|entry| entry.by = By::Author);
+    }
+    Ok(scenario)
+}
+
+/// Only chooses an error message. The parsers for Ceph's output are too large to include in a figure.
+fn is_ceph_output(text: &str) -> bool {
+    const MARKERS: [&str; 9] =
+        ["\"mons\"", "\"quorum", "HEALTH_", " mons at ", "daemons, quorum", ":6789", ":3300", "log_channel", "[INF]"];
+    let is_scenario = text.contains("\"monscope\"") || place_of("monitors", text) != Place::NOWHERE;
+    !is_scenario && MARKERS.iter().any(|marker| text.contains(marker))
+}
+
+/// The first line that starts with `keyword`.
+fn place_of(keyword: &str, text: &str) -> Place {
+    let found = (1..).zip(text.lines()).find(|(_, line)| line.split_whitespace().next() == Some(keyword));
+    found.map_or(Place::NOWHERE, |(line, text)| Place { line, column: text.find(keyword).unwrap_or(0) as u32 + 1 })
+}
+
+/// A time after the election at startup, unless that election is the subject.
+fn default_start(scenario: &Scenario) -> Option<Time> {
+    if !scenario.notes.is_empty() {
+        return LeadIn::of(scenario).map(|lead_in| lead_in.start);
+    }
+    let player = Player::new(scenario.clone());
+    let first_action = player.script().iter().find(|entry| entry.at > Time::ZERO)?.at;
+    let settled = Phases::of(&player).all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?.start;
+    (settled + LEAD_IN <= first_action).then(|| Time(first_action.0 - LEAD_IN.0))
+}
+
+pub(super) fn parse_time(attribute: &str, value: &str, scenario: &Scenario) -> Result<Time, DocError> {
+    match read_change(&["until ", value].concat(), scenario) {
+        Ok(Change::Until(time)) => Ok(time),
+        _ => Err(DocError::expected(Place::NOWHERE, quoted(value), Phrase::DocTime).with_path(attribute.to_owned())),
+    }
+}
+
+pub(super) fn check_reachable(attribute: &str, at: Time, player: &mut Player) -> Result<(), DocError> {
+    if player.seek_on(at, MAX_SEEK_STEPS) { Ok(()) } else { Err(error_in(attribute, Strings::FigureTooLate)) }
+}
+
+pub(super) fn error_in(attribute: &str, phrase: Phrase) -> DocError {
+    DocError::new(Place::NOWHERE, phrase).with_path(attribute.to_owned())
+}

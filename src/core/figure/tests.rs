@@ -1,0 +1,126 @@
+use super::actions::{action_label, is_redundant};
+use super::clip::Clip;
+use super::links::ProseLink;
+use super::spec::FigureSpec;
+use crate::mon::{MonId, Time};
+use crate::player::phases::PhaseKind::{Detect, Probe, Propose, Quorum, Recover, Victory, Vote, Wait};
+use crate::scenario::gallery::GALLERY;
+use crate::scenario::{Action, DocError};
+use crate::text::Lang;
+
+type Attributes<'a> = &'a [(&'a str, &'a str)];
+
+fn lookup(attributes: Attributes<'_>, name: &str) -> Option<String> {
+    attributes.iter().find(|(known, _)| *known == name).map(|(_, value)| (*value).to_owned())
+}
+
+fn parse(text: &str, attributes: Attributes<'_>) -> Result<FigureSpec, DocError> {
+    FigureSpec::parse(text, &|name| lookup(attributes, name))
+}
+
+fn link(spec: &FigureSpec, attribute: &str, value: &str) -> Result<ProseLink, DocError> {
+    ProseLink::parse(&|name| lookup(&[(attribute, value)], name), &spec.scenario)
+}
+
+#[test]
+fn a_readers_action_gives_a_clip_that_ends_in_the_new_quorum() -> Result<(), DocError> {
+    let spec = parse("monitors 5\nat 90s kill b", &[("from", "10s"), ("to", "12s"), ("actions", "kill a; heal;")])?;
+    let mut player = spec.player();
+    assert_eq!(Clip::new(&spec, &player).end(), Time::from_ms(12_000));
+    assert_eq!(action_label(&spec.actions[0], &spec.scenario, Lang::En), "Kill mon.a");
+    assert!(!is_redundant(&spec.actions[0], &player) && is_redundant(&spec.actions[1], &player));
+
+    player.apply(spec.actions[0].clone()).expect("a valid action");
+    let clip = Clip::new(&spec, &player);
+    let kinds: Vec<_> = clip.segments().iter().filter_map(|segment| segment.kind).collect();
+    assert_eq!(kinds, [Detect, Probe, Propose, Vote, Wait, Victory, Recover, Quorum]);
+    player.seek(clip.end());
+    assert_eq!(player.snapshot().leader, Some(1));
+    assert!(is_redundant(&spec.actions[0], &player));
+    Ok(())
+}
+
+#[test]
+fn every_built_in_clip_is_contiguous_and_includes_the_last_note() -> Result<(), DocError> {
+    for entry in GALLERY.iter().filter(|entry| entry.scenario().compare.is_empty()) {
+        let spec = parse("", &[("scenario", entry.slug)])?;
+        let clip = Clip::new(&spec, &spec.player());
+        assert_eq!(clip.start(), spec.from, "{}", entry.slug);
+        assert!(clip.segments().windows(2).all(|pair| pair[0].end == pair[1].start), "{}: {clip:?}", entry.slug);
+        assert!(spec.scenario.notes.iter().all(|note| note.at <= clip.end()), "{}", entry.slug);
+        for segment in clip.segments() {
+            let middle = Time(segment.start.0.midpoint(segment.end.0));
+            assert!(clip.time_at(clip.position(middle)).0.abs_diff(middle.0) <= 1, "{}", entry.slug);
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_cluster_that_never_settles_has_a_finite_clip() -> Result<(), DocError> {
+    let text = "monitors 3\nat 10s kill a b";
+    let spec = parse(text, &[])?;
+    let clip = Clip::new(&spec, &spec.player());
+    assert_eq!(clip.start(), Time::from_ms(8_000));
+    assert!((20_000_000..40_000_000).contains(&clip.end().0), "{clip:?}");
+
+    let spec = parse(text, &[("to", "3600s")])?;
+    let clip = Clip::new(&spec, &spec.player());
+    assert_eq!(clip.end(), Time::from_ms(3_600_000));
+    assert!(clip.segments().len() < 100);
+    Ok(())
+}
+
+#[test]
+fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> {
+    let spec = parse("monitors 3\nnote 1s \"Calm.\"\nat 12s kill a", &[("from", "10s")])?;
+    let mut player = spec.player();
+    let clip = Clip::new(&spec, &player);
+    assert_eq!(clip.note(&player, Lang::En), Some("Calm."));
+    player.seek(Time::from_ms(13_000));
+    assert_eq!(clip.note(&player, Lang::En), None);
+    player.seek(spec.from);
+    player.apply(Action::Kill(vec![MonId(2)])).expect("a valid action");
+    assert_eq!(clip.note(&player, Lang::En), None);
+    Ok(())
+}
+
+#[test]
+fn a_link_catches_up_with_the_links_that_the_reader_skipped() -> Result<(), DocError> {
+    let spec = parse("monitors 5", &[("from", "10s")])?;
+    let (kill, vote) = ([link(&spec, "data-do", "kill a")?], link(&spec, "data-play", "vote")?);
+    let assumed = vote.assumed_run(&kill, &spec, &spec.player())?.expect("a calm run has no vote");
+    assert_eq!(assumed.snapshot().leader, Some(1));
+    assert!(vote.assumed_run(&kill, &spec, &assumed)?.is_none());
+    let repeated = kill[0].assumed_run(&[], &spec, &assumed)?.expect("mon.a is already down");
+    assert_eq!(repeated.snapshot().leader, Some(0));
+    Ok(())
+}
+
+#[test]
+fn errors_name_their_cause() -> Result<(), DocError> {
+    let cases: [(&str, Attributes<'_>, &str); 13] = [
+        ("monitors 3\nat 5s kil a", &[], "line 2, column 7: `kil` is not an action"),
+        ("monitors 3\n ask 5s \"Who?\" a* b", &[], "line 2, column 2: a figure cannot ask questions; use <mon-scope>"),
+        ("", &[("scenario", "three-vs-four")], "a figure cannot compare two runs; use <mon-scope>"),
+        ("e1: 1 mons at {a=10.0.0.1:6789/0}", &[], "this looks like Ceph output"),
+        (" \n", &[], "the figure has no scenario"),
+        ("AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==", &[], "line 1, column 1: `KEY_REDACTED`"),
+        ("monitors 3", &[("actions", "kill a; kill x")], "actions: "),
+        ("monitors 3", &[("from", "soon")], "from: expected a time"),
+        ("monitors 3", &[("from", "5s"), ("to", "5s")], "to: must be later"),
+        ("monitors 31", &[("from", "80000s")], "from: this time is too far"),
+        ("monitors 3", &[("view", "sequenze")], "view: `sequenze` is not a view; did you mean `sequence`?"),
+        ("monitors 3", &[("loop", "twice")], "loop: expected"),
+        ("monitors 3", &[("t", "5000")], "t: only <mon-scope> has this attribute"),
+    ];
+    for (text, attributes, expected) in cases {
+        let message = parse(text, attributes).expect_err(expected).to_string();
+        assert!(message.starts_with(expected), "{message}");
+    }
+    let spec = parse("monitors 3", &[])?;
+    for (attribute, value) in [("data-do", ""), ("data-do", "kil a"), ("data-play", "votes"), ("data-mon", "x")] {
+        assert_eq!(link(&spec, attribute, value).expect_err(value).path, attribute);
+    }
+    Ok(())
+}

@@ -1,0 +1,128 @@
+//! Writes the code that embeds either element in HTML, Sphinx or Markdown.
+
+use super::embed::Host;
+use super::page_options::PageOptions;
+use crate::scenario::gallery;
+use crate::scenario::syntax::Number;
+
+pub(super) struct Element {
+    tag: &'static str,
+    /// The name of its Sphinx directive and of its Markdown block.
+    block: &'static str,
+    script: &'static str,
+    wasm: &'static str,
+}
+
+pub(super) const MON_SCOPE: Element =
+    Element { tag: "mon-scope", block: "monscope", script: "monscope-element.js", wasm: "monscope-page_bg.wasm" };
+const MON_FIGURE: Element = Element {
+    tag: "mon-figure",
+    block: "mon-figure",
+    script: "monscope-figure.js",
+    wasm: "monscope-figure-app_bg.wasm",
+};
+
+/// The options that a figure supports, as its attributes. A flag has an empty value.
+pub fn figure_attributes(options: &PageOptions) -> Vec<(&'static str, String)> {
+    let mut attributes = options.told();
+    attributes.retain(|(name, _)| ["scenario", "seed", "autoplay", "theme"].contains(name));
+    attributes.extend(options.at.map(|at| ("from", format!("{}s", Number::millionths(at.0)))));
+    attributes
+}
+
+/// The code for a `<mon-figure>`. `has_pictures` says whether `folder` contains the built-in scenarios' images.
+pub fn figure_snippet(into: Host, folder: &str, options: &PageOptions, has_pictures: bool) -> String {
+    Snippet { element: &MON_FIGURE, attributes: figure_attributes(options), options }.render(into, folder, has_pictures)
+}
+
+pub(super) struct Snippet<'a> {
+    pub element: &'a Element,
+    pub attributes: Vec<(&'static str, String)>,
+    pub options: &'a PageOptions,
+}
+
+impl Snippet<'_> {
+    pub fn render(&self, into: Host, folder: &str, has_pictures: bool) -> String {
+        match into {
+            Host::Html | Host::Frame => self.html(&escape(folder), has_pictures),
+            Host::Sphinx => self.directive(),
+            Host::MdBook if self.text().is_empty() => self.tag(""),
+            Host::MdBook => self.fenced_block(),
+        }
+    }
+
+    fn text(&self) -> &str {
+        self.options.text.as_deref().unwrap_or_default()
+    }
+
+    fn html(&self, folder: &str, has_pictures: bool) -> String {
+        let Element { script, wasm, .. } = self.element;
+        let fallback = self.options.scenario.and_then(gallery::find).filter(|_| has_pictures).map(|entry| {
+            let (slug, title) = (entry.slug, escape(entry.headline()));
+            // The width is an attribute, because a strict security policy blocks inline styles.
+            format!("\n  <img src=\"{folder}stills/{slug}.svg\" alt=\"{title}\" width=\"100%\" loading=\"lazy\">\n")
+        });
+        // Without `blocking`, the content below the element would move when the script arrives.
+        format!(
+            "<link rel=\"preload\" as=\"fetch\" crossorigin href=\"{folder}{wasm}\">\n\
+             <script type=\"module\" blocking=\"render\" src=\"{folder}{script}\"></script>\n{}",
+            self.tag(&fallback.unwrap_or_default())
+        )
+    }
+
+    fn tag(&self, fallback: &str) -> String {
+        let mut tag = ["<", self.element.tag].concat();
+        for (name, value) in &self.attributes {
+            tag.extend([" ", name]);
+            if !value.is_empty() {
+                tag.extend(["=\"", value, "\""]);
+            }
+        }
+        let line_break = if self.text().is_empty() { "" } else { "\n" };
+        tag.extend([">", line_break, &escape(self.text()), fallback, "</", self.element.tag, ">\n"]);
+        tag
+    }
+
+    fn directive(&self) -> String {
+        let mut lines = [".. ", self.element.block, "::"].concat();
+        if let Some(scenario) = self.options.scenario {
+            lines.extend([" ", scenario]);
+        }
+        lines.push('\n');
+        for (name, value) in self.attributes.iter().filter(|(name, _)| *name != "scenario") {
+            let space = if value.is_empty() { "" } else { " " };
+            lines.extend(["   :", name, ":", space, value, "\n"]);
+        }
+        if !self.text().is_empty() {
+            lines.push('\n');
+        }
+        for line in self.text().lines() {
+            lines.extend(["   ", &one_line(line), "\n"]);
+        }
+        lines
+    }
+
+    fn fenced_block(&self) -> String {
+        let mut fence = String::from("```");
+        while self.text().contains(&fence) {
+            fence.push('`');
+        }
+        let mut block = [&fence, self.element.block].concat();
+        for (name, value) in &self.attributes {
+            let equals = if value.is_empty() { "" } else { "=" };
+            block.extend([",", name, equals, value]);
+        }
+        block.extend(["\n", self.text(), &fence, "\n"]);
+        block
+    }
+}
+
+/// Removes the characters that end a line in reStructuredText but not in a scenario.
+fn one_line(line: &str) -> String {
+    let ends = |c| matches!(c, '\r' | '\u{b}' | '\u{c}' | '\u{1c}'..='\u{1e}' | '\u{85}' | '\u{2028}' | '\u{2029}');
+    line.replace(ends, " ")
+}
+
+pub(super) fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}

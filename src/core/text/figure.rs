@@ -1,0 +1,28 @@
+//! The controls and the error messages of `<mon-figure>`, and the places that lead to figures.
+
+use super::Phrase;
+
+phrases! {
+    @internal
+    FigureLabel = "Ceph monitor election",
+    FigureReplay = "Replay",
+    FigureOpen = "Open in monscope",
+    FigureActions = "Actions",
+    FigureFastForward = "fast-forward",
+    FigurePosition = "{phase}, {time}",
+    FigureView = "a view",
+    FigurePhase = "a phase",
+    FigureNoScenario = "the figure has no scenario; set `scenario` or `src`, or write one inside the element",
+    FigureCephOutput = "this looks like Ceph output, which a figure cannot read; use <mon-scope>",
+    FigureQuestions = "a figure cannot ask questions; use <mon-scope>",
+    FigureComparison = "a figure cannot compare two runs; use <mon-scope>",
+    FigureForeignAttribute = "only <mon-scope> has this attribute; a figure has `from`, `to` and `view`",
+    FigureEmptyRange = "must be later than `from`",
+    FigureTooLate = "this time is too far into the run for a figure; use an earlier time, or <mon-scope>",
+    FigureNoAction = "expected an action, such as `kill a`",
+    FigureNoPhase = "this run has no {phase} phase",
+    EmbedFigure = "Figure",
+    EmbedApplication = "Application",
+    PrimerTitle = "How Ceph monitors elect a leader",
+    PrimerDetail = "Start here: an article with interactive figures",
+}
