@@ -1,5 +1,25 @@
-//! The wasm artefact. A binary, so that link-time optimisation applies; all it does is keep the library's exports.
+//! The wasm module of `<mon-scope>` and of the JavaScript API.
+//!
+//! Every binary includes all the exports of the library. These two are here to keep the application out of the figure.
 
-use monscope_page as _;
+use monscope_page::{Kit, Mounted, Run};
+use wasm_bindgen::prelude::*;
+use web_sys::{HtmlElement, ShadowRoot};
+
+#[wasm_bindgen]
+pub fn mount(
+    host: HtmlElement,
+    root: &ShadowRoot,
+    text: &str,
+    kit: Kit,
+    shown: Option<f64>,
+) -> Result<Mounted, JsValue> {
+    monscope_page::mount(host, root, text, kit, shown)
+}
+
+#[wasm_bindgen(js_name = createRun)]
+pub fn create_run(document: &JsValue) -> Result<Run, JsValue> {
+    Run::new(document)
+}
 
 fn main() {}

@@ -33,6 +33,7 @@ const IN_PAGE: Arrows = &[
     ("phases", &["browser", "stage", "state"]),
     ("timeline", &["browser", "stage", "state", "widgets"]),
     ("sequence", &["browser", "stage", "state"]),
+    ("figure", &["browser", "sequence", "stage", "state", "widgets"]),
     ("panels", &["browser", "sequence", "stage", "state", "widgets"]),
     ("experiments", &["browser", "state", "widgets"]),
     ("story", &["browser", "stage", "state", "widgets"]),

@@ -3,7 +3,7 @@
 //! * [`app`] puts it together; [`state`] is the run that is shown, and what is open, selected or armed.
 //! * [`stage`]: the ring of monitors. [`timeline`]: when what happened. [`panels`]: why, and what a monitor knows.
 //! * [`controls`] act on the cluster and on time; [`dialogs`] are the windows over the page.
-//! * [`element`]: the custom element around it, and programs.
+//! * [`figure`]: a small alternative to `app`. [`element`]: the custom elements around both, and the JavaScript API.
 //! * [`widgets`]: what several of these are made of. [`browser`]: what yew leaves to us.
 
 mod app;
@@ -12,6 +12,7 @@ mod controls;
 mod dialogs;
 mod element;
 mod experiments;
+mod figure;
 mod navigation;
 mod panels;
 mod phases;
@@ -25,3 +26,4 @@ mod widgets;
 
 pub use browser::scripts::Kit;
 pub use element::exports::{Mounted, Run, mount};
+pub use element::figure::MountedFigure;

@@ -14,11 +14,12 @@ use crate::{Sources, course};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The parts of `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 13] = [
+const ELEMENT_STYLES: [&str; 14] = [
     "monscope",
     "controls",
     "bar",
     "panels",
+    "sequence",
     "prose",
     "layout",
     "phases",
@@ -29,6 +30,9 @@ const ELEMENT_STYLES: [&str; 13] = [
     "experiments",
     "print",
 ];
+
+/// The parts of `figure.css`.
+const FIGURE_STYLES: [&str; 5] = ["monscope", "controls", "sequence", "prose", "figure"];
 
 pub(crate) fn write(sources: &Sources, site: &Path) -> Result<()> {
     let www = sources.page.join("www");
@@ -56,7 +60,7 @@ pub fn add_package_files(sources: &Sources, site: &Path) -> Result<()> {
 fn write_styles(styles: &Path, site: &Path) -> Result<()> {
     let read = |name: &str| fs::read_to_string(styles.join(format!("{name}.css")));
     fs::write(site.join("monscope.css"), ELEMENT_STYLES.into_iter().map(read).collect::<Result<String, _>>()?)?;
-
+    fs::write(site.join("figure.css"), FIGURE_STYLES.into_iter().map(read).collect::<Result<String, _>>()?)?;
     Ok(())
 }
 
@@ -71,12 +75,13 @@ fn write_gallery(gallery: &Path, site: &Path) -> Result<()> {
     Ok(fs::write(site.join("gallery.txt"), text)?)
 }
 
-/// Writes the catalogs that only scripts read. The others are compiled into the wasm.
+/// Writes one catalog for each translation, with the texts of both the scripts and the wasm.
 fn write_languages(sources: &Sources, site: &Path) -> Result<()> {
     let mut languages = BTreeMap::<String, String>::new();
-    for (name, path) in list_files(&sources.page.join("www/languages"))? {
-        if let Some((tag, _)) = name.split_once('/') {
-            languages.entry(tag.to_owned()).or_default().push_str(&fs::read_to_string(path)?);
+    let files = [list_files(&sources.page.join("www/languages"))?, list_files(&sources.core.join("text/locales"))?];
+    for (name, path) in files.concat() {
+        if let Some((tag, _)) = name.split_once('/').filter(|(tag, _)| *tag != "en") {
+            languages.entry(tag.to_owned()).or_default().extend([&fs::read_to_string(path)?, "\n"]);
         }
     }
     for (tag, text) in languages {

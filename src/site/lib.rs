@@ -50,7 +50,8 @@ pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> 
     if profile == Profile::Release {
         minify::run(site)?;
     }
-    // The element fetches this copy, because bundlers and their servers transform files named *.css.
+    // The elements fetch these files, because bundlers and their servers transform files named *.css.
     fs::copy(site.join("monscope.css"), site.join("monscope.sheet.txt"))?;
+    fs::rename(site.join("figure.css"), site.join("figure.sheet.txt"))?;
     Ok(())
 }

@@ -7,21 +7,22 @@ use anyhow::{Context, Result, ensure};
 
 use crate::files::list_files;
 
-const ELEMENT: &str = "monscope-element.js";
+const ELEMENTS: [&str; 2] = ["monscope-element.js", "monscope-figure.js"];
 
-/// The element's static imports. Bundling them saves a round trip before the preview starts.
-const BUNDLED: [&str; 4] = ["paper.js", "poster.js", "room.js", "telling.js"];
+/// The elements' static imports. Bundling them saves a round trip before the first paint.
+const BUNDLED: [&str; 5] = ["loader.js", "paper.js", "poster.js", "room.js", "telling.js"];
 
 pub(crate) fn run(site: &Path) -> Result<()> {
     if Command::new("esbuild").arg("--version").output().is_err() {
         return Ok(());
     }
     let names = list_files(site)?.into_iter().map(|(name, _)| name);
-    let others: Vec<_> =
-        names.filter(|name| name != ELEMENT && (name.ends_with(".js") || name.ends_with(".css"))).collect();
+    let others: Vec<_> = names
+        .filter(|name| !ELEMENTS.contains(&name.as_str()) && (name.ends_with(".js") || name.ends_with(".css")))
+        .collect();
     let external = others.iter().filter(|name| !BUNDLED.contains(&name.as_str()));
     let external = external.map(|name| format!("--external:./{name}"));
-    esbuild(site, [ELEMENT, "--bundle", "--format=esm"].map(String::from).into_iter().chain(external))?;
+    esbuild(site, ELEMENTS.into_iter().chain(["--bundle", "--format=esm"]).map(String::from).chain(external))?;
     esbuild(site, others)
 }
 

@@ -11,6 +11,7 @@ mod markdown;
 mod pictures;
 
 use js_sys::{Float32Array, Promise};
+use monscope_core::internal::install_embedded_catalogs;
 use monscope_core::text::Lang;
 use monscope_core::view::job::{Job, Request, Response};
 use wasm_bindgen::prelude::*;
@@ -46,6 +47,8 @@ impl Host {
 /// Runs an encoded [`Request`], and returns the encoded [`Response`].
 #[wasm_bindgen]
 pub async fn run(request: Vec<u8>, files: Vec<File>, host: Host) -> Result<Vec<u8>, JsError> {
+    // The worker recognizes monscope's own reports in every language, so it contains all the catalogs.
+    install_embedded_catalogs();
     let Request { lang, job } = postcard::from_bytes(&request)?;
     let lang = Lang::from_tag(&lang).unwrap_or_default();
     let exported = |file: Result<Vec<u8>, String>| file.map_or_else(Response::Failed, Response::File);

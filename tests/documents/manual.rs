@@ -99,7 +99,8 @@ fn directives(place: &str, text: &str) -> Vec<Block> {
     let lines: Vec<&str> = text.lines().collect();
     let depth = |line: &str| line.len() - line.trim_start().len();
     for (index, line) in lines.iter().enumerate() {
-        let Some(name) = line.trim_start().strip_prefix(".. monscope::") else {
+        let argument = |directive| line.trim_start().strip_prefix(directive);
+        let Some(name) = argument(".. monscope::").or_else(|| argument(".. mon-figure::")) else {
             continue;
         };
         let inside = lines[index + 1..].iter().take_while(|inside| inside.is_empty() || depth(inside) > depth(line));
@@ -120,6 +121,9 @@ fn try_out(block: &Block) {
     match kind {
         "text" if text.starts_with("src/") => folders(place, text),
         "text" | "monscope" => plays(place, text),
+        "mon-figure" => {
+            plays(place, &text.split_inclusive('\n').skip_while(|line| line.starts_with(':')).collect::<String>());
+        }
         "ini" => assert!(parse_catalog(text).all(|entry| entry.is_ok()), "{place}: not a catalog"),
         "built-in" => assert!(gallery::find(text).is_some(), "{place}: {text}"),
         "rst" => {

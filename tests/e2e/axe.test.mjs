@@ -69,3 +69,21 @@ test("axe-core finds nothing wrong with the More menu of a phone, which holds th
     await page.settle();
     assert.deepEqual(await findings(page, ".menu"), []);
   }));
+
+for (const [file, viewport] of Object.entries({ "primer.html": SIZES[0], "primer.zh.html": SIZES[2] })) {
+  test(`axe-core finds nothing wrong with ${file}`, () =>
+    withPage({ reducedMotion: "reduce", viewport }, async (page) => {
+      await page.page.addInitScript({ path: AXE });
+      await page.page.goto(`${page.origin}/docs/monscope/${file}`);
+      for (const figure of await page.page.locator("mon-figure").all()) {
+        await figure.scrollIntoViewIfNeeded();
+        await figure.getByRole("slider").press("End");
+      }
+      await page.settle();
+      assert.deepEqual(await findings(page), []);
+      await inColours(page, "dark");
+      assert.deepEqual(await findings(page, undefined, ["color-contrast"]), []);
+      assert.equal(await page.overhang(), 0);
+      page.assertNoComplaints();
+    }));
+}

@@ -8,6 +8,7 @@ interface Window {
 declare const axe: typeof import("axe-core");
 
 declare module "*/monscope-page.js";
+declare module "*/monscope-figure-app.js";
 declare module "*/monscope-files.js";
 declare module "/docs/monscope/*";
 declare module "/site/monscope/*";

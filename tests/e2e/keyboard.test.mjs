@@ -203,6 +203,10 @@ test("Escape in the preview closes the Embed dialog", () =>
     await page.open(STORY);
     await page.share("Embed");
     const dialog = page.page.getByRole("dialog");
+    await dialog.getByRole("button", { name: "Replay" }).press("Escape");
+    await dialog.waitFor({ state: "detached" });
+    await page.share("Embed");
+    await page.button("Application").click();
     await dialog.getByRole("button", { name: /^Step 1 of/ }).press("Escape");
     await dialog.waitFor({ state: "detached" });
   }));

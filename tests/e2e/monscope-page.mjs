@@ -98,11 +98,11 @@ export class MonscopePage {
 
   /** Waits until the first cluster has loaded its texts and replaced its preview. */
   async ready() {
-    await this.page.waitForFunction(() => document.querySelector("mon-scope")?.cluster);
+    await this.page.waitForFunction(() => document.querySelector("mon-scope, mon-figure")?.["cluster"]);
     // The preview starts to fade after two frames.
     if (this.#hasManualClock) await this.frames(2);
     await this.page.waitForFunction(() => {
-      const preview = document.querySelector("mon-scope").shadowRoot.querySelector(".until");
+      const preview = document.querySelector("mon-scope")?.shadowRoot?.querySelector(".until");
       for (const fade of preview?.getAnimations() ?? []) fade.finish();
       return !preview && !window.pendingFetches;
     });

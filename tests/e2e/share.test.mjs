@@ -91,9 +91,16 @@ test("what is to be pasted has a preview, and works in another page", () =>
     await page.page.evaluate(() => document.addEventListener("monscope-ready", () => (document.title = "two")));
     await page.share("Embed");
     const lines = page.region.getByRole("textbox", { name: "Code to paste" });
+    const preview = page.region.getByRole("group", { name: "Preview" });
+    const figure = await lines.inputValue();
+    assert.match(figure, /^<link rel="preload" .*\n<script .*\n<mon-figure scenario="leader-dies" from="9s">\n/);
+    const leader = { name: /^mon\.a, .*leader/ };
+    await preview.getByRole("figure").getByRole("img", leader).waitFor();
+    await page.button("Application").click();
     const html = await lines.inputValue();
     const folder = `${page.origin}/docs/monscope`;
     const expected = [
+      `<link rel="preload" as="fetch" crossorigin href="${folder}/monscope-page_bg.wasm">`,
       `<script type="module" blocking="render" src="${folder}/monscope-element.js"></script>`,
       '<mon-scope scenario="leader-dies" t="9000" show="stage,transport" notes="wait">',
       `  <img src="${folder}/stills/leader-dies.svg" alt="The leader dies" width="100%" loading="lazy">`,
@@ -101,7 +108,6 @@ test("what is to be pasted has a preview, and works in another page", () =>
       "",
     ];
     assert.equal(html, expected.join("\n"));
-    const preview = page.region.getByRole("group", { name: "Preview" });
     await preview.getByRole("heading", { level: 1 }).filter({ hasText: "mon.a leads" }).waitFor();
     assert.equal(await page.page.title(), "The leader dies · monscope", "nobody around hears of the preview");
     await page.button("Sphinx").click();
@@ -112,15 +118,17 @@ test("what is to be pasted has a preview, and works in another page", () =>
     await page.page.keyboard.press("Escape");
     page.assertNoComplaints();
 
+    const headline = (scope) => scope.getByRole("heading", { level: 1 }).filter({ hasText: "mon.a leads" });
     for (const [pasted, find] of [
-      [html, (other) => other.page.locator("mon-scope")],
-      [frame, (other) => other.page.frameLocator("iframe").locator("mon-scope")],
+      [figure, (other) => other.page.getByRole("img", leader)],
+      [html, (other) => headline(other.page.locator("mon-scope"))],
+      [frame, (other) => headline(other.page.frameLocator("iframe").locator("mon-scope"))],
     ]) {
       const other = await MonscopePage.create(page.page.context().browser(), page.origin);
       await other.page.route("**/pasted.html", (route) =>
         route.fulfill({ contentType: "text/html", body: `<!doctype html><title>Theirs</title>${pasted}` }));
       await other.page.goto(`${page.origin}/pasted.html`);
-      await find(other).getByRole("heading", { level: 1 }).filter({ hasText: "mon.a leads" }).waitFor();
+      await find(other).waitFor();
       other.assertNoComplaints();
       await other.close();
     }

@@ -135,7 +135,7 @@ export const STATES = [
     part: "dialog",
     enter: async (page) => {
       await page.share("Embed");
-      await page.region.getByRole("group", { name: "Preview" }).getByRole("heading", { level: 1 }).waitFor();
+      await page.region.getByRole("group", { name: "Preview" }).getByRole("note").waitFor();
     },
   },
   {

@@ -45,7 +45,7 @@ export async function settle(page) {
     (state) => {
       // Elements can nest: the Embed dialog shows one as its preview.
       const animationsIn = (parent) =>
-        [...parent.querySelectorAll("mon-scope")].flatMap(({ shadowRoot }) =>
+        [...parent.querySelectorAll("mon-scope, mon-figure")].flatMap(({ shadowRoot }) =>
           shadowRoot ? [...shadowRoot.getAnimations(), ...animationsIn(shadowRoot)] : [],
         );
       const running = animationsIn(document).filter((it) => it.playState === "running");

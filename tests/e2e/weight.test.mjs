@@ -7,7 +7,7 @@ import { harness } from "./harness.mjs";
 const BUDGET_BYTES = 40_000;
 
 /** The simulator loads in parallel with the preview. These requests get no response; all others are counted. */
-const SIMULATOR = /\.wasm$|\/(monscope-page|monscope|apart)\.js$/;
+const SIMULATOR = /\.wasm$|\/(monscope-page|cluster|apart)\.js$/;
 
 const withPage = harness();
 

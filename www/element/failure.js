@@ -1,6 +1,6 @@
 // What an element shows when it can't start: what went wrong, the scenario's title and text, and the author's own links
 // and pictures. The wasm, which has all other sentences, may be what is missing.
-import { tell, textOf, titleOf } from "./telling.js";
+import { figureText, tell, textOf, titleOf, translations } from "./telling.js";
 
 const WORDS = {
   // `needs.js` says the same where this file can't be read.
@@ -8,10 +8,6 @@ const WORDS = {
   wasm: "monscope needs WebAssembly, which is unavailable or disabled in this browser.",
   start: "monscope could not start:",
 };
-
-const GALLERY = new URL("gallery.txt", import.meta.url);
-/** Tools that pack pages don't see this one: they would take it for a style sheet of the site. */
-const SHEET = new URL("monscope.css", GALLERY);
 
 /** Has the browser all that the page is made of, but the wasm? */
 function isTooOld() {
@@ -25,15 +21,14 @@ function isTooOld() {
 
 /** @param {HTMLElement} element @param {Error} error */
 async function reasonFor(element, error) {
-  const translated = await import("./language.js").then(({ translations }) => translations(element), () => ({}));
-  const words = { ...WORDS, ...translated };
+  const words = { ...WORDS, ...(await translations(element)) };
   if (isTooOld()) return words.old;
   return window.WebAssembly ? `${words.start} ${error.message}` : words.wasm;
 }
 
 /** The text of a built-in scenario; empty if it can't be had. */
-async function builtIn(name) {
-  const texts = await fetch(GALLERY)
+async function builtIn(name, gallery) {
+  const texts = await fetch(gallery)
     .then((response) => (response.ok ? response.text() : ""))
     .catch(() => "");
   // Each stands below a line that names it.
@@ -48,30 +43,57 @@ function make(tag, text, attributes = {}) {
   return made;
 }
 
-/** Shows it, and tells the page around. */
-export async function explain(element, error) {
+/**
+ * The numbered lines around an error.
+ * @param {string} text
+ * @param {number} line
+ */
+function excerpt(text, line) {
+  const start = Math.max(1, line - 3);
+  const list = make("ol", "", { start });
+  list.append(...text.split("\n").slice(start - 1, line + 3).map((content) => make("li", content)));
+  list.children[line - start]?.setAttribute("aria-current", "true");
+  return list;
+}
+
+/** Copies: the author's own stay where they are. @param {HTMLElement} element */
+const fallbacks = (element) =>
+  [...element.children].filter((it) => it.matches("a, figure, img, picture, svg")).map((it) => it.cloneNode(true));
+
+/**
+ * Shows it, and tells the page around.
+ * @param {HTMLElement} element
+ * @param {Error & { path?: string, line?: number, column?: number }} error
+ * @param {import("./loader.js").Session} session
+ * @param {URL} [gallery] a figure has none
+ */
+export async function explain(element, error, session, gallery) {
   const { path = "", line = null, column = null } = error;
   const root = element.shadowRoot;
   const message = await reasonFor(element, error);
+  if (session.isOver) return;
   const view = make("div", "", { class: "failure", tabindex: "0" });
   view.append(make("p", message, { role: "alert" }));
   // The film of the same run needs no wasm.
   const film = root.querySelector(".until [data-clock]");
   if (film) view.append(film);
   root.replaceChildren(view);
-  if (isTooOld()) root.append(make("link", "", { rel: "stylesheet", href: SHEET }));
   tell(element, "error", { message, path, line, column });
+  if (!gallery) {
+    if (line && figureText(element)) view.append(excerpt(figureText(element), line));
+    view.append(...fallbacks(element));
+    return;
+  }
+  // Tools that pack pages don't see this one: they would take it for a style sheet of the site.
+  if (isTooOld()) root.append(make("link", "", { rel: "stylesheet", href: new URL("monscope.css", gallery) }));
 
   const own = await textOf(element).catch(() => "");
   const name = element.hasAttribute("from-address")
     ? (new URLSearchParams(location.search).get("scenario") ?? "leader-dies")
     : element.getAttribute("scenario");
-  const text = own.trim() ? own : await builtIn(name);
+  const text = own.trim() ? own : await builtIn(name, gallery);
   const title = titleOf(text);
   if (title) view.prepend(make("h1", title));
-  // Copies: the author's own stay where they are.
-  for (const child of element.children) {
-    if (child.matches("a, figure, img, picture, svg")) view.append(child.cloneNode(true));
-  }
+  view.append(...fallbacks(element));
   if (text) view.append(make("pre", text.trim()));
 }

@@ -3,6 +3,8 @@ const ABOVE_TIMELINE = "[show*=stage], [show*=why], [show*=sequence], [show*=ins
 
 // The room that an element takes on its page. It stands in a script, so that it is there before any style sheet is:
 // what is below the element doesn't move when that comes.
+import { sheetsOf } from "./loader.js";
+
 const ROOM = `
   :host {
     display: block;
@@ -65,12 +67,4 @@ const ROOM = `
   :host([data-compares][show*=timeline]:not([notes=wait], ${ABOVE_TIMELINE}))::before { min-height: 0; }
 `;
 
-/** A style sheet, where the browser can have one without a file; older ones are told that they are too old. */
-export const room = [];
-try {
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(ROOM);
-  room.push(sheet);
-} catch {
-  // `failure.js` says it.
-}
+export const room = sheetsOf(ROOM);

@@ -3,6 +3,13 @@
 /** What stands inside an element for readers without scripts, and is no scenario. */
 const ASIDE = "a, figure, img, nav, noscript, picture, svg, template";
 
+/** @param {string | URL} url */
+export async function fetchText(url) {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${url}: ${response.status} ${response.statusText}`);
+  return response.text();
+}
+
 /**
  * The scenario's text, where the author gave one: at an address, or inside the element.
  * @param {HTMLElement} element
@@ -10,12 +17,8 @@ const ASIDE = "a, figure, img, nav, noscript, picture, svg, template";
  */
 export async function textOf(element) {
   const address = element.getAttribute("src");
-  if (address !== null) {
-    const response = await fetch(address);
-    if (!response.ok) throw new Error(`${address}: ${response.status} ${response.statusText}`);
-    // A comment: that there is nothing in it is said where all mistakes are found.
-    return (await response.text()) || "#";
-  }
+  // A comment: that there is nothing in it is said where all mistakes are found.
+  if (address !== null) return (await fetchText(address)) || "#";
   return element.hasAttribute("scenario") ? "" : inlineText(element);
 }
 
@@ -30,6 +33,17 @@ export function inlineText(element) {
   return own.map((node) => node.textContent).join("");
 }
 
+/**
+ * The scenario inside a figure, without the blank lines and the indentation that come from the HTML around it. Errors
+ * refer to positions in this text. It is empty if an attribute names the scenario.
+ * @param {HTMLElement} element
+ */
+export function figureText(element) {
+  if (element.matches("[src], [scenario]")) return "";
+  const text = inlineText(element).replace(/^\s*\n/, "");
+  return text.replace(new RegExp(`^${/^[ \t]*/.exec(text)[0]}`, "gm"), "").trimEnd();
+}
+
 /** The tags of `Lang::ALL`, which are needed before the wasm has loaded. */
 const LANGUAGES = ["en", "zh"];
 
@@ -40,6 +54,43 @@ const LANGUAGES = ["en", "zh"];
 export function languageOf(element) {
   const tag = element.closest("[lang]")?.getAttribute("lang").toLowerCase().split(/[-_.]/)[0];
   return LANGUAGES.includes(tag) ? tag : "en";
+}
+
+/** English is built in. Other languages are fetched on demand. @type {Record<string, URL>} */
+const CATALOG_URLS = { zh: new URL("words.zh.txt", import.meta.url) };
+
+/** @type {Record<string, { loading?: Promise<void>, text?: string }>} */
+const catalogs = {};
+
+/**
+ * Fetches the catalog for the language of `element`. If that fails, the element uses English.
+ * @param {Element} element
+ */
+export async function loadCatalog(element) {
+  const language = languageOf(element);
+  if (!CATALOG_URLS[language]) return;
+  const catalog = (catalogs[language] ??= {});
+  await (catalog.loading ??= fetchText(CATALOG_URLS[language]).then(
+    (text) => void (catalog.text = text),
+    (error) => {
+      catalog.loading = undefined;
+      console.warn(`monscope is using English, because it cannot load the translation: ${error.message}`);
+    },
+  ));
+}
+
+/** The `id = text` lines that `loadCatalog` has fetched. @param {Element} element */
+export const catalogOf = (element) => catalogs[languageOf(element)]?.text;
+
+/**
+ * The translations for `element` by id, for the texts that scripts display.
+ * @param {Element} element
+ * @returns {Promise<Record<string, string>>}
+ */
+export async function translations(element) {
+  await loadCatalog(element);
+  const entries = [...(catalogOf(element) ?? "").matchAll(/^([\w.-]+) *= *(?:"(.+)"|(\S.*?)) *$/gm)];
+  return Object.fromEntries(entries.map(([, id, quoted, plain]) => [id, quoted ?? plain]));
 }
 
 /**

@@ -1,11 +1,8 @@
 // Has canvases painted on a thread of its own: the page's has enough to do. Where there can't be one (old browsers, a
 // page that takes monscope from another host), the page paints them.
 
-/**
- * WebKit on Linux: GNOME Web and others. There the page ends when another thread paints, and without a graphics card
- * each picture costs ten times as much as elsewhere, least if the processor paints it, and seldom.
- */
-const isFrugal = /^Apple/.test(navigator.vendor) && /^Linux/.test(navigator.platform);
+/** See `paintsSlowly` in loader.js. */
+let isFrugal = false;
 
 /** Once all else is there, it waits so long for the other thread, at most. */
 const PATIENCE_MS = 500;
@@ -61,8 +58,10 @@ export async function paintHere() {
 /**
  * Settled once somebody can paint.
  * @param {Promise<unknown>} rest until then, there is nothing to paint
+ * @param {boolean} paintsSlowly
  */
-export async function paintApart(rest) {
+export async function paintApart(rest, paintsSlowly) {
+  isFrugal = paintsSlowly;
   const canBeApart = !isFrugal && !hasFonts() && HTMLCanvasElement.prototype.transferControlToOffscreen;
   await (canBeApart ? startThread(rest) : paintHere());
   await rest;

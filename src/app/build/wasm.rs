@@ -12,16 +12,20 @@ use wasm_bindgen_cli_support::Bindgen;
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The page's sources, besides `www` and the core.
-pub const INPUTS: [&str; 12] = [
+pub const INPUTS: [&str; 16] = [
     "Cargo.lock",
     "Cargo.toml",
     "docs/election",
     "docs/election.md",
     "docs/election.zh.md",
+    "docs/primer",
+    "docs/primer.md",
+    "docs/primer.zh.md",
     "docs/troubleshooting.md",
     "docs/troubleshooting.zh.md",
     "index.html",
     "src/worker",
+    "src/figure.rs",
     "src/lib.rs",
     "src/main.rs",
     "src/page",
@@ -30,7 +34,7 @@ pub const INPUTS: [&str; 12] = [
 /// Optimized for size; defined in the page's manifest.
 const PROFILE: &str = "wasm-release";
 
-const BINARIES: [&str; 2] = ["monscope-page", "monscope-files"];
+const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-files"];
 
 /// Flags and wrappers of the native build, which must not reach the wasm build.
 const HOST_VARIABLES: [&str; 5] =
@@ -53,19 +57,21 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
     // The outer build holds the lock on its own target directory.
     let target_dir = out.join("target");
     let status = cargo_build(sources, out)?
-        .args(["--profile", PROFILE, "--quiet", "--package", "monscope-page", "--bins", "--features", "web"])
-        .args(["--target", TARGET, "--target-dir"])
+        .args(["--profile", PROFILE, "--quiet", "--package", "monscope-page", "--bins"])
+        .args(["--features", "web,fetch-catalogs", "--target", TARGET, "--target-dir"])
         .arg(&target_dir)
         .status()
         .context("cannot run cargo")?;
     ensure!(status.success(), "cannot compile the page");
+    // `monscope embed` has wasm-opt sort the functions by name, and drop the names. Without it, they only add size.
+    let has_wasm_opt = Command::new("wasm-opt").arg("--version").output().is_ok();
     for name in BINARIES {
         Bindgen::new()
             .input_path(target_dir.join(TARGET).join(PROFILE).join(name).with_extension("wasm"))
             .web(true)?
             .typescript(false)
             .omit_default_module_path(false)
-            .remove_name_section(true)
+            .remove_name_section(!has_wasm_opt)
             .remove_producers_section(true)
             .generate(site)?;
     }

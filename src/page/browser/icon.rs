@@ -34,6 +34,7 @@ pub const DIE: Icon = Icon(
     "M4.8 4.7H4.9M7 7H7.1M9.2 9.3H9.3",
 );
 pub const UNDO: Icon = Icon("M5.5 2.5L2.5 5.5L5.5 8.5M2.5 5.5H9A2.8 2.8 0 0 1 9 11.2H6", "");
+pub const REPLAY: Icon = Icon("M2.6 5A4.8 4.8 0 1 1 2.5 8.7M2.2 1.8V5.2H5.6", "");
 pub const CROSS: Icon = Icon("M3.5 3.5L10.5 10.5M10.5 3.5L3.5 10.5", "");
 pub const OPEN: Icon = Icon("M6 3H3V11H11V8M8 2.5H11.5V6M11.5 2.5L6.5 7.5", "");
 

@@ -1,4 +1,4 @@
-//! The services of the element's script: file URLs, the painter and the worker.
+//! The services of the element's script: file URLs, translations, the painter and the worker.
 
 use std::cell::RefCell;
 
@@ -6,11 +6,11 @@ use js_sys::Uint8Array;
 use monscope_core::text::Lang;
 use monscope_core::view::job::{Job, Request, Response};
 use wasm_bindgen::prelude::*;
-use web_sys::{AbortController, AbortSignal, File, HtmlCanvasElement};
+use web_sys::{AbortController, AbortSignal, File, HtmlCanvasElement, HtmlElement};
 
 #[wasm_bindgen]
 extern "C" {
-    /// An object of `www/element/monscope-element.js`.
+    /// An object of `www/element/monscope-element.js`. A figure's has only `catalog` and `painter`.
     #[derive(Clone)]
     pub type Kit;
 
@@ -19,6 +19,9 @@ extern "C" {
 
     #[wasm_bindgen(method)]
     fn painter(this: &Kit, canvas: &HtmlCanvasElement, at_hand: bool) -> Option<JsValue>;
+
+    #[wasm_bindgen(method)]
+    fn catalog(this: &Kit, host: &HtmlElement) -> Option<String>;
 
     /// See `run` in `www/workers/files.js`.
     #[wasm_bindgen(method, catch, js_name = run)]
@@ -49,6 +52,11 @@ pub fn address(file: &str) -> String {
 pub fn site_folder() -> Option<String> {
     const FILE: &str = "monscope.sheet.txt";
     address(FILE).strip_suffix(FILE).map(str::to_owned)
+}
+
+/// The catalog for the language of an element, if the script has fetched it.
+pub fn catalog(host: &HtmlElement) -> Option<String> {
+    KIT.with_borrow(|kit| kit.as_ref()?.catalog(host))
 }
 
 /// Who paints on a canvas: `Painter` of `painter.js`; with `at_hand`, on this thread.

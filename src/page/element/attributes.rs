@@ -1,11 +1,13 @@
 //! What an element was asked to show: by its attributes, by the text inside it, or by the address of the page.
 
+use monscope_core::internal::install_catalog;
 use monscope_core::scenario::gallery;
 use monscope_core::scenario::links::page_options::{PageOptions, read_url};
 use monscope_core::scenario::{self, DocError, Scenario};
 use monscope_core::text::Lang;
 use web_sys::{HtmlElement, window};
 
+use crate::page::browser::scripts;
 use crate::page::navigation::{Mode, Params, sandbox_scenario};
 use crate::page::state::View;
 
@@ -130,10 +132,12 @@ impl Asked {
     }
 }
 
-/// The language of the nearest `lang` attribute, or English if that language is not supported.
+/// The language of the nearest `lang` attribute, or English if that language is not supported or its catalog could
+/// not be fetched.
 pub fn language(host: &HtmlElement) -> Lang {
     let nearest = host.closest("[lang]").ok().flatten();
-    nearest.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?)).unwrap_or_default()
+    let lang = nearest.and_then(|element| Lang::from_tag(&element.get_attribute("lang")?));
+    lang.filter(|lang| install_catalog(*lang, || scripts::catalog(host))).unwrap_or_default()
 }
 
 fn of_attributes(host: &HtmlElement, document: &str) -> (PageOptions, Vec<DocError>) {

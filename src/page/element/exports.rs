@@ -18,11 +18,12 @@ use crate::page::state::RunHandle;
 pub struct Mounted {
     container: HtmlElement,
     page: Page,
+    /// [`Page::wish`]. A direct call from an exported method would link the application into the figure.
+    wish: fn(&Page, &str),
 }
 
 /// Starts the page in `root`, the shadow root of `host`. `document` is the scenario's text, if the element was given
 /// one; `kit` is what the element's script brings; `shown` is the instant of the run that a film has come to, in ms.
-#[wasm_bindgen]
 pub fn mount(
     host: HtmlElement,
     root: &ShadowRoot,
@@ -41,18 +42,18 @@ pub fn mount(
         container.remove();
         to_js(&problem)
     })?;
-    Ok(Mounted { container, page })
+    Ok(Mounted { container, page, wish: Page::wish })
 }
 
 #[wasm_bindgen]
 impl Mounted {
     pub fn run(&self) -> Run {
-        Run { run: self.page.run().clone(), lang: self.page.lang() }
+        Run::of(self.page.run(), self.page.lang())
     }
 
     /// The element's attributes have changed, or its document.
     pub fn wish(&self, document: &str) {
-        self.page.wish(document);
+        (self.wish)(&self.page, document);
     }
 
     /// Stops the page and takes it out of the shadow root.
@@ -97,10 +98,12 @@ pub struct Run {
     lang: Lang,
 }
 
-#[wasm_bindgen]
 impl Run {
+    pub(super) fn of(run: &RunHandle, lang: Lang) -> Self {
+        Self { run: run.clone(), lang }
+    }
+
     /// A cluster of a program's own; the document is a text that somebody wrote, or an object.
-    #[wasm_bindgen(constructor)]
     pub fn new(document: &JsValue) -> Result<Self, JsValue> {
         let scenario = match document.as_string() {
             Some(text) => read(&text),
@@ -109,7 +112,10 @@ impl Run {
         let run = scenario.map(|scenario| Self { run: RunHandle::new(scenario), lang: Lang::En });
         run.map_err(|error| to_js(&Problem::new(&error, Lang::En)))
     }
+}
 
+#[wasm_bindgen]
+impl Run {
     /// Answers a call of the API.
     pub fn ask(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
         let read =

@@ -3,5 +3,6 @@
 pub mod attributes;
 pub mod events;
 pub mod exports;
+pub mod figure;
 pub mod root;
 pub mod startup;

@@ -2,15 +2,12 @@
 //! used again: however many elements come and go, there are no more of them than there were elements at once.
 
 use std::cell::{Cell, RefCell};
-use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 use yew::{AppHandle, Renderer};
-
-use crate::page::app::{App, Opening};
 
 thread_local! {
     static LEFT: RefCell<Vec<Root>> = const { RefCell::new(Vec::new()) };
@@ -24,21 +21,21 @@ pub struct Root {
 
 #[derive(Clone, Default, PartialEq, Properties)]
 struct TreeProps {
-    page: Option<(u32, Rc<Opening>)>,
+    page: Option<(u32, Html)>,
 }
 
 #[component]
 fn Tree(props: &TreeProps) -> Html {
     let page = props.page.clone();
-    page.map(|(number, opening)| html! { <App key={number} {opening} /> }).unwrap_or_default()
+    page.map(|(number, content)| html! { <key={number}>{ content }</> }).unwrap_or_default()
 }
 
 impl Root {
     /// Puts a page into a container, instead of all that is in there. `None`: the document refuses to make an element.
-    pub fn take(container: &HtmlElement, opening: Rc<Opening>) -> Option<Self> {
+    pub fn take(container: &HtmlElement, content: Html) -> Option<Self> {
         let number = PAGES.get();
         PAGES.set(number.wrapping_add(1));
-        let props = TreeProps { page: Some((number, opening)) };
+        let props = TreeProps { page: Some((number, content)) };
         container.set_text_content(None);
         let left = LEFT.with_borrow_mut(Vec::pop);
         let root = if let Some(mut root) = left {

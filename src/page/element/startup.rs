@@ -12,11 +12,12 @@ use monscope_core::sim::EventId;
 use monscope_core::view::wording::{Lang, Line, Phrase};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
+use yew::html;
 
 use super::attributes::{Asked, Story};
 use super::events::ElementEvents;
 use super::root::Root;
-use crate::page::app::Opening;
+use crate::page::app::{App, Opening};
 use crate::page::browser::prefers_less_motion;
 use crate::page::dialogs::share;
 use crate::page::navigation::{EntryState, SANDBOX_START, SavedRun, example_change};
@@ -142,7 +143,7 @@ impl Page {
         let last_run = is_front_page.then(SavedRun::last).flatten().map(Rc::new);
         let (standalone, dispatch) = (asked.standalone, OnceCell::new());
         let opening = Rc::new(Opening { run, ring, ui, plays, standalone, restored: back, last_run, dispatch });
-        let root = Root::take(container, opening.clone()).ok_or_else(|| undrawable(lang))?;
+        let root = Root::take(container, html! { <App opening={&opening} /> }).ok_or_else(|| undrawable(lang))?;
         let ring = opening.ring.clone();
         // After yew's first picture, which is begun in the same way. The browser tells sizes only with its next one.
         spawn_local(async move { ring.measure() });
@@ -240,7 +241,7 @@ impl Page {
 }
 
 /// The browser refuses to make what it would be drawn with.
-fn undrawable(lang: Lang) -> Problem {
+pub(super) fn undrawable(lang: Lang) -> Problem {
     Problem::new(&DocError::new(Place::NOWHERE, Phrase::CallUndrawable), lang)
 }
 

@@ -6,5 +6,9 @@ use yew::prelude::*;
 use super::PanelEntry;
 use crate::page::sequence::SequenceDiagram;
 
-pub const PANEL: PanelEntry =
-    PanelEntry { id: "sequence", title: Strings::SequenceTitle, key: "5", view: |_| html! { <SequenceDiagram /> } };
+pub const PANEL: PanelEntry = PanelEntry {
+    id: "sequence",
+    title: Strings::SequenceTitle,
+    key: "5",
+    view: |page| html! { <SequenceDiagram run={page.run.clone()} lang={page.lang} /> },
+};

@@ -3,7 +3,7 @@
 use monscope_core::internal::{Claim, PhaseBar, PhaseKind, PhaseSegment, Strings, phase_name};
 use monscope_core::mon::Kind;
 use monscope_core::view::draw::glyph;
-use monscope_core::view::wording::{Lang, Role};
+use monscope_core::view::wording::Lang;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -22,14 +22,9 @@ pub struct PhaseProps {
 pub fn PhaseSentence(PhaseProps { run, lang }: &PhaseProps) -> Html {
     let claim = use_run_at(Pace::Picture, run, |run| run.phases(|phases, player| Claim::of(player, phases)));
     let line = run.with_player(|player| claim.sentence(player, *lang));
-    let runs = line.0.into_iter().map(|part| match part.role {
-        Role::Strong => html! { <b>{ part.text }</b> },
-        Role::Tone(tone) => html! { <span class={["c-", tone.name()].concat()}>{ part.text }</span> },
-        Role::Plain | Role::Dim => part.text.into(),
-    });
     html! {
         <div class="phase-sentence" role="note" aria-label={lang.say(Strings::PhasesSentence)}>
-            <span>{ for runs }</span>
+            <span>{ svg::line(&line) }</span>
         </div>
     }
 }

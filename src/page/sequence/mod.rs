@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use monscope_core::internal::{Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, Strings};
+use monscope_core::text::Lang;
 use monscope_core::view::Shape;
 use monscope_core::view::draw::svg::{element, tenths};
 use web_sys::Element;
@@ -11,7 +12,7 @@ use yew::prelude::*;
 
 use super::browser::{SizeWatch, has_coarse_pointer, use_element};
 use super::stage::canvas::{text_scale, theme_of};
-use super::state::{RunHandle, use_page, use_run};
+use super::state::{RunHandle, use_run};
 
 /// The diagram of the election in progress, or else of the latest one.
 pub fn current_sequence(run: &RunHandle) -> Sequence {
@@ -42,10 +43,15 @@ impl Drawing {
     }
 }
 
+#[derive(PartialEq, Properties)]
+pub struct SequenceProps {
+    pub run: RunHandle,
+    pub lang: Lang,
+}
+
 #[component]
-pub fn SequenceDiagram() -> Html {
-    let page = use_page();
-    let (run, lang) = (&page.run, page.lang);
+pub fn SequenceDiagram(props: &SequenceProps) -> Html {
+    let (run, lang) = (&props.run, props.lang);
     let node = use_node_ref();
     let (width, text_scale) = use_measurements(&node);
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use monscope_core::internal::Strings;
 use monscope_core::lesson::{LessonPath, Progress};
 use monscope_core::scenario::Scenario;
 use monscope_core::view::wording::{Lang, Phrase};
@@ -12,6 +13,7 @@ use yew::prelude::*;
 use super::course;
 use super::effects::{focus_story, shadow_root};
 use super::storage;
+use crate::page::browser::scripts::site_folder;
 use crate::page::state::{Change, View, use_page};
 use crate::page::widgets::{focus, link, use_loaded};
 
@@ -62,6 +64,7 @@ pub fn Course() -> Html {
                     </button>
                 }
             </div>
+            { primer_link(lang) }
             <p>{ lang.say(Phrase::CourseIntro) }</p>
             { list }
             if !progress.is_empty() {
@@ -74,6 +77,17 @@ pub fn Course() -> Html {
             }
         </section>
     }
+}
+
+/// The introductory article. A site that was built with a bundler does not have it.
+fn primer_link(lang: Lang) -> Option<Html> {
+    let file = if lang == Lang::En { "primer.html".to_owned() } else { format!("primer.{}.html", lang.tag()) };
+    let href = site_folder()? + &file;
+    Some(html! {
+        <a class="button line primer" {href}>
+            <b>{ lang.say(Strings::PrimerTitle) }</b>{ " " }<small>{ lang.say(Strings::PrimerDetail) }</small>
+        </a>
+    })
 }
 
 /// The course of the open lesson, or else the built-in one.

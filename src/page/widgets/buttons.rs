@@ -1,10 +1,11 @@
 //! Buttons, and choices between a few things.
 
+use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::wording::{Lang, Phrase};
-use web_sys::HtmlSelectElement;
+use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::page::browser::Icon;
+use crate::page::browser::{Icon, icon};
 
 pub fn icon_button(icon: Icon, name: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
@@ -73,4 +74,20 @@ pub fn link(url: Option<String>, current: Option<&'static str>, open: Callback<(
         }
     });
     html! { <a class="button" {href} aria-current={current} {onclick}>{ content }</a> }
+}
+
+/// A link that opens the current run in the standalone page at `url`.
+pub fn page_link(url: String, name: Phrase, lang: Lang, options: impl Fn() -> PageOptions + 'static) -> Html {
+    let (href, name) = (url.clone(), lang.say(name));
+    // The run changes in every frame, so the URL is completed only when the link is pressed.
+    let complete = Callback::from(move |event: Event| {
+        if let Some(link) = event.target_dyn_into::<Element>().and_then(|target| target.closest("a").ok()?) {
+            let _ = link.set_attribute("href", &format!("{url}#lang={}&{}", lang.tag(), options().to_fragment(None)));
+        }
+    });
+    html! {
+        <a class="out" {href} target="_blank" rel="noopener" aria-label={name} title={name}
+            onclick={complete.reform(|event: MouseEvent| event.into())}
+            onpointerdown={complete.reform(|event: PointerEvent| event.into())}>{ icon::OPEN.node() }</a>
+    }
 }

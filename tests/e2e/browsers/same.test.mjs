@@ -119,6 +119,28 @@ for (const [name, { program, start }] of Object.entries(ENGINES)) {
       await find("mon.c, rank 2, down");
     });
 
+    test("links in the text control a figure", async () => {
+      await page.open(`${server.origin}/fixtures/snippet-figure.html`);
+      const lookAtFigure = () => {
+        const { cluster, shadowRoot } = document.querySelector("mon-figure");
+        const label = (element) => element.getAttribute("aria-label");
+        return {
+          at: cluster?.snapshot().at_ms,
+          position: shadowRoot?.querySelector("input")?.getAttribute("aria-valuetext"),
+          monitors: [...(shadowRoot?.querySelectorAll("[data-mon] [role=img]") ?? [])].map(label),
+          badge: getComputedStyle(document.querySelector("a[data-mon]"), "::before").borderTopColor,
+        };
+      };
+      await until(async () => (await page.ask(lookAtFigure)).monitors.length === 5, "the figure is drawn");
+      const { x, y } = await page.ask(() => document.querySelector("[data-play]").getBoundingClientRect().toJSON());
+      await page.click(x + 20, y + 8);
+      await until(async () => /^Vote, /.test((await page.ask(lookAtFigure)).position), "the votes are in");
+      const figure = await page.ask(lookAtFigure);
+      assert.match(figure.monitors[0], /down/);
+      assert.equal(figure.badge, "rgb(134, 28, 136)");
+      same("figure", figure);
+    });
+
     test("a click on the axis travels there", async () => {
       await open(LATER);
       await press("Vote");

@@ -1,15 +1,16 @@
 //! What an author pastes into a page, and how it looks there.
 
+use monscope_core::internal::{Strings, figure_attributes, figure_snippet};
 use monscope_core::scenario::links::embed::{Host, snippet};
 use monscope_core::scenario::links::page_options::{PageOptions, Panel};
-use monscope_core::view::wording::Phrase;
+use monscope_core::view::wording::{Lang, Phrase};
 use web_sys::Element;
 use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
 use super::{ShareProps, folder, on_focus, use_copy, use_link, wishes};
 use crate::page::browser::{listen, use_element};
-use crate::page::state::{PageHandle, use_page};
+use crate::page::state::{PageHandle, View, use_page};
 use crate::page::widgets::{Window, choice};
 
 const HOSTS: [(Host, Phrase, Phrase); 4] = [
@@ -46,9 +47,12 @@ fn use_quiet(node: &NodeRef) {
     use_element(node, (), |node: Element| listen(&node, &TOLD, Event::stop_propagation));
 }
 
-fn preview(options: &PageOptions) -> Html {
-    let mut tag = VTag::new("mon-scope");
-    for (name, value) in options.told() {
+fn preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
+    let (name, attributes) =
+        if is_figure { ("mon-figure", figure_attributes(options)) } else { ("mon-scope", options.told()) };
+    let mut tag = VTag::new(name);
+    tag.add_attribute("lang", lang.tag());
+    for (name, value) in attributes {
         tag.add_attribute(name, value);
     }
     if let Some(text) = &options.text {
@@ -70,7 +74,17 @@ pub fn EmbedView(props: &ShareProps) -> Html {
     });
     let link = use_link(&framed, props.standalone);
     let host = use_state(Host::default);
-    let lines = snippet(*host, &folder(), &link, &options);
+    let fits_figure = *host != Host::Frame
+        && page.view == View::Run
+        && page.run.with_player(|player| player.scenario().asks.is_empty() && player.scenario().compare.is_empty());
+    let prefers_figure = use_state(|| true);
+    let is_figure = fits_figure && *prefers_figure;
+    let elements = [(true, lang.say(Strings::EmbedFigure)), (false, lang.say(Strings::EmbedApplication))];
+    let choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
+    let lines = match is_figure {
+        true => figure_snippet(*host, &folder(), &options, true),
+        false => snippet(*host, &folder(), &link, &options),
+    };
     let copy = use_copy(page, &lines);
     let choose = {
         let host = host.setter();
@@ -82,12 +96,20 @@ pub fn EmbedView(props: &ShareProps) -> Html {
     let hint = HOSTS.iter().find(|(one, ..)| *one == *host);
     let children = html! {
         <div class="paste embed">
-            <div>{ choice(&names, *host, &choose) }</div>
+            <div class="embed-choices">
+                { choice(&names, *host, &choose) }
+                if fits_figure {
+                    { choice(&elements, is_figure, &choose_element) }
+                    <script type="module" src={folder() + "monscope-figure.js"}></script>
+                }
+            </div>
             <p>{ hint.map_or("", |(.., hint)| lang.say(*hint)) }</p>
             <textarea rows="4" readonly=true spellcheck="false" autofocus=true
                 aria-label={lang.say(Phrase::EmbedLines)} value={lines} onfocus={Callback::from(on_focus)} />
             { copy }
-            <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={place}>{ preview(&options) }</div>
+            <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={place}>
+                { preview(&options, is_figure, lang) }
+            </div>
         </div>
     };
     html! { <Window title={lang.say(Phrase::EmbedTitle)} keeps=false>{ children }</Window> }

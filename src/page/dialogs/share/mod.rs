@@ -21,7 +21,7 @@ use crate::page::browser::{icon, scripts, use_element, write_to_clipboard};
 use crate::page::navigation::Params;
 use crate::page::state::case::CaseChange;
 use crate::page::state::{Change, Dialog, Menu, PageHandle, RunHandle, Ui, View, use_page};
-use crate::page::widgets::{MenuButton, Window, menu_item};
+use crate::page::widgets::{MenuButton, Window, menu_item, page_link};
 use crate::page::{navigation, panels, troubleshoot};
 
 pub use embed::EmbedView;
@@ -68,20 +68,8 @@ pub fn way_out(page: &PageHandle) -> Html {
     if page.parts.bar() || !has_page() {
         return Html::default();
     }
-    let name = page.lang.say(Phrase::ShareOpen);
-    // The link is completed when it is pressed, with any mouse button or by key.
-    let point = page.on(move |page, event: Event| {
-        let options = PageOptions { show: None, ..wishes(page) };
-        if let Some(link) = event.target_dyn_into::<Element>().and_then(|link| link.closest("a").ok()?) {
-            let url = [&folder(), "index.html#lang=", page.lang.tag(), "&", &options.to_fragment(None)].concat();
-            let _ = link.set_attribute("href", &url);
-        }
-    });
-    html! {
-        <a class="out" href={[&folder(), "index.html"].concat()} target="_blank" rel="noopener" aria-label={name}
-            title={name} onclick={point.reform(|event: MouseEvent| event.into())}
-            onpointerdown={point.reform(|event: PointerEvent| event.into())}>{ icon::OPEN.node() }</a>
-    }
+    let (lang, page) = (page.lang, page.clone());
+    page_link(folder() + "index.html", Phrase::ShareOpen, lang, move || PageOptions { show: None, ..wishes(&page) })
 }
 
 /// The fragment of a link to this moment.
@@ -101,19 +89,12 @@ fn is_imported(page: &PageHandle) -> bool {
 
 /// What a link to this moment says: of a built-in scenario as it is, the name alone.
 fn wishes(page: &PageHandle) -> PageOptions {
+    let moment = page.run.link_options();
     page.run.with_player(|player| {
-        let entry = player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays);
-        let seed = player.scenario().seed;
         let tells = player.steps().len() > 1 && player.by_hand() == 0;
-        let (at, events) = player.moment();
-        let begun = player.world().last_event() > 0;
         let mon = |mon| Named::Rank(player.starting_rank(mon).0);
         PageOptions {
-            text: entry.is_none().then(|| player.document().to_text()),
-            scenario: entry.map(|entry| entry.slug),
-            seed: entry.filter(|entry| entry.seed() != seed).map(|_| seed),
-            at: (begun || tells).then_some(at),
-            events: events.filter(|_| begun),
+            at: moment.at.or(tells.then(|| player.now())),
             waits_at_notes: tells.then_some(true),
             // It stays until somebody has seen it, as a run does that waits at its notes.
             autoplay: (!tells).then_some(false),
@@ -125,7 +106,7 @@ fn wishes(page: &PageHandle) -> PageOptions {
             // A link selects events of the first run only.
             event: page.event.filter(|_| !page.inspected().run.is_second()).map(EventId::get),
             theme: page.theme,
-            ..PageOptions::default()
+            ..moment
         }
     })
 }

@@ -9,7 +9,7 @@ use std::cell::{Cell, RefCell};
 use std::fmt;
 use std::rc::{Rc, Weak};
 
-use monscope_core::internal::{PartitionControls, conceal_answer, separated_sides};
+use monscope_core::internal::{PartitionControls, conceal_answer, figure_layout, separated_sides};
 use monscope_core::mon::{MonId, Rank, Time};
 use monscope_core::view::draw::svg::tenths;
 use monscope_core::view::stage::display::Look;
@@ -26,7 +26,7 @@ use super::drawn::{set, svg};
 use crate::page::browser::{SizeWatch, prefers_less_motion, zoom_of};
 use crate::page::state::{Pace, RunHandle, Subscription};
 use links::Under;
-use monitor::{Marks, Monitor};
+use monitor::{Marks, Monitor, Press};
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Marked {
@@ -62,6 +62,8 @@ struct Inner {
     size: Cell<(f32, f32)>,
     /// Whether the headline is beside or above it, rather than over it.
     alone: Cell<bool>,
+    /// In a figure, the monitors and links are only pictures.
+    is_figure: Cell<bool>,
     /// What ends with it: it is painted, and follows its size.
     watches: RefCell<Option<Watches>>,
 }
@@ -128,11 +130,16 @@ impl Ring {
             state: RefCell::new(state),
             size: Cell::default(),
             alone: Cell::default(),
+            is_figure: Cell::default(),
             watches: RefCell::new(None),
         }));
         ring.0.name(lang);
         ring.watch();
         Some(ring)
+    }
+
+    pub fn for_figure(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
+        Self::new(parent, run, lang).inspect(|ring| ring.0.is_figure.set(true))
     }
 
     fn watch(&self) {
@@ -315,9 +322,15 @@ impl Inner {
         }
         under.back.show(picture.back);
         under.follows.show(picture.follows);
+        let press = match (self.is_figure.get(), is_recorded) {
+            (true, _) => Press::Ignored,
+            (false, true) => Press::Selects,
+            (false, false) => Press::OpensMenu,
+        };
         // A story keeps its controls few; its links stay clickable.
-        under.show(picture.links, if is_recorded || self.run.story().is_followed() { "img" } else { "button" });
-        state.show_monitors(picture.discs, &self.over, is_recorded);
+        let has_link_buttons = press == Press::OpensMenu && !self.run.story().is_followed();
+        under.show(picture.links, if has_link_buttons { "button" } else { "img" });
+        state.show_monitors(picture.discs, &self.over, press);
     }
 
     /// Starts the CSS animation that moves the monitors to a new layout.
@@ -361,7 +374,8 @@ impl Inner {
         match &state.layout {
             Some((known, layout)) if *known == key => layout.clone(),
             _ => {
-                let layout = Rc::new(Layout::new(&key.room, scene, state.lang));
+                let arrange = if self.is_figure.get() { figure_layout } else { Layout::new };
+                let layout = Rc::new(arrange(&key.room, scene, state.lang));
                 if state.layout.as_ref().is_some_and(|(known, _)| known.sides != key.sides) {
                     self.slide(&state.monitors, &layout);
                 }
@@ -373,7 +387,7 @@ impl Inner {
 }
 
 impl State {
-    fn show_monitors(&mut self, discs: Vec<Disc>, over: &Element, is_toggle: bool) {
+    fn show_monitors(&mut self, discs: Vec<Disc>, over: &Element, press: Press) {
         self.monitors.retain(|(id, monitor)| {
             let stays = discs.iter().any(|disc| disc.id == *id);
             if !stays {
@@ -392,7 +406,7 @@ impl State {
                 told: marked.told == Some(disc.id),
                 picked: marked.picked.contains(&disc.id),
                 stop: disc.id == stop,
-                is_toggle,
+                press,
             };
             if let Some((_, monitor)) = self.monitors.iter_mut().find(|(id, _)| *id == disc.id) {
                 if monitor.changes_state(&disc) && !prefers_less_motion() {

@@ -16,8 +16,15 @@ pub(super) struct Marks {
     pub(super) picked: bool,
     /// Does the Tab key stop at it?
     pub(super) stop: bool,
-    /// A press selects it, and opens no menu.
-    pub(super) is_toggle: bool,
+    pub(super) press: Press,
+}
+
+/// The effect of pressing a monitor.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Press {
+    OpensMenu,
+    Selects,
+    Ignored,
 }
 
 pub(super) struct Monitor {
@@ -98,11 +105,12 @@ impl Monitor {
             class.push_str(if holds { name } else { "" });
         }
         set(&self.element, "class", &class);
-        set(&self.button, "tabindex", if marks.stop { "0" } else { "-1" });
-        let ((name, value), other) = match marks.is_toggle {
-            true => (("aria-pressed", if marks.selected { "true" } else { "false" }), "aria-haspopup"),
-            false => (("aria-haspopup", "menu"), "aria-pressed"),
+        let ((name, value), other) = match marks.press {
+            Press::Ignored => return set(&self.button, "role", "img"),
+            Press::Selects => (("aria-pressed", if marks.selected { "true" } else { "false" }), "aria-haspopup"),
+            Press::OpensMenu => (("aria-haspopup", "menu"), "aria-pressed"),
         };
+        set(&self.button, "tabindex", if marks.stop { "0" } else { "-1" });
         set(&self.button, name, value);
         let _ = self.button.remove_attribute(other);
     }

@@ -20,6 +20,7 @@ use monscope_core::internal::Phases;
 use monscope_core::mon::Time;
 use monscope_core::player::api::calls::{Answer, Call};
 use monscope_core::player::{Clock, Player};
+use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::{Action, BadAction, DocError, Overlay, Scenario};
 use monscope_core::sim::EventId;
 use monscope_core::view::still::Window;
@@ -198,6 +199,23 @@ impl RunHandle {
 
     pub fn section(&self) -> Option<(Time, Time)> {
         self.first().0.shown_section().get()
+    }
+
+    /// The options of a link to this moment. An unchanged built-in scenario is linked by name.
+    pub fn link_options(&self) -> PageOptions {
+        self.with_player(|player| {
+            let entry = player.built_in().filter(|entry| entry.scenario().overlays == player.scenario().overlays);
+            let (seed, (at, events)) = (player.scenario().seed, player.moment());
+            let has_begun = player.world().last_event() > 0;
+            PageOptions {
+                text: entry.is_none().then(|| player.document().to_text()),
+                scenario: entry.map(|entry| entry.slug),
+                seed: entry.filter(|entry| entry.seed() != seed).map(|_| seed),
+                at: has_begun.then_some(at),
+                events: events.filter(|_| has_begun),
+                ..PageOptions::default()
+            }
+        })
     }
 
     // -- playback
@@ -440,10 +458,17 @@ impl Driven for Inner {
 
     fn advance(&self, frame: Frame) {
         let (in_steps, is_recorded) = (prefers_less_motion(), self.is_recorded());
-        let note = if is_recorded { None } else { self.next_story_stop() };
+        let (stop, hurries) = match self.playback.stop.get() {
+            _ if is_recorded => (None, false),
+            Some(stop) => (Some(stop), self.prepare_stop(stop)),
+            None => {
+                let note = self.next_story_stop();
+                (note, note.is_some() && self.player.borrow().step_told() > Some(0))
+            }
+        };
         let has_moved = {
             let mut clock = self.playback.clock.borrow_mut();
-            clock.hurries = note.is_some() && self.player.borrow().step_told() > Some(0);
+            clock.hurries = hurries;
             self.play(&mut clock, frame.elapsed_us(), in_steps)
         };
         if !has_moved {
@@ -454,7 +479,7 @@ impl Driven for Inner {
         let section = if is_recorded { self.replay_section.get() } else { self.loop_section() };
         let loop_start = section.filter(|(_, to)| now >= *to).map(|(from, _)| from);
         // A recording stops at its end, unless a loop ends there too.
-        if note.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {
+        if stop.is_some_and(|at| now >= at) || is_stopped && !(is_recorded && loop_start.is_some()) {
             self.playback.playing.set(false);
             return self.after_command();
         }

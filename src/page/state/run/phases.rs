@@ -1,13 +1,21 @@
 //! The phases of the run, and playback that follows them.
 
-use monscope_core::internal::Phases;
-use monscope_core::mon::MonId;
+use monscope_core::internal::{Phases, stop_playback_at};
+use monscope_core::mon::{MonId, Span, Time};
 use monscope_core::player::{Clock, Player};
 use monscope_core::view::Direction;
 
 use super::{Inner, RunHandle};
 
+/// On the way to a stop, only this much of a steady phase plays in real time.
+const UNHURRIED: Span = Span::from_secs(2);
+
 impl RunHandle {
+    /// Makes playback pause at `at`.
+    pub fn stop_at(&self, at: Time) {
+        self.0.playback.stop.set(Some(at));
+    }
+
     /// Reads the phases of the simulation, brought up to date with the player.
     pub fn phases<T>(&self, read: impl FnOnce(&Phases, &Player) -> T) -> T {
         let player = self.0.player.borrow();
@@ -61,6 +69,15 @@ impl RunHandle {
 }
 
 impl Inner {
+    /// Keeps the next frame from passing `stop`. Returns whether a steady phase should be fast-forwarded.
+    pub(super) fn prepare_stop(&self, stop: Time) -> bool {
+        self.with_phases_mut(|player, phases| {
+            stop_playback_at(player, stop);
+            let phase_end = phases.all()[phases.current(player)].end.unwrap_or(stop);
+            player.now() + UNHURRIED < phase_end.min(stop)
+        })
+    }
+
     /// Plays for `real_us` microseconds of wall-clock time. Returns whether there is a new picture.
     pub(super) fn play_phases(&self, clock: &Clock, real_us: u64, in_steps: bool) -> bool {
         let mut phase_clock = self.playback.phase_clock.borrow_mut();

@@ -6,6 +6,7 @@ use std::rc::{Rc, Weak};
 use gloo_render::{AnimationFrame, request_animation_frame};
 
 use monscope_core::internal::PhaseClock;
+use monscope_core::mon::Time;
 use monscope_core::player::Clock;
 
 use super::refresh_rate::RefreshSchedule;
@@ -44,6 +45,8 @@ pub(super) struct Playback {
     pub is_real_time: Cell<bool>,
     pub phase_clock: RefCell<PhaseClock>,
     pub playing: Cell<bool>,
+    /// Where playback pauses, instead of at the next step of a story.
+    pub stop: Cell<Option<Time>>,
     pub is_off_screen: Cell<bool>,
     /// The number of `Held` guards.
     pub holds: Cell<u32>,

@@ -1,0 +1,43 @@
+//! The wasm module of `<mon-figure>`. The linker drops the parts of the page that a figure does not use.
+
+use js_sys::Function;
+use monscope_page::internal::MountedFigure;
+use monscope_page::{Kit, Run};
+use wasm_bindgen::prelude::*;
+use web_sys::HtmlElement;
+
+#[wasm_bindgen]
+pub struct Figure(MountedFigure);
+
+#[wasm_bindgen]
+impl Figure {
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        host: HtmlElement,
+        container: &HtmlElement,
+        text: &str,
+        kit: Kit,
+        find_links: Function,
+        page_url: Option<String>,
+    ) -> Result<Self, JsValue> {
+        MountedFigure::new(host, container, text, kit, find_links, page_url).map(Self)
+    }
+
+    pub fn run(&self) -> Run {
+        self.0.run()
+    }
+
+    pub fn follow(&self, link: &HtmlElement) {
+        self.0.follow(link);
+    }
+
+    pub fn highlight(&self, link: Option<HtmlElement>) {
+        self.0.highlight(link.as_ref());
+    }
+
+    pub fn unmount(self) {
+        self.0.unmount();
+    }
+}
+
+fn main() {}

@@ -1,0 +1,49 @@
+//! The caption of a figure: the author's note, or the sentence for the current phase.
+
+use monscope_core::internal::Claim;
+use monscope_core::view::note;
+use monscope_core::view::wording::Line;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use super::{Controller, PartProps, use_controller};
+use crate::page::browser::use_element;
+use crate::page::stage::svg::line;
+use crate::page::widgets::with_code;
+
+fn caption(controller: &Controller) -> Line {
+    match controller.note() {
+        Some(text) => note::line(&text),
+        None => controller.run.phases(|phases, player| Claim::of(player, phases).sentence(player, controller.lang)),
+    }
+}
+
+#[component]
+pub(super) fn Caption(PartProps { controller }: &PartProps) -> Html {
+    let (text, error, rest_ms, is_announced) = use_controller(controller, |controller| {
+        // A screen reader hears the result of the reader's command, not every step on the way.
+        let is_announced = controller.commands() > 0 && !controller.run.playing();
+        (caption(controller), controller.error(), controller.rest_ms(), is_announced)
+    });
+    let progress = use_node_ref();
+    use_element(&progress, rest_ms, move |progress: HtmlElement| {
+        let _ = progress.style().set_property("animation-duration", &format!("{}ms", rest_ms.unwrap_or(0)));
+    });
+    // The style sheet reserves room for this, so that the cluster does not move when the caption changes.
+    let scenario = &controller.spec.scenario;
+    let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, controller.lang));
+    let longest = notes.max_by_key(|text| text.len()).map(str::to_owned);
+    html! {
+        <div class="caption" part="caption" data-longest={longest}>
+            if let Some(error) = error {
+                <p key="error" role="alert">{ with_code(&error) }</p>
+            } else {
+                <p key="note" role="note">{ line(&text) }</p>
+            }
+            <p class="aloud" role="status">{ is_announced.then(|| text.text()) }</p>
+            if rest_ms.is_some() {
+                <i class="rest" ref={progress}></i>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,247 @@
+//! The playback of a figure: what its buttons and links do to the run.
+
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+
+use gloo_timers::callback::Timeout;
+use monscope_core::internal::{Clip, ClipSegment, FigureSpec, PlayTarget, ProseLink, Strings, phase_name};
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::player::api::calls::Call;
+use monscope_core::scenario::{Action, DocError, Place, Scenario};
+use monscope_core::text::Lang;
+use monscope_core::view::note::reading_ms;
+
+use crate::page::state::{Pace, RunHandle, Subscription};
+
+/// How long a looping figure shows its last frame.
+const LOOP_REST_MS: u32 = 2_000;
+
+/// Where playback is heading.
+#[derive(Clone, Copy, PartialEq)]
+enum Goal {
+    End,
+    Time(Time),
+}
+
+pub struct Controller {
+    pub run: RunHandle,
+    pub spec: FigureSpec,
+    pub lang: Lang,
+    this: Weak<Self>,
+    /// The clip, and the [`script_version`] that it was made for.
+    clip: RefCell<((u32, u32, usize), Rc<Clip>)>,
+    goal: Cell<Option<Goal>>,
+    /// Set while playback rests, so that a note or the last frame can be read. The number is its length in ms.
+    rest: RefCell<Option<(u32, Timeout)>>,
+    /// The phase that a link has asked for.
+    linked_phase: Cell<Option<ClipSegment>>,
+    /// Counts commands, so that a link can tell whether its own is still being played.
+    commands: Cell<u32>,
+    error: RefCell<Option<String>>,
+    _subscription: Subscription,
+}
+
+impl PartialEq for Controller {
+    fn eq(&self, other: &Self) -> bool {
+        self.run == other.run
+    }
+}
+
+/// Changes with every action, including those applied through the JavaScript API.
+fn script_version(run: &RunHandle) -> (u32, u32, usize) {
+    run.with_player(|player| (run.revision().loads, player.forks(), player.script().len()))
+}
+
+impl Controller {
+    pub fn new(spec: FigureSpec, lang: Lang) -> Rc<Self> {
+        let run = RunHandle::new(spec.scenario.clone());
+        let controller = Rc::new_cyclic(|this: &Weak<Self>| Self {
+            this: this.clone(),
+            clip: RefCell::new((script_version(&run), Rc::new(run.with_player(|player| Clip::new(&spec, player))))),
+            goal: Cell::new(None),
+            rest: RefCell::new(None),
+            linked_phase: Cell::new(None),
+            commands: Cell::new(0),
+            error: RefCell::new(None),
+            _subscription: run.subscribe(Pace::Picture, {
+                let this = this.clone();
+                move || this.upgrade().iter().for_each(|this| this.on_change())
+            }),
+            run,
+            spec,
+            lang,
+        });
+        controller.open_at(controller.spec.from);
+        controller
+    }
+
+    pub fn clip(&self) -> Rc<Clip> {
+        let (mut cached, version) = (self.clip.borrow_mut(), script_version(&self.run));
+        if cached.0 != version {
+            *cached = (version, Rc::new(self.run.with_player(|player| Clip::new(&self.spec, player))));
+        }
+        cached.1.clone()
+    }
+
+    /// The index of the segment to mark. A phase that a link has played stays marked at its end.
+    pub fn current_segment(&self) -> usize {
+        let (clip, now) = (self.clip(), self.run.now());
+        let linked = self.linked_phase.get().filter(|segment| segment.end == now);
+        clip.segments().iter().position(|segment| Some(*segment) == linked).unwrap_or_else(|| clip.index_at(now))
+    }
+
+    pub fn note(&self) -> Option<String> {
+        let clip = self.clip();
+        self.run.with_player(|player| clip.note(player, self.lang).map(str::to_owned))
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.goal.get().is_some()
+    }
+
+    pub fn rest_ms(&self) -> Option<u32> {
+        self.rest.borrow().as_ref().map(|(ms, _)| *ms)
+    }
+
+    pub fn commands(&self) -> u32 {
+        self.commands.get()
+    }
+
+    pub fn error(&self) -> Option<String> {
+        self.error.borrow().clone()
+    }
+
+    /// Shows an error in place of the caption, until the next command.
+    pub fn show_error(&self, error: &DocError) {
+        self.pause();
+        self.error.replace(Some(error.text(self.lang)));
+        // Notifies the components.
+        self.run.set_playing(false);
+    }
+
+    pub fn pause(&self) {
+        self.commands.set(self.commands.get() + 1);
+        self.goal.take();
+        self.rest.take();
+        self.linked_phase.take();
+        self.error.take();
+        self.run.set_playing(false);
+    }
+
+    /// Plays to the end of the clip. If it is already there, it starts over.
+    pub fn play(&self) {
+        self.error.take();
+        self.play_to(Goal::End);
+    }
+
+    pub fn pause_at(&self, at: Time) {
+        self.pause();
+        self.seek(at);
+    }
+
+    /// Discards the reader's actions, and plays the author's run.
+    pub fn replay(&self) {
+        self.pause();
+        self.load(self.spec.scenario.clone(), self.spec.from);
+        self.play();
+    }
+
+    /// Applies actions, and plays their consequences.
+    pub fn act(&self, actions: &[Action]) {
+        self.pause();
+        match actions.iter().try_for_each(|action| self.run.act(action.clone())) {
+            Ok(()) => self.play(),
+            Err(reason) => self.show_error(&DocError::new(Place::NOWHERE, reason)),
+        }
+    }
+
+    /// Does what a link asks for. `earlier` holds the figure's links that precede it in the text.
+    pub fn follow(&self, link: &ProseLink, earlier: &[ProseLink]) -> Result<(), DocError> {
+        if let Some(player) = self.run.with_player(|player| link.assumed_run(earlier, &self.spec, player))? {
+            self.pause();
+            self.load(player.as_made(), player.now());
+        }
+        if !link.actions.is_empty() {
+            self.act(&link.actions);
+        }
+        let clip = self.clip();
+        match link.play {
+            None => {}
+            Some(PlayTarget::Time(at)) => {
+                self.pause();
+                self.clip.borrow_mut().1 = Rc::new(self.run.with_player(|player| clip.including(at, player)));
+                self.play_to(Goal::Time(at));
+            }
+            Some(PlayTarget::Phase(kind)) => {
+                let missing = DocError::new(Place::NOWHERE, Strings::FigureNoPhase.with("phase", phase_name(kind)));
+                let segment = clip.find(kind).ok_or_else(|| missing.with_path("data-play".to_owned()))?;
+                self.pause_at(segment.start);
+                self.linked_phase.set(Some(segment));
+                self.goal.set(Some(Goal::Time(clip.final_frame(segment))));
+                self.resume();
+            }
+        }
+        Ok(())
+    }
+
+    fn load(&self, scenario: Scenario, at: Time) {
+        self.run.load(scenario);
+        self.open_at(at);
+    }
+
+    fn open_at(&self, at: Time) {
+        // The figure does its own looping.
+        self.run.set_section(None);
+        self.seek(at);
+    }
+
+    /// Unlike `RunHandle::go_to`, this never continues in the background, so an action can follow it.
+    fn seek(&self, at: Time) {
+        let _never_fails = self.run.answer(Call::Seek(at));
+    }
+
+    fn time_of(&self, goal: Goal) -> Time {
+        match goal {
+            Goal::End => self.clip().end(),
+            Goal::Time(at) => at,
+        }
+    }
+
+    fn play_to(&self, goal: Goal) {
+        self.goal.take();
+        if self.run.now() >= self.time_of(goal) {
+            self.seek(self.clip().start());
+        }
+        self.goal.set(Some(goal));
+        self.resume();
+    }
+
+    fn resume(&self) {
+        self.rest.take();
+        self.run.set_playing(true);
+    }
+
+    /// Keeps the next stop up to date, and decides how to continue from a stop.
+    fn on_change(&self) {
+        let Some(goal) = self.goal.get().filter(|_| self.rest_ms().is_none()) else { return };
+        let (now, end) = (self.run.now(), self.time_of(goal));
+        let is_authors_run = self.run.with_player(Player::by_hand) == 0;
+        let mut notes = self.spec.scenario.notes.iter().map(|note| note.at).filter(|_| is_authors_run);
+        let reading_time = || self.note().map_or(0, |note| reading_ms(&note) * 2 / 3);
+        if self.run.playing() {
+            self.run.stop_at(notes.find(|at| *at > now).map_or(end, |at| at.min(end)));
+        } else if now < end && notes.any(|at| at == now) {
+            self.rest_for(reading_time(), Self::resume);
+        } else if now >= end && goal == Goal::End && self.spec.loops && is_authors_run {
+            self.rest_for(reading_time().max(LOOP_REST_MS), Self::play);
+        } else {
+            self.goal.take();
+        }
+    }
+
+    fn rest_for(&self, ms: u32, then: fn(&Self)) {
+        let this = self.this.clone();
+        self.rest.replace(Some((ms, Timeout::new(ms, move || this.upgrade().iter().for_each(|this| then(this))))));
+    }
+}

@@ -1,0 +1,123 @@
+//! Connects the links in the host page's prose to a figure.
+//!
+//! The links belong to the host page, so this only sets their attributes. `monscope-figure.js` has their style.
+
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+use js_sys::{Array, Function};
+use monscope_core::internal::{ProseLink, badge_hues};
+use monscope_core::mon::{Rank, State};
+use monscope_core::scenario::DocError;
+use monscope_core::view::draw::{HUES, Palette};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::HtmlElement;
+
+use super::Controller;
+use crate::page::state::{Pace, Subscription};
+
+pub struct ProseLinks {
+    controller: Rc<Controller>,
+    /// Returns the figure's links in document order.
+    find: Function,
+    colors: RefCell<Vec<String>>,
+    /// What the badges show for each monitor.
+    shown: RefCell<Vec<(Option<State>, Option<Rank>)>>,
+    /// The link that is being played, and the number of its command.
+    active: RefCell<Option<(HtmlElement, u32)>>,
+    _subscription: Subscription,
+}
+
+impl PartialEq for ProseLinks {
+    fn eq(&self, other: &Self) -> bool {
+        self.controller == other.controller
+    }
+}
+
+impl Drop for ProseLinks {
+    fn drop(&mut self) {
+        self.set_active(None);
+    }
+}
+
+impl ProseLinks {
+    pub fn new(controller: Rc<Controller>, find: Function) -> Rc<Self> {
+        Rc::new_cyclic(|this: &Weak<Self>| Self {
+            _subscription: controller.run.subscribe(Pace::Picture, {
+                let this = this.clone();
+                move || this.upgrade().iter().for_each(|this| this.update())
+            }),
+            controller,
+            find,
+            colors: RefCell::default(),
+            shown: RefCell::default(),
+            active: RefCell::default(),
+        })
+    }
+
+    pub fn parse(&self, link: &HtmlElement) -> Result<ProseLink, DocError> {
+        ProseLink::parse(&|name| link.get_attribute(name), &self.controller.spec.scenario)
+    }
+
+    pub fn errors(&self) -> Vec<DocError> {
+        self.elements().filter_map(|link| self.parse(&link).err()).collect()
+    }
+
+    pub fn follow(&self, link: &HtmlElement) -> Result<(), DocError> {
+        let earlier = self.elements().take_while(|other| other != link);
+        let earlier: Vec<ProseLink> = earlier.filter_map(|other| self.parse(&other).ok()).collect();
+        let before = self.controller.commands();
+        self.controller.follow(&self.parse(link)?, &earlier)?;
+        if self.controller.commands() != before {
+            self.set_active(Some(link));
+        }
+        Ok(())
+    }
+
+    pub fn set_palette(&self, palette: Palette) {
+        self.colors.replace(palette.colours);
+        self.update_badges();
+    }
+
+    fn elements(&self) -> impl Iterator<Item = HtmlElement> {
+        let links: Array = self.find.call0(&JsValue::NULL).map(JsCast::unchecked_into).unwrap_or_default();
+        links.into_iter().map(JsCast::unchecked_into)
+    }
+
+    fn set_active(&self, link: Option<&HtmlElement>) {
+        if let Some((previous, _)) = self.active.replace(link.map(|link| (link.clone(), self.controller.commands()))) {
+            let _ = previous.remove_attribute("data-active");
+        }
+        if let Some(link) = link {
+            let _ = link.set_attribute("data-active", "");
+        }
+    }
+
+    fn update(&self) {
+        let command = self.active.borrow().as_ref().map(|(_, command)| *command);
+        if !self.controller.is_playing() || command != Some(self.controller.commands()) {
+            self.set_active(None);
+        }
+        let states = self.controller.run.scene().monitors.iter().map(|mon| (mon.state, mon.rank)).collect();
+        if self.shown.replace(states) != *self.shown.borrow() {
+            self.update_badges();
+        }
+    }
+
+    fn update_badges(&self) {
+        let (scene, colors) = (self.controller.run.scene(), self.colors.borrow());
+        for link in self.elements().filter(|link| link.has_attribute("data-mon")) {
+            let monitor = self.parse(&link).ok().and_then(|link| scene.mon(link.monitor?));
+            let Some((monitor, state)) = monitor.and_then(|monitor| Some((monitor, monitor.state?))) else { continue };
+            let rank = monitor.rank.map(|rank| rank.0.to_string()).unwrap_or_default();
+            let title = self.controller.lang.state(state);
+            for (name, value) in [("data-state", state.name()), ("data-rank", &rank), ("title", title)] {
+                let _ = link.set_attribute(name, value);
+            }
+            for (name, hue) in ["--mon-edge", "--mon-ink", "--mon-fill"].into_iter().zip(badge_hues(monitor)) {
+                let color = HUES.iter().position(|known| *known == hue).and_then(|index| colors.get(index));
+                let _ = link.style().set_property(name, color.map_or("", String::as_str));
+            }
+        }
+    }
+}

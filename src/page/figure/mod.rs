@@ -1,0 +1,182 @@
+//! The content of `<mon-figure>`: one view of the run, a caption and a few controls.
+
+mod caption;
+mod controller;
+mod links;
+mod scrubber;
+
+use std::rc::Rc;
+
+use monscope_core::internal::{PhaseKind, Strings, action_label, is_redundant};
+use monscope_core::scenario::Action;
+use monscope_core::scenario::links::page_options::PageOptions;
+use monscope_core::text::Phrase;
+use web_sys::{Element, window};
+use yew::prelude::*;
+
+use super::browser::{SightWatch, icon, use_element};
+use super::sequence::SequenceDiagram;
+use super::stage::canvas::theme_of;
+use super::stage::ring::Ring;
+use super::state::{Pace, use_run_at};
+use super::widgets::{icon_button, page_link};
+use caption::Caption;
+pub use controller::Controller;
+pub use links::ProseLinks;
+use scrubber::Scrubber;
+
+#[derive(PartialEq, Properties)]
+pub struct FigureProps {
+    pub controller: Rc<Controller>,
+    pub links: Rc<ProseLinks>,
+    /// `None` in the sequence view.
+    pub ring: Option<Ring>,
+    /// The element around the figure. It has the text color of the host page.
+    pub container: Element,
+    /// The URL of the full page, if there is one.
+    pub page_url: Option<String>,
+}
+
+#[derive(PartialEq, Properties)]
+struct PartProps {
+    controller: Rc<Controller>,
+}
+
+#[component]
+pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &FigureProps) -> Html {
+    let (run, lang, root) = (&controller.run, controller.lang, use_node_ref());
+    use_element(&root, (), {
+        let run = run.clone();
+        move |root: Element| SightWatch::new(&root, move |is_visible| run.set_visible(is_visible))
+    });
+
+    // Only a transition tells a script that a color has changed. The style sheet adds one for that purpose.
+    let update = use_force_update();
+    let ontransitionend = move |event: TransitionEvent| {
+        if event.target_dyn_into::<Element>().is_some_and(|target| target.matches(".scheme, figure") == Ok(true)) {
+            update.force_update();
+        }
+    };
+    use_effect({
+        let (root, ring, links) = (root.clone(), ring.clone(), links.clone());
+        move || {
+            ring.iter().for_each(Ring::read_theme);
+            root.cast().and_then(|root| theme_of(&root)).into_iter().for_each(|theme| links.set_palette(theme));
+        }
+    });
+
+    let title = Some(controller.spec.scenario.title_in(lang)).filter(|title| !title.is_empty());
+    let link = page_url.clone().map(|url| {
+        let run = run.clone();
+        page_link(url, Strings::FigureOpen, lang, move || PageOptions { autoplay: Some(false), ..run.link_options() })
+    });
+    html! {
+        <div class="scheme" {ontransitionend}>
+            <figure class="monscope" ref={root} lang={lang.tag()} data-theme={color_scheme(container)}
+                aria-label={title.unwrap_or(lang.say(Strings::FigureLabel)).to_owned()}>
+                <div class="stage" part="stage">
+                    <Clock {controller} />
+                    if let Some(ring) = ring {
+                        <div class="ring">{ Html::VRef(ring.element().clone().into()) }</div>
+                    } else {
+                        <SequenceDiagram run={run.clone()} {lang} />
+                    }
+                </div>
+                <Caption {controller} />
+                <Playback {controller} />
+                if !controller.spec.actions.is_empty() {
+                    <Actions {controller} />
+                }
+                { link }
+            </figure>
+        </div>
+    }
+}
+
+/// Many documentation themes do not set `color-scheme`, but every dark theme has light text.
+fn color_scheme(container: &Element) -> Option<&'static str> {
+    let color = window()?.get_computed_style(container).ok()??.get_property_value("color").ok()?;
+    let channels = color.strip_prefix("rgb")?.split(['(', ',', ')']).skip(1).take(3);
+    let sum: u32 = channels.map(|channel| channel.trim().parse::<u32>().ok()).sum::<Option<u32>>()?;
+    Some(if sum > 3 * 140 { "dark" } else { "light" })
+}
+
+/// Like `use_run`, for a value that depends on the controller.
+#[hook]
+fn use_controller<T>(controller: &Rc<Controller>, select: fn(&Controller) -> T) -> T
+where
+    T: Clone + PartialEq + 'static,
+{
+    let watched = controller.clone();
+    use_run_at(Pace::Picture, &controller.run, move |_| select(&watched))
+}
+
+fn callback<E>(controller: &Rc<Controller>, handle: impl Fn(&Controller, E) + 'static) -> Callback<E> {
+    let controller = controller.clone();
+    Callback::from(move |event| handle(&controller, event))
+}
+
+#[component]
+fn Clock(PartProps { controller }: &PartProps) -> Html {
+    let (time, is_fast) = use_controller(controller, |controller| {
+        let run = &controller.run;
+        let is_fast = run.phases(|phases, player| {
+            let index = phases.current(player);
+            let phase = phases.all()[index];
+            match phase.kind {
+                PhaseKind::Quorum | PhaseKind::Blocked => run.clock().hurries,
+                _ => phase.end.zip(phases.screen_us(index)).is_some_and(|(end, us)| end.since(phase.start).0 > us),
+            }
+        });
+        (run.with_source(|source| source.clock_text(controller.lang)), is_fast && run.playing())
+    });
+    html! {
+        <div class="figure-clock">
+            <b role="timer" aria-label={controller.lang.say(Phrase::TimeNow)}>{ time }</b>
+            if is_fast {
+                <span role="img" aria-label={controller.lang.say(Strings::FigureFastForward)}>
+                    { icon::NEXT.node() }
+                </span>
+            }
+        </div>
+    }
+}
+
+#[component]
+fn Playback(PartProps { controller }: &PartProps) -> Html {
+    let lang = controller.lang;
+    let (name, symbol, toggle): (_, _, fn(&Controller)) = match use_controller(controller, Controller::is_playing) {
+        true => (Phrase::TimePause, icon::PAUSE, Controller::pause),
+        false => (Phrase::TimePlay, icon::PLAY, Controller::play),
+    };
+    html! {
+        <div class="figure-playback" part="time">
+            <button type="button" class="solid" aria-label={lang.say(name)} title={lang.say(name)}
+                onclick={callback(controller, move |controller, _| toggle(controller))}>{ symbol.node() }</button>
+            <Scrubber {controller} />
+            { icon_button(icon::REPLAY, lang.say(Strings::FigureReplay), callback(controller, |it, _| it.replay())) }
+        </div>
+    }
+}
+
+#[component]
+fn Actions(PartProps { controller }: &PartProps) -> Html {
+    let redundant: Vec<bool> = use_controller(controller, |Controller { run, spec, .. }| {
+        run.with_player(|player| spec.actions.iter().map(|action| is_redundant(action, player)).collect())
+    });
+    let button = |(action, is_redundant): (&Action, bool)| {
+        let actions = [action.clone()];
+        let onclick = (!is_redundant).then(|| callback(controller, move |controller, _| controller.act(&actions)));
+        // With `disabled`, the button that was just pressed would lose the keyboard focus.
+        html! {
+            <button type="button" class="line" aria-disabled={is_redundant.then_some("true")} {onclick}>
+                { action_label(action, &controller.spec.scenario, controller.lang) }
+            </button>
+        }
+    };
+    html! {
+        <div class="figure-actions" part="tools" role="group" aria-label={controller.lang.say(Strings::FigureActions)}>
+            { for controller.spec.actions.iter().zip(redundant).map(button) }
+        </div>
+    }
+}

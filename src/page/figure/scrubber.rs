@@ -1,0 +1,77 @@
+//! The slider of a figure. Its track is divided into the phases of the clip.
+
+use monscope_core::internal::{ClipSegment, Strings, phase_name};
+use web_sys::{HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+use super::{Controller, PartProps, callback, use_controller};
+use crate::page::browser::use_element;
+use crate::page::state::Pace;
+
+/// The number of positions on the slider.
+const STEPS: u32 = 1_000;
+
+#[component]
+pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
+    let lang = controller.lang;
+    let (clip, current, paused_at) = use_controller(controller, |controller| {
+        let time = || controller.lang.span(controller.run.now().since(Default::default()));
+        // A screen reader would read out every change of the time.
+        (controller.clip(), controller.current_segment(), (!controller.is_playing()).then(time))
+    });
+    let (root, slider) = (use_node_ref(), use_node_ref());
+    use_element(&root, clip.clone(), {
+        let (run, clip, slider) = (controller.run.clone(), clip.clone(), slider.clone());
+        move |root: HtmlElement| {
+            let columns: String = clip.segments().iter().map(|it| format!("minmax(0, {}fr) ", it.weight())).collect();
+            let _ = root.style().set_property("--columns", &columns);
+            let watched = run.clone();
+            let move_thumb = move || {
+                let position = ((clip.position(watched.now()) * f64::from(STEPS)).round() as u32).to_string();
+                let _ = root.style().set_property("--played", &format!("calc({position} / {STEPS})"));
+                slider.cast::<HtmlInputElement>().iter().for_each(|slider| slider.set_value(&position));
+            };
+            move_thumb();
+            run.subscribe(Pace::Frame, move_thumb)
+        }
+    });
+    let name = |segment: &ClipSegment| segment.kind.map_or("…", |kind| lang.say(phase_name(kind)));
+    let phase = name(&clip.segments()[current]);
+    let value_text = match paused_at {
+        Some(time) => Strings::FigurePosition.with("phase", phase).with("time", time).text(lang),
+        None => phase.to_owned(),
+    };
+    let segment = |(index, segment): (usize, &ClipSegment)| {
+        html! { <li class={(index == current).then_some("current")}><span>{ name(segment) }</span></li> }
+    };
+    html! {
+        <div class="scrubber" ref={root}>
+            <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(segment) }</ol>
+            <input type="range" max={STEPS.to_string()} ref={slider} aria-label={lang.say(Strings::PhasesLabel)}
+                aria-valuetext={value_text} oninput={callback(controller, on_input)}
+                onkeydown={callback(controller, on_key)} />
+        </div>
+    }
+}
+
+fn on_input(controller: &Controller, event: InputEvent) {
+    if let Some(slider) = event.target_dyn_into::<HtmlInputElement>() {
+        controller.pause_at(controller.clip().time_at(slider.value_as_number() / f64::from(STEPS)));
+    }
+}
+
+/// The arrow keys move by phase.
+fn on_key(controller: &Controller, event: KeyboardEvent) {
+    let (clip, now) = (controller.clip(), controller.run.now());
+    let mut starts = clip.segments().iter().map(|segment| segment.start);
+    let at = match event.key().as_str() {
+        _ if event.alt_key() || event.meta_key() => return,
+        "ArrowRight" | "ArrowUp" => starts.find(|start| *start > now).unwrap_or(clip.end()),
+        "ArrowLeft" | "ArrowDown" => starts.rfind(|start| *start < now).unwrap_or(clip.start()),
+        _ => return,
+    };
+    event.prevent_default();
+    // Documentation sites and slides use these keys to turn the page.
+    event.stop_propagation();
+    controller.pause_at(at);
+}

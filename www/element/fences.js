@@ -1,0 +1,80 @@
+// Replaces the fenced code blocks of a Markdown site with elements.
+
+/**
+ * @typedef {object} BlockKind
+ * @property {string} language the word after the fence
+ * @property {string} tag
+ * @property {string[]} options the attributes that a block can set
+ * @property {string} url its query sets attributes on all blocks
+ * @property {(element: HTMLElement, text: string) => void} [fill] by default, the text becomes the element's content
+ */
+
+/** Where each line is an element, there may be nothing between them. */
+const LINES = ".line, .token-line, .ec-line";
+
+/**
+ * The options after the language. Some tools separate them with commas, and others with spaces.
+ * @param {HTMLElement} mark
+ * @param {string[]} known
+ */
+function optionsOf(mark, known) {
+  const options = [];
+  // highlight.js, which many sites have, leaves a word of its own.
+  const words = `${mark.className} ${mark.dataset.language ?? ""}`.split(/[\s,]+/).filter((name) => name !== "hljs");
+  for (const word of words) {
+    const [name, value = ""] = word.split("=");
+    if (known.includes(name)) options.push([name, value]);
+    // `show=stage,transport` was parted, too. Classes of other kinds have more than small letters.
+    else if (options.at(-1)?.[0] === "show" && /^[a-z]+$/.test(word)) options.at(-1)[1] += `,${word}`;
+  }
+  // MkDocs makes attributes of them.
+  const own = known.filter((name) => mark.hasAttribute(name));
+  return [...options, ...own.map((name) => [name, mark.getAttribute(name)])];
+}
+
+/** Quotes that a tool or a word processor made typographic become those that a scenario has around its texts. */
+const straighten = (text) =>
+  text.replace(/^([^"“”„«»\n]*)[“”„«»](.*)[“”„«»]/gm, (line, before, quoted) =>
+    // A title has none around it.
+    /^\s*title\s+\S/.test(before) ? line : `${before}"${quoted.replace(/\\?"/g, '\\"')}"`,
+  );
+
+function textOf(code) {
+  const lines = [...code.querySelectorAll(LINES)].map((line) => line.textContent.replace(/\n$/, ""));
+  return straighten(lines.length ? lines.join("\n") : code.textContent);
+}
+
+/** @param {BlockKind} kind */
+function convert({ language, tag, options, url, fill = (element, text) => element.append(text) }) {
+  // Docusaurus says so while React still compares the page with what it would have made.
+  if (document.documentElement.dataset.hasHydrated === "false") return;
+  for (const code of document.querySelectorAll("pre > code")) {
+    // Tools put the language on the code, on an ancestor, or (MkDocs) in a bare class.
+    const mark = code.closest(`[class*=language-${language}], [data-language^=${language}], pre.${language}`);
+    if (!(mark instanceof HTMLElement)) continue;
+    const defaults = [...new URL(url).searchParams].filter(([name]) => options.includes(name));
+    const cluster = document.createElement(tag);
+    for (const [name, value] of [...defaults, ...optionsOf(mark, options)]) cluster.setAttribute(name, value);
+    fill(cluster, textOf(code));
+    // Some tools add a frame with a copy button.
+    const frame = code.closest(`div[class*=language-${language}], .expressive-code`);
+    if (frame instanceof HTMLElement) {
+      // It stays, without a look of its own: React and Vue remove it themselves when they leave the page.
+      frame.style.display = "contents";
+      frame.replaceChildren(cluster);
+    } else code.parentElement.replaceWith(cluster);
+  }
+}
+
+/** @param {BlockKind} kind */
+export function convertBlocks(kind) {
+  // Servers import this, too.
+  if (!globalThis.document) return;
+  convert(kind);
+  // Many sites change their pages without loading them anew.
+  new MutationObserver(() => convert(kind)).observe(document.documentElement, {
+    attributeFilter: ["data-has-hydrated"],
+    childList: true,
+    subtree: true,
+  });
+}

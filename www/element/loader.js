@@ -1,0 +1,187 @@
+// Loading and lifecycle code that <mon-scope> and <mon-figure> share.
+import { fetchText, loadCatalog, tell } from "./telling.js";
+
+/**
+ * Servers import the elements too, and have no DOM.
+ * @type {typeof HTMLElement}
+ */
+export const Base = globalThis.HTMLElement ?? /** @type {any} */ (Object);
+
+/**
+ * WebKit on Linux crashes if a worker paints. Without a GPU, each frame also costs ten times as much as elsewhere, so
+ * the painter uses the CPU there and skips frames.
+ */
+export const paintsSlowly = () => /^Apple/.test(navigator.vendor) && /^Linux/.test(navigator.platform);
+
+/**
+ * Loads something once for all elements. A failure is forgotten, so that a later element tries again.
+ * @template T
+ * @param {() => Promise<T>} load
+ * @returns {() => Promise<T>}
+ */
+export function once(load) {
+  let loading;
+  return () => {
+    loading ??= load().catch((error) => {
+      loading = undefined;
+      throw error;
+    });
+    return loading;
+  };
+}
+
+/**
+ * A list with one style sheet, which a strict security policy allows. It is empty on servers and in old browsers.
+ * @param {string} css
+ */
+export function sheetsOf(css) {
+  try {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(css);
+    return [sheet];
+  } catch {
+    return [];
+  }
+}
+
+/**
+ * Returns a function that fetches a style sheet once, and resolves to a function that applies it to an element.
+ * @param {URL} url
+ * @param {CSSStyleSheet[]} room the styles that give the element its size
+ */
+export function styleLoader(url, room) {
+  return once(async () => {
+    const older = CSS.supports("color", "light-dark(red, red)") ? undefined : await import("./older.js");
+    const [sheet, text] = [new CSSStyleSheet(), await fetchText(url)];
+    sheet.replaceSync(older ? older.spell(text) : text);
+    return (/** @type {HTMLElement} */ element) => {
+      element.shadowRoot.adoptedStyleSheets = [...room, sheet];
+      older?.follow(element);
+    };
+  });
+}
+
+/**
+ * Fetches a wasm module and its bindings in parallel, because a chain of requests takes long on a slow connection.
+ * @param {URL} url
+ * @param {Promise<any>} bindings
+ */
+export async function loadWasm(url, bindings) {
+  const [response, module] = await Promise.all([fetch(url), bindings]);
+  await module.default({ module_or_path: response });
+  return module;
+}
+
+/**
+ * One run of an element, from its start until it is removed.
+ * @typedef {{ isOver: boolean, hasFailed?: boolean, app?: any, cluster?: import("./cluster.js").Cluster }} Session
+ */
+
+/**
+ * @typedef {object} Hooks
+ * @property {CSSStyleSheet[]} room
+ * @property {string[]} attributes those that are observed
+ * @property {ReturnType<typeof styleLoader>} loadStyle
+ * @property {(session: Session) => Promise<void>} start calls `Lifecycle.mount`, unless the session ends first
+ * @property {(session: Session) => void} update called after the attributes or the content have changed
+ * @property {() => void} stop
+ * @property {URL} [gallery] the texts of the built-in scenarios, to show after a failure
+ */
+
+/** Starts an element when it approaches the viewport, stops it when it is removed, and reports failures. */
+export class Lifecycle {
+  /** @type {Session | undefined} */
+  session;
+  #host;
+  #hooks;
+  /** @type {typeof import("./cluster.js")} */
+  #api;
+  #viewport = new IntersectionObserver((entries) => entries.at(-1).isIntersecting && this.start(), {
+    rootMargin: "100%",
+  });
+
+  /**
+   * @param {HTMLElement} host
+   * @param {Hooks} hooks
+   */
+  constructor(host, hooks) {
+    this.#host = host;
+    this.#hooks = hooks;
+    host.attachShadow({ mode: "open" }).adoptedStyleSheets = hooks.room;
+    new MutationObserver(() => {
+      if (this.session?.hasFailed) this.restart();
+      else if (this.session) hooks.update(this.session);
+    }).observe(host, { attributeFilter: hooks.attributes, characterData: true, childList: true, subtree: true });
+  }
+
+  connect() {
+    if (this.session) return;
+    // The observer would report this only after the next frame.
+    const { top, bottom, width } = this.#host.getBoundingClientRect();
+    if (width > 0 && top < 2 * innerHeight && bottom > -innerHeight) this.start();
+    else this.#viewport.observe(this.#host);
+  }
+
+  disconnect() {
+    // Moving an element disconnects and reconnects it at once. Its cluster survives that.
+    queueMicrotask(() => {
+      if (!this.#host.isConnected) this.#stop();
+    });
+  }
+
+  async start() {
+    this.#viewport.disconnect();
+    if (this.session) return;
+    const session = (this.session = { isOver: false });
+    try {
+      if (!CSS.supports("container-type", "size")) throw new Error("container queries are not supported");
+      await this.#hooks.start(session);
+      if (!session.isOver) tell(this.#host, "ready", {});
+    } catch (error) {
+      await this.#fail(session, error);
+    }
+  }
+
+  restart() {
+    this.#stop();
+    if (this.#host.isConnected) this.start();
+  }
+
+  /** Fetches what `mount` needs, besides the wasm. */
+  async prepare() {
+    [this.#api] = await Promise.all([import("./cluster.js"), loadCatalog(this.#host)]);
+  }
+
+  /** @param {() => any} create calls the wasm, and returns an object with the methods `run` and `unmount` */
+  mount(create) {
+    this.session.app = this.#api.attempt(create);
+    this.session.cluster = this.#api.borrow(this.session.app.run());
+  }
+
+  /**
+   * @param {Session} session
+   * @param {Error} error
+   */
+  async #fail(session, error) {
+    session.hasFailed = true;
+    const [applyStyle, failure] = await Promise.all([
+      this.#hooks.loadStyle().catch(() => undefined),
+      import("./failure.js").catch(() => undefined),
+    ]);
+    if (session.isOver) return;
+    applyStyle?.(this.#host);
+    if (failure) await failure.explain(this.#host, error, session, this.#hooks.gallery);
+    else this.#host.shadowRoot.textContent = error.message;
+  }
+
+  #stop() {
+    this.#viewport.disconnect();
+    const { session } = this;
+    if (!session) return;
+    this.session = undefined;
+    session.isOver = true;
+    session.app?.unmount();
+    if (session.cluster) this.#api.release(session.cluster);
+    this.#hooks.stop();
+  }
+}
