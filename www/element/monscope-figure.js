@@ -174,7 +174,7 @@ class MonFigure extends Base {
   }
 
   /** @param {Event} event */
-  static #onLinkEvent(event) {
+  static onLinkEvent(event) {
     const link = event.target instanceof Element && event.target.closest(LINK);
     if (!(link instanceof HTMLAnchorElement)) return;
     const figure = figureOf(link);
@@ -193,14 +193,12 @@ class MonFigure extends Base {
     figure.#highlighted = hasLeft ? undefined : link;
     figure.#lifecycle.session?.app?.highlight(figure.#highlighted);
   }
+}
 
-  static {
-    if (globalThis.customElements && !customElements.get("mon-figure")) {
-      customElements.define("mon-figure", this);
-      document.adoptedStyleSheets = [...(document.adoptedStyleSheets ?? []), ...linkStyles];
-      for (const type of ["click", "pointerover", "pointerout", "focusin", "focusout"]) {
-        addEventListener(type, this.#onLinkEvent, { capture: true });
-      }
-    }
+if (globalThis.customElements && !customElements.get("mon-figure")) {
+  customElements.define("mon-figure", MonFigure);
+  document.adoptedStyleSheets = [...(document.adoptedStyleSheets ?? []), ...linkStyles];
+  for (const type of ["click", "pointerover", "pointerout", "focusin", "focusout"]) {
+    addEventListener(type, MonFigure.onLinkEvent, { capture: true });
   }
 }
