@@ -36,6 +36,10 @@ const PROFILE: &str = "wasm-release";
 
 const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-files"];
 
+/// Keeps similar code together, which compresses better. wasm-opt then drops the names, so this quick pass cannot wait
+/// for the slow ones in `monscope embed`.
+const SORT_FUNCTIONS: &str = "--reorder-functions-by-name";
+
 /// Flags and wrappers of the native build, which must not reach the wasm build.
 const HOST_VARIABLES: [&str; 5] =
     ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "RUSTC_WORKSPACE_WRAPPER", "RUSTC_WRAPPER", "CLIPPY_ARGS"];
@@ -63,17 +67,24 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
         .status()
         .context("cannot run cargo")?;
     ensure!(status.success(), "cannot compile the page");
-    // `monscope embed` has wasm-opt sort the functions by name, and drop the names. Without it, they only add size.
-    let has_wasm_opt = Command::new("wasm-opt").arg("--version").output().is_ok();
+    let help = Command::new("wasm-opt").arg("--help").output();
+    let can_sort = help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS));
     for name in BINARIES {
         Bindgen::new()
             .input_path(target_dir.join(TARGET).join(PROFILE).join(name).with_extension("wasm"))
             .web(true)?
             .typescript(false)
             .omit_default_module_path(false)
-            .remove_name_section(!has_wasm_opt)
+            .remove_name_section(!can_sort)
             .remove_producers_section(true)
             .generate(site)?;
+        if can_sort {
+            let wasm = site.join(format!("{name}_bg.wasm"));
+            let status = Command::new("wasm-opt").arg(&wasm).args([SORT_FUNCTIONS, "-o"]).arg(&wasm).status()?;
+            if !status.success() {
+                println!("cargo::warning=wasm-opt failed, so {name} works but is larger than necessary");
+            }
+        }
     }
     Ok(())
 }

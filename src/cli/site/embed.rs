@@ -16,9 +16,6 @@ use crate::progress::Progress;
 
 const FOLDER_NAME: &str = concat!("monscope-", env!("CARGO_PKG_VERSION"));
 
-/// Sorting functions by name keeps similar code together, which compresses better.
-const WASM_OPT_FLAGS: [&str; 2] = ["-Oz", "--reorder-functions-by-name"];
-
 pub(crate) fn execute(parent: &Path, site: Site, figures_only: bool) -> Result<()> {
     let folder = parent.join(FOLDER_NAME);
     write_site(&folder, site, figures_only)?;
@@ -72,7 +69,7 @@ fn optimize(folder: &Path, names: &[&str]) -> io::Result<()> {
         .iter()
         .copied()
         .filter(|name| name.ends_with(".wasm"))
-        .map(|name| Command::new("wasm-opt").current_dir(folder).args(WASM_OPT_FLAGS).args([name, "-o", name]).spawn())
+        .map(|name| Command::new("wasm-opt").current_dir(folder).args(["-Oz", name, "-o", name]).spawn())
         .collect();
     let statuses: Vec<_> = children.into_iter().map(|child| child?.wait()).collect();
     for status in statuses {
