@@ -115,7 +115,8 @@ for (const [options, height] of /** @type {const} */ ([[MANUAL, 420], [PHONE, 47
     withPage({ ...options, hasTouch: true }, async (page) => {
       const release = await hold(page, "**/*.wasm");
       const { figure, link, slider, caption, stopped } = await open(page, FAILOVER);
-      const boxes = () => Promise.all([figure, link("commit"), page.page.locator("#after")].map((x) => x.boundingBox()));
+      const parts = [figure, link("commit"), page.page.locator("#after")];
+      const boxes = () => Promise.all(parts.map((part) => part.boundingBox()));
       const before = await boxes();
       assert.equal(before[0].height, height);
       // This link skips the one that kills the leader.
@@ -180,6 +181,10 @@ test("a figure takes its font and scheme from the page, and has the CSS properti
     await page.page.evaluate(() => Object.assign(document.body.style, { color: "#ddd", fontFamily: "monospace" }));
     await expectBackground("rgb(16, 20, 27)");
     assert.equal(await style(figure.locator(".mon text").first(), "fontFamily"), "monospace");
+    await page.page.evaluate(() => (document.body.style.color = "oklch(0.3 0.03 260)"));
+    await expectBackground("rgb(251, 250, 247)");
+    await page.page.evaluate(() => (document.body.style.color = "oklch(0.9 0.03 260)"));
+    await expectBackground("rgb(16, 20, 27)");
     await figure.evaluate((element) => element.setAttribute("theme", "light"));
     await expectBackground("rgb(251, 250, 247)");
     await figure.evaluate((element) => element.style.setProperty("--monscope-bg", "rgb(1, 2, 3)"));

@@ -134,6 +134,14 @@ test("what is to be pasted has a preview, and works in another page", () =>
     }
   }));
 
+test("a figure of a finished election starts before that election", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=leader-dies&t=30000&autoplay=0");
+    await page.share("Embed");
+    await page.region.getByRole("figure").getByRole("img", { name: /^mon\.a, .*leader/ }).waitFor();
+    assert.doesNotMatch(await page.region.getByRole("textbox", { name: "Code to paste" }).inputValue(), /from=/);
+  }));
+
 test("a phone has the same Share menu", () =>
   withPage({ viewport: { width: 360, height: 740 }, hasTouch: true }, async (page) => {
     await page.open("?scenario=leader-dies&t=1000&autoplay=0");

@@ -1,6 +1,6 @@
 // The classes of the JavaScript API. They work with the wasm of either element; see monscope.d.ts.
 
-const MOST = 500_000;
+const MAX_EVENTS = 500_000;
 
 export class MonscopeError extends Error {
   name = "MonscopeError";
@@ -39,7 +39,7 @@ export function attempt(call) {
   }
 }
 
-/** Takes a cluster from whoever still has it, when its element goes. */
+/** Invalidates a cluster when its element is removed. */
 export let release;
 
 export class Cluster {
@@ -53,7 +53,7 @@ export class Cluster {
     };
   }
 
-  /** An element hands over its own run; everybody else a document. */
+  /** An element passes its own run; other callers pass a scenario. */
   constructor(document) {
     this.#owned = borrowed.has(document);
     if (!this.#owned && !createRun) throw new MonscopeError("monscope is not initialized: call `await init()` first");
@@ -65,10 +65,10 @@ export class Cluster {
     return attempt(() => this.#run.ask(call, argument));
   }
 
-  /** Many events come in several answers: `ask` is given the latest one. A page can't hold more than so many. */
+  /** Collects events in batches, up to a limit that protects the page. `ask` gets the last event so far. */
   #collect(ask) {
     const events = [];
-    for (let more = true; more && events.length < MOST; ) {
+    for (let more = true; more && events.length < MAX_EVENTS; ) {
       let some;
       [some, more] = ask(events.at(-1));
       for (const event of some) events.push(event);

@@ -61,7 +61,7 @@ const fallbacks = (element) =>
   [...element.children].filter((it) => it.matches("a, figure, img, picture, svg")).map((it) => it.cloneNode(true));
 
 /**
- * Shows it, and tells the page around.
+ * Shows the error and dispatches `monscope-error`.
  * @param {HTMLElement} element
  * @param {Error & { path?: string, line?: number, column?: number }} error
  * @param {import("./loader.js").Session} session
@@ -84,7 +84,7 @@ export async function explain(element, error, session, gallery) {
     view.append(...fallbacks(element));
     return;
   }
-  // Tools that pack pages don't see this one: they would take it for a style sheet of the site.
+  // Bundlers must not see this URL, or they would treat the file as a style sheet of the site.
   if (isTooOld()) root.append(make("link", "", { rel: "stylesheet", href: new URL("monscope.css", gallery) }));
 
   const own = await textOf(element).catch(() => "");

@@ -24,7 +24,7 @@ function optionsOf(mark, known) {
   for (const word of words) {
     const [name, value = ""] = word.split("=");
     if (known.includes(name)) options.push([name, value]);
-    // `show=stage,transport` was parted, too. Classes of other kinds have more than small letters.
+    // `show=stage,transport` was split too. Other classes are not just lowercase letters.
     else if (options.at(-1)?.[0] === "show" && /^[a-z]+$/.test(word)) options.at(-1)[1] += `,${word}`;
   }
   // MkDocs makes attributes of them.
@@ -59,7 +59,7 @@ function convert({ language, tag, options, url, fill = (element, text) => elemen
     // Some tools add a frame with a copy button.
     const frame = code.closest(`div[class*=language-${language}], .expressive-code`);
     if (frame instanceof HTMLElement) {
-      // It stays, without a look of its own: React and Vue remove it themselves when they leave the page.
+      // The frame stays, unstyled: React and Vue remove it themselves when they leave the page.
       frame.style.display = "contents";
       frame.replaceChildren(cluster);
     } else code.parentElement.replaceWith(cluster);
@@ -71,7 +71,7 @@ export function convertBlocks(kind) {
   // Servers import this, too.
   if (!globalThis.document) return;
   convert(kind);
-  // Many sites change their pages without loading them anew.
+  // Many sites change their pages without reloading.
   new MutationObserver(() => convert(kind)).observe(document.documentElement, {
     attributeFilter: ["data-has-hydrated"],
     childList: true,

@@ -26,7 +26,7 @@ const room = sheetsOf(`
 const linkStyles = sheetsOf(`
   ${LINK}::before {
     content: ""; position: absolute; left: .1em; top: .3em; box-sizing: border-box; width: .55em; height: .65em;
-    background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%);
+    background: currentColor; clip-path: polygon(0 0, 100% 50%, 0 100%); print-color-adjust: exact;
   }
   ${LINK} { position: relative; padding-left: .9em; border-radius: 3px; text-indent: 0; }
   ${LINK}[data-do]::before { clip-path: polygon(70% 0, 0 60%, 42% 60%, 30% 100%, 100% 40%, 58% 40%); scale: 1.3; }

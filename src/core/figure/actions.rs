@@ -27,7 +27,7 @@ pub fn action_label(action: &Action, scenario: &Scenario, lang: Lang) -> String 
     label
 }
 
-/// Whether the cluster is already in the state that `action` would put it in, or the monitor cannot obey.
+/// Whether the cluster is already in the state that `action` would put it in, or the monitor cannot perform it.
 pub fn is_redundant(action: &Action, player: &Player) -> bool {
     let world = player.world();
     let is_up = |mon: &MonId| world.process(*mon).up;

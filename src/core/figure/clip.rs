@@ -1,9 +1,9 @@
 //! The part of a run that a figure plays, divided into phases for the scrubber.
 
-use super::spec::FigureSpec;
+use super::spec::{FigureSpec, last_change};
 use crate::mon::{Span, Time};
 use crate::player::Player;
-use crate::player::phases::{PhaseKind, Phases};
+use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::By;
 use crate::text::Lang;
 
@@ -21,7 +21,7 @@ const REPEATED_ROUNDS: usize = 3;
 const MAX_SEGMENTS: usize = 96;
 const MAX_EVENTS: u32 = 200_000;
 
-/// How far to skip in a phase whose end is not yet known. It is less than the lookahead of [`Phases`].
+/// How far to skip in a phase whose end is not yet known.
 const STRIDE: Span = Span::from_secs(60);
 
 /// A segment's width follows its screen time in microseconds, within these limits, so that every name fits.
@@ -34,6 +34,8 @@ pub struct ClipSegment {
     pub kind: Option<PhaseKind>,
     pub start: Time,
     pub end: Time,
+    /// Earlier than `start` if the clip begins in the middle of the phase.
+    phase_start: Time,
     round: usize,
 }
 
@@ -54,13 +56,13 @@ impl Clip {
         if let Some(entry) = player.script().iter().rfind(|entry| entry.by == By::User) {
             return Self::read(player, entry.at, entry.at, true);
         }
-        let last_change = player.script().iter().map(|entry| entry.at).chain(player.steps()).fold(spec.from, Time::max);
-        Self::read(player, spec.from, spec.to.unwrap_or(last_change), spec.to.is_none())
+        Self::read(player, spec.from, spec.to.unwrap_or(last_change(player).max(spec.from)), spec.to.is_none())
     }
 
     /// The same clip, extended to include `at`.
-    pub fn including(&self, at: Time, player: &Player) -> Self {
-        Self::read(player, self.start().min(at), self.end().max(at), false)
+    pub fn including(&self, at: Time, spec: &FigureSpec, player: &Player) -> Self {
+        let start = if at > self.start() { self.start() } else { spec.from.min(at) };
+        Self::read(player, start, self.end().max(at), false)
     }
 
     /// Reads the phases from `start` to `until` and, with `settles`, on to the next lasting steady phase.
@@ -76,9 +78,11 @@ impl Clip {
             phases.update(&player);
             let index = phases.current(&player);
             let (phase, now) = (phases.all()[index], player.now());
-            let end = phase.end.unwrap_or(now + STRIDE);
+            // In a large cluster, the next action can be beyond the lookahead.
+            let actions = player.script().iter().map(|entry| entry.at).filter(|at| *at > now);
+            let end = phase.end.unwrap_or_else(|| actions.fold(now + STRIDE, Time::min));
             let starts_round = phases.round_at(index).start == index;
-            clip.push(Some(phase.kind), now, end, starts_round);
+            clip.push(Some(phase), now, end, starts_round);
             if end > until {
                 if !settles {
                     return clip.ending_at(until);
@@ -105,12 +109,13 @@ impl Clip {
         clip.ending_at(end)
     }
 
-    fn push(&mut self, kind: Option<PhaseKind>, start: Time, end: Time, starts_round: bool) {
+    fn push(&mut self, phase: Option<Phase>, start: Time, end: Time, starts_round: bool) {
+        let (kind, phase_start) = phase.map_or((None, start), |phase| (Some(phase.kind), phase.start));
         match self.0.last_mut() {
             Some(last) if last.kind == kind && kind.is_some_and(PhaseKind::is_steady) => last.end = end,
             last => {
                 let round = last.map_or(0, |last| last.round + usize::from(starts_round));
-                self.0.push(ClipSegment { kind, start, end, round });
+                self.0.push(ClipSegment { kind, start, end, phase_start, round });
             }
         }
     }
@@ -186,7 +191,10 @@ impl Clip {
     /// The note to show now. It describes one moment of the author's run, so it ends with its phase.
     pub fn note<'a>(&self, player: &'a Player, lang: Lang) -> Option<&'a str> {
         let index = player.step_told().filter(|_| player.by_hand() == 0)?;
-        let is_current = self.index_at(player.scenario().notes[index].at) == self.index_at(player.now());
+        let (at, segment) = (player.scenario().notes[index].at, self.index_at(player.now()));
+        // An introduction is often timed during the startup, which the figure skips.
+        let is_untouched = || player.script().iter().all(|entry| entry.at == Time::ZERO || entry.at > player.now());
+        let is_current = at >= self.0[segment].phase_start || index == 0 && segment == 0 && is_untouched();
         is_current.then(|| player.scenario().note_in(index, lang))
     }
 }

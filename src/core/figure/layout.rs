@@ -3,7 +3,7 @@
 use crate::text::Lang;
 use crate::view::{Layout, Rect, Room, Scene};
 
-/// Keeps clear of the clock and the link in the upper corners. In a wide and low room, a small ring becomes an
+/// Keeps clear of the clock and the link in the upper corners. In a wide, short area, a small ring becomes an
 /// ellipse, which gives its messages more space.
 pub fn figure_layout(room: &Room, scene: &Scene, lang: Lang) -> Layout {
     let corner = |left, right| Rect { left, right, top: 0.0, bottom: 22.0 };

@@ -69,17 +69,20 @@ impl ProseLink {
         if let Some(PlayTarget::Time(at)) = self.play {
             check_reachable("data-play", at, &mut player.clone())?;
         }
-        let last_action = player.script().iter().rfind(|entry| entry.by == By::User).map(|entry| &entry.action);
         if let Some(first) = self.actions.first() {
             return Ok(is_redundant(first, player).then(|| rehearse(earlier, spec)));
         }
-        let Some(PlayTarget::Phase(kind)) = self.play else { return Ok(None) };
-        let has_phase = |player: &Player| Clip::new(spec, player).find(kind).is_some();
-        let expected = earlier.iter().rev().find_map(|link| link.actions.last());
-        if (last_action.is_none() || last_action == expected) && has_phase(player) {
+        let Some(target) = self.play else { return Ok(None) };
+        let has_target = |player: &Player| match target {
+            PlayTarget::Phase(kind) => Clip::new(spec, player).find(kind).is_some(),
+            PlayTarget::Time(_) => true,
+        };
+        let mut applied = player.script().iter().filter(|entry| entry.by == By::User);
+        let follows_text = applied.all(|entry| earlier.iter().any(|link| link.actions.contains(&entry.action)));
+        if follows_text && has_target(player) {
             return Ok(None);
         }
-        Ok(Some(rehearse(earlier, spec)).filter(has_phase))
+        Ok(Some(rehearse(earlier, spec)).filter(has_target))
     }
 }
 

@@ -58,7 +58,7 @@ impl FigureSpec {
         }
         let mut player = Player::new(scenario.clone());
         check_reachable("from", from, &mut player)?;
-        check_reachable("to", to.unwrap_or(from), &mut player)?;
+        check_reachable("to", to.unwrap_or(last_change(&player)), &mut player)?;
         let view = |value: String| one_of("view", Strings::FigureView, &value, &["cluster", "sequence"]);
         Ok(Self {
             from,
@@ -114,6 +114,11 @@ fn is_ceph_output(text: &str) -> bool {
 fn place_of(keyword: &str, text: &str) -> Place {
     let found = (1..).zip(text.lines()).find(|(_, line)| line.split_whitespace().next() == Some(keyword));
     found.map_or(Place::NOWHERE, |(line, text)| Place { line, column: text.find(keyword).unwrap_or(0) as u32 + 1 })
+}
+
+/// The time of the last action or note.
+pub(super) fn last_change(player: &Player) -> Time {
+    player.script().iter().map(|entry| entry.at).chain(player.steps()).max().unwrap_or_default()
 }
 
 /// A time after the election at startup, unless that election is the subject.

@@ -73,7 +73,11 @@ fn a_cluster_that_never_settles_has_a_finite_clip() -> Result<(), DocError> {
 
 #[test]
 fn a_note_ends_with_its_phase_or_when_the_reader_acts() -> Result<(), DocError> {
-    let spec = parse("monitors 3\nnote 1s \"Calm.\"\nat 12s kill a", &[("from", "10s")])?;
+    let text = "monitors 3\nnote 0s \"Calm.\"\nat 12s kill a";
+    let late = parse(text, &[("from", "13s")])?;
+    assert_eq!(Clip::new(&late, &late.player()).note(&late.player(), Lang::En), None);
+
+    let spec = parse(text, &[("from", "10s")])?;
     let mut player = spec.player();
     let clip = Clip::new(&spec, &player);
     assert_eq!(clip.note(&player, Lang::En), Some("Calm."));
@@ -92,6 +96,8 @@ fn a_link_catches_up_with_the_links_that_the_reader_skipped() -> Result<(), DocE
     let assumed = vote.assumed_run(&kill, &spec, &spec.player())?.expect("a calm run has no vote");
     assert_eq!(assumed.snapshot().leader, Some(1));
     assert!(vote.assumed_run(&kill, &spec, &assumed)?.is_none());
+    let before_kill = link(&spec, "data-play", "30s")?.assumed_run(&[], &spec, &assumed)?;
+    assert_eq!(before_kill.map(|player| player.by_hand()), Some(0));
     let repeated = kill[0].assumed_run(&[], &spec, &assumed)?.expect("mon.a is already down");
     assert_eq!(repeated.snapshot().leader, Some(0));
     Ok(())
@@ -109,7 +115,7 @@ fn errors_name_their_cause() -> Result<(), DocError> {
         ("monitors 3", &[("actions", "kill a; kill x")], "actions: "),
         ("monitors 3", &[("from", "soon")], "from: expected a time"),
         ("monitors 3", &[("from", "5s"), ("to", "5s")], "to: must be later"),
-        ("monitors 31", &[("from", "80000s")], "from: this time is too far"),
+        ("monitors 31", &[("from", "80000s")], "from: the run is too long"),
         ("monitors 3", &[("view", "sequenze")], "view: `sequenze` is not a view; did you mean `sequence`?"),
         ("monitors 3", &[("loop", "twice")], "loop: expected"),
         ("monitors 3", &[("t", "5000")], "t: only <mon-scope> has this attribute"),

@@ -18,7 +18,7 @@ phrases! {
     FigureComparison = "a figure cannot compare two runs; use <mon-scope>",
     FigureForeignAttribute = "only <mon-scope> has this attribute; a figure has `from`, `to` and `view`",
     FigureEmptyRange = "must be later than `from`",
-    FigureTooLate = "this time is too far into the run for a figure; use an earlier time, or <mon-scope>",
+    FigureTooLate = "the run is too long for a figure; set an earlier time, or use <mon-scope>",
     FigureNoAction = "expected an action, such as `kill a`",
     FigureNoPhase = "this run has no {phase} phase",
     EmbedFigure = "Figure",

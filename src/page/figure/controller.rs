@@ -170,7 +170,8 @@ impl Controller {
             None => {}
             Some(PlayTarget::Time(at)) => {
                 self.pause();
-                self.clip.borrow_mut().1 = Rc::new(self.run.with_player(|player| clip.including(at, player)));
+                self.clip.borrow_mut().1 =
+                    Rc::new(self.run.with_player(|player| clip.including(at, &self.spec, player)));
                 self.play_to(Goal::Time(at));
             }
             Some(PlayTarget::Phase(kind)) => {

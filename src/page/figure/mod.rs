@@ -96,9 +96,16 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
 /// Many documentation themes do not set `color-scheme`, but every dark theme has light text.
 fn color_scheme(container: &Element) -> Option<&'static str> {
     let color = window()?.get_computed_style(container).ok()??.get_property_value("color").ok()?;
-    let channels = color.strip_prefix("rgb")?.split(['(', ',', ')']).skip(1).take(3);
-    let sum: u32 = channels.map(|channel| channel.trim().parse::<u32>().ok()).sum::<Option<u32>>()?;
-    Some(if sum > 3 * 140 { "dark" } else { "light" })
+    let (space, values) = color.split_once('(')?;
+    let mut values = values.split([',', ' ', ')']).map(js_sys::parse_float).filter(|value| value.is_finite());
+    let lightness = match space {
+        "rgb" | "rgba" => values.take(3).sum::<f64>() / (3.0 * 255.0),
+        "color" => values.take(3).sum::<f64>() / 3.0,
+        "lab" | "lch" => values.next()? / 100.0,
+        "oklab" | "oklch" => values.next()?,
+        _ => return None,
+    };
+    Some(if lightness > 0.58 { "dark" } else { "light" })
 }
 
 /// Like `use_run`, for a value that depends on the controller.

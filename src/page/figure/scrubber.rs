@@ -11,6 +11,10 @@ use crate::page::state::Pace;
 /// The number of positions on the slider.
 const STEPS: u32 = 1_000;
 
+/// With more segments than these, there is no room for their names, or for the gaps between them.
+const MAX_NAMED: usize = 9;
+const MAX_DIVIDED: usize = 32;
+
 #[component]
 pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
     let lang = controller.lang;
@@ -44,8 +48,14 @@ pub(super) fn Scrubber(PartProps { controller }: &PartProps) -> Html {
     let segment = |(index, segment): (usize, &ClipSegment)| {
         html! { <li class={(index == current).then_some("current")}><span>{ name(segment) }</span></li> }
     };
+    let count = clip.segments().len();
+    let class = classes!(
+        "scrubber",
+        (count <= MAX_NAMED).then_some("with-names"),
+        (count <= MAX_DIVIDED).then_some("with-gaps")
+    );
     html! {
-        <div class="scrubber" ref={root}>
+        <div {class} ref={root}>
             <ol aria-hidden="true">{ for clip.segments().iter().enumerate().map(segment) }</ol>
             <input type="range" max={STEPS.to_string()} ref={slider} aria-label={lang.say(Strings::PhasesLabel)}
                 aria-valuetext={value_text} oninput={callback(controller, on_input)}

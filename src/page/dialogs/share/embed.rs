@@ -37,6 +37,15 @@ pub(super) fn asked(page: &PageHandle) -> PageOptions {
     }
 }
 
+/// A figure cannot go back before its start. Once the election is over, it therefore gets the whole run.
+fn figure_options(page: &PageHandle) -> PageOptions {
+    let is_over = page
+        .run
+        .phases(|phases, player| phases.all()[phases.current(player)].kind.is_steady() && player.last_deed().is_some());
+    let options = asked(page);
+    PageOptions { at: options.at.filter(|_| !is_over), ..options }
+}
+
 /// What an element tells the page around it.
 const TOLD: [&str; 5] =
     ["monscope-ready", "monscope-events", "monscope-victory", "monscope-violation", "monscope-error"];
@@ -81,6 +90,8 @@ pub fn EmbedView(props: &ShareProps) -> Html {
     let is_figure = fits_figure && *prefers_figure;
     let elements = [(true, lang.say(Strings::EmbedFigure)), (false, lang.say(Strings::EmbedApplication))];
     let choose_element = Callback::from(move |is_figure| prefers_figure.set(is_figure));
+    let figure_options = use_memo((), |()| figure_options(page));
+    let options = if is_figure { figure_options } else { options };
     let lines = match is_figure {
         true => figure_snippet(*host, &folder(), &options, true),
         false => snippet(*host, &folder(), &link, &options),
@@ -104,7 +115,7 @@ pub fn EmbedView(props: &ShareProps) -> Html {
                 }
             </div>
             <p>{ hint.map_or("", |(.., hint)| lang.say(*hint)) }</p>
-            <textarea rows="4" readonly=true spellcheck="false" autofocus=true
+            <textarea rows="6" readonly=true spellcheck="false" autofocus=true
                 aria-label={lang.say(Phrase::EmbedLines)} value={lines} onfocus={Callback::from(on_focus)} />
             { copy }
             <div role="group" aria-label={lang.say(Phrase::EmbedPreview)} ref={place}>
