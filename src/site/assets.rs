@@ -14,7 +14,7 @@ use crate::{Sources, course};
 const FLATTENED_DIRS: [&str; 3] = ["element", "page", "workers"];
 
 /// The parts of `monscope.css`, in cascade order.
-const ELEMENT_STYLES: [&str; 14] = [
+const ELEMENT_STYLES: [&str; 16] = [
     "monscope",
     "controls",
     "bar",
@@ -25,6 +25,8 @@ const ELEMENT_STYLES: [&str; 14] = [
     "phases",
     "comparison",
     "lesson",
+    "learn",
+    "editor",
     "recorded",
     "troubleshoot",
     "experiments",

@@ -64,13 +64,14 @@ test("an answer can be pressed in the timeline", () =>
     await story.getByText("Correct: in 7 to 10 s.").waitFor();
   }));
 
-test("in front of a class, hands go up before the answer is revealed", () =>
+test("in front of a class, a question waits until its answer is revealed", () =>
   withPage({ viewport: { width: 1920, height: 1080 } }, async (page) => {
     await page.open(`${LESSON}&present=1`);
     const { story, button } = lessonOf(page);
     await story.getByText("mon.a leads a quorum of five.").waitFor();
     await page.page.keyboard.press("PageDown");
-    await story.getByText("Read out each answer and ask for a show of hands.").waitFor();
+    await story.getByText("Step 2 of 8").waitFor();
+    assert.doesNotMatch(await story.innerText(), /show of hands/);
     await button("Reveal").click();
     await story.getByText("Answer: in 7 to 10 s.").waitFor();
     await story.getByText("Why not “in 20 to 30 s”? A lease").waitFor();
@@ -101,6 +102,19 @@ test("what is to be tried is checked by its condition", () =>
     await button("Back to the lesson").click();
     await page.until(async () => (await page.now()) === 5_000, "all is as it was");
     await page.expectMonitor("a", "leader");
+  }));
+
+test("the list shows solved tasks and finished lessons after a reload", () =>
+  withPage({}, async (page) => {
+    await page.open(`${LESSON}&t=81000&autoplay=0`);
+    const { story, button } = lessonOf(page);
+    await button(/^Bring all five monitors/).click();
+    await (await page.tool("Restart")).click();
+    await page.monitor("e").click();
+    await story.getByText(/^Solved/).waitFor();
+    await page.open("?mode=learn");
+    await page.region.getByRole("link", { name: /Lesson 3.*finished.*1 of 2 tasks solved/ }).waitFor();
+    await page.region.getByRole("heading", { name: "First steps 1 of 7 finished" }).waitFor();
   }));
 
 test("whoever opens another run in the midst of a question sees all of it", () =>
@@ -147,7 +161,7 @@ test("guesses are kept across languages, and can be forgotten", () =>
     await page.page.getByText("1 题中首次答对 1 题").waitFor();
     await page.open(LESSON);
     await button("All lessons").click();
-    const list = page.region.getByRole("region", { name: "Lessons" });
+    const list = page.region.getByRole("region", { name: "Learn" });
     await list.getByText("1 of 1 correct on the first try").waitFor();
     await page.button("Reset my progress").click();
     await list.getByText("correct on the first try").waitFor({ state: "detached" });

@@ -265,7 +265,7 @@ test("Learn opens the article, whose figures share one download and accept all t
     await page.open("?mode=learn");
     const downloads = [];
     page.page.on("request", (request) => downloads.push(request.url().split("/").pop()));
-    await page.region.locator(".course").getByRole("link").first().click();
+    await page.region.locator(".learn").getByRole("link").first().click();
     await page.page.getByRole("heading", { level: 1, name: "How Ceph monitors elect a leader" }).waitFor();
     await page.page.waitForLoadState();
     const figures = await page.page.locator("mon-figure").all();

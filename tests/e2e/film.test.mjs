@@ -156,7 +156,7 @@ test("with load=click, a picture is all until somebody wants more", async () => 
 for (const { name, target, result } of [
   {
     name: "a mode",
-    target: (page) => page.getByRole("button", { name: "Stories" }),
+    target: (page) => page.getByRole("button", { name: "Learn" }),
     result: (page) => page.getByRole("searchbox"),
   },
   {

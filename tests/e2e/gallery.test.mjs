@@ -1,4 +1,4 @@
-// The list of stories: its pictures, its search, its keys, and small screens.
+// The list under Learn: its pictures, its search, its keys, and small screens.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
@@ -12,8 +12,12 @@ test("the gallery opens at once, and then gets its pictures", () =>
     const stories = (await page.gallery()).getByRole("link");
     const pictures = stories.locator("svg circle:first-of-type");
     const count = await stories.count();
-    assert.ok(count >= 31, `${count}`);
+    assert.ok(count >= 50, `${count}`);
     await page.until(async () => (await pictures.count()) === count, "each story has its picture");
+    assert.match(await stories.first().getAttribute("href"), /primer\.html$/);
+    assert.deepEqual(await stories.locator("small:empty").all(), [], "each entry has a summary");
+    assert.equal(await page.region.getByRole("heading", { name: "Lessons" }).count(), 0, "each lesson has a topic");
+    assert.equal(await page.monitor("a").count(), 0, "the list has the whole page");
     page.assertNoComplaints();
   }));
 
@@ -32,7 +36,7 @@ test("typing searches the stories and their notes, and Enter opens the first", (
     await stories.and(page.region.locator(":focus")).waitFor();
     await keyboard.press("ArrowUp");
     await keyboard.type(" nonsense");
-    await page.region.getByText("No stories match your search.").waitFor();
+    await page.region.getByText("No lessons or stories match your search.").waitFor();
     for (let i = 0; i < " nonsense".length; i += 1) await keyboard.press("Backspace");
     await keyboard.press("Enter");
     await story(page, /^A wrong MTU/).waitFor();
@@ -48,6 +52,7 @@ test("the search knows the terms that operators use", () =>
     const gallery = await page.gallery();
     for (const [term, found] of [
       ["partition", "A minority is cut off"],
+      ["OSDs", "Clients during a monitor outage"],
       ["stretch", "A third site decides"],
       ["split brain", "Two against two"],
     ]) {
@@ -79,3 +84,30 @@ for (const viewport of [
       page.assertNoComplaints();
     }));
 }
+
+test("the first story leads to the list, and the last story and lesson lead to Sandbox", () =>
+  withPage({}, async (page) => {
+    const finish = () => page.button(/^Step \d+ of/).last().click();
+    await page.open("?autoplay=0");
+    await finish();
+    await page.button("All topics").click();
+    await page.region.getByRole("link", { name: /^The leader dies.*Story.*finished/ }).waitFor();
+    await page.region.getByRole("link").last().click();
+    await finish();
+    await page.button("Next: Sandbox").click();
+    await page.region.getByText("Test cluster", { exact: true }).waitFor();
+    await page.open("?src=course/15-clients-without-quorum/lesson.en.txt&t=120000&autoplay=0");
+    await page.button("Next: Sandbox").click();
+    await page.region.getByText("Test cluster", { exact: true }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("Help links to the manual in the site", () =>
+  withPage({}, async (page) => {
+    await page.open("?autoplay=0");
+    await page.page.keyboard.press("?");
+    await page.page.goto(await page.page.getByRole("link", { name: "Open the manual" }).getAttribute("href"));
+    await page.page.getByRole("link", { name: "Scenario format" }).click();
+    await page.page.getByRole("heading", { level: 1, name: "Scenario format" }).waitFor();
+    page.assertNoComplaints();
+  }));

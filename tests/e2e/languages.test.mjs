@@ -82,7 +82,7 @@ test("the front page is Chinese, and so are the built-in stories; their document
     await page.page.goto(`${page.origin}/docs/monscope/`);
     const region = chinese(page);
     await region.getByText("每个圆圈是一个 Ceph monitor。").first().waitFor();
-    await region.getByRole("link", { name: "故事" }).click();
+    await region.getByRole("link", { name: "学习", exact: true }).click();
     await region.getByRole("searchbox").fill("宕机 peon");
     await region.getByRole("link", { name: "peon 宕机" }).click();
     const { title, notes } = await page.page.evaluate(() => {

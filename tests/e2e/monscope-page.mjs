@@ -207,16 +207,16 @@ export class MonscopePage {
     return this.region.getByRole("tabpanel", { name });
   }
 
-  /** A link of the top bar: Learn, Stories, Sandbox or Troubleshoot. */
+  /** A link of the top bar: Learn, Sandbox or Troubleshoot. */
   mode(name) {
     return this.region.getByRole("link", { name, exact: true });
   }
 
-  /** The list of stories, opened. */
+  /** The list of lessons and stories, opened. */
   async gallery() {
-    await this.mode("Stories").click();
-    const gallery = this.region.getByRole("region", { name: "Stories" });
-    await gallery.waitFor();
+    await this.mode("Learn").click();
+    const gallery = this.region.getByRole("region", { name: "Learn" });
+    await gallery.getByRole("link", { name: "Cold start" }).waitFor();
     return gallery;
   }
 

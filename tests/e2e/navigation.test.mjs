@@ -26,7 +26,6 @@ test("each mode has a URL and a title, and Back and Forward go through them", ()
     await hasTitle(page, "The leader dies");
     const modes = [
       ["Learn", "Learn", "#mode=learn"],
-      ["Stories", "Stories", "#mode=stories"],
       ["Sandbox", "Test cluster", "#mode=sandbox"],
       ["Troubleshoot", "Troubleshoot", "#mode=troubleshoot"],
     ];
@@ -44,7 +43,7 @@ test("each mode has a URL and a title, and Back and Forward go through them", ()
     await page.button("Continue").waitFor();
     await page.page.goForward();
     await isInMode(page, "Learn");
-    for (const [mode, title, hash] of modes) {
+    for (const [mode, title, hash] of [...modes, ["Learn", "Learn", "?mode=stories"]]) {
       await page.page.goto("about:blank");
       await page.open(hash);
       await hasTitle(page, title);
@@ -67,7 +66,7 @@ test("reload, Back and Forward return to the same step of a story", () =>
     await isAtStep(page, 2);
     await reload(page);
     await page.page.goBack();
-    await hasTitle(page, "Stories");
+    await hasTitle(page, "Learn");
     await page.page.goBack();
     await hasTitle(page, "The leader dies");
     await isAtStep(page, 4);
@@ -80,7 +79,7 @@ test("reload, Back and Forward return to the same step of a story", () =>
 test("a lesson has its own URL, and reloads at its open question", () =>
   withPage({}, async (page) => {
     await page.open("?speed=100#mode=learn");
-    await page.region.getByRole("link", { name: "The leader dies" }).click();
+    await page.region.getByRole("link", { name: /^The leader dies.*Lesson 3/ }).click();
     await page.button("Continue").click();
     const question = page.region.getByRole("heading", { name: "When do the others detect the crash?" });
     await question.waitFor();
@@ -198,7 +197,7 @@ for (const [name, html] of [
       await page.page.evaluate((markup) => document.body.insertAdjacentHTML("beforeend", markup), html);
       const scope = name === "a frame" ? page.page.frameLocator("iframe") : page.page;
       await scope.getByRole("button", { name: /^Step 3 of/ }).click();
-      await scope.getByRole("link", { name: "Stories", exact: true }).click();
+      await scope.getByRole("link", { name: "Learn", exact: true }).click();
       await scope.getByRole("link", { name: "A peon dies" }).click();
       await scope.getByRole("link", { name: "Sandbox" }).click();
       await scope.getByText("Test cluster", { exact: true }).waitFor();

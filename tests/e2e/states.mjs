@@ -4,6 +4,7 @@ import { STATES as EXPERIMENT_STATES } from "./states/experiments.mjs";
 import { STATES as COMPARE_STATES } from "./states/compare.mjs";
 import { STATES as LESSON_STATES } from "./states/lesson.mjs";
 import { STATES as OVERLAY_STATES } from "./states/overlays.mjs";
+import { STATES as EDITOR_STATES } from "./states/editor.mjs";
 import { STATES as TIMELINE_STATES } from "./states/timeline.mjs";
 import { STATES as TROUBLESHOOT_STATES } from "./states/troubleshoot.mjs";
 
@@ -60,6 +61,7 @@ export const STATES = [
   ...EXPERIMENT_STATES,
   ...LESSON_STATES,
   ...OVERLAY_STATES,
+  ...EDITOR_STATES,
   ...COMPARE_STATES,
   ...TIMELINE_STATES,
   ...TROUBLESHOOT_STATES,
@@ -117,7 +119,7 @@ export const STATES = [
       await panel.getByText("Message loss cannot be set for lossless sessions.").waitFor();
     },
   },
-  { name: "the gallery", part: ".gallery", enter: (page) => page.gallery() },
+  { name: "the gallery", part: ".learn", enter: (page) => page.gallery() },
   { name: "the Share menu", part: ".menu", enter: (page) => page.button("Share").click() },
   { name: "a link to this moment", part: "dialog", enter: (page) => page.share("Link") },
   { name: "the front page", search: "?autoplay=0", enter: (page) => page.button("Continue").waitFor() },

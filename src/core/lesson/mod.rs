@@ -8,7 +8,8 @@
 mod answers;
 mod bookmark;
 mod course;
-mod progress;
+pub(crate) mod outline;
+pub(crate) mod progress;
 pub(crate) mod steps;
 mod task;
 #[cfg(test)]
@@ -25,7 +26,7 @@ pub use task::TaskStatus;
 use crate::mon::Time;
 use crate::player::Player;
 use crate::scenario::{By, Scenario};
-use task::Attempt;
+use task::{Attempt, Solution};
 
 /// What the learner sees. The numbers are indexes in [`Scenario::asks`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +44,7 @@ pub enum Phase {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Plays to the next step, or skips there if the run is playing. At an open question, it reveals the answer.
+    /// In a task, it skips ahead, but not past the goal.
     Next,
     Back,
     /// Goes to a step, or to the first open question before it.
@@ -144,6 +146,10 @@ impl Lesson {
         self.attempt.is_none() && player.by_hand() == 0
     }
 
+    pub(crate) fn solution(&self) -> Option<&Solution> {
+        self.attempt.as_ref()?.solution.as_ref()
+    }
+
     /// The answer that the learner chose, if any.
     pub fn chosen(&self, ask: usize) -> Option<usize> {
         self.answers.get(&ask).copied().flatten()
@@ -233,6 +239,7 @@ impl Lesson {
         let plan = match (command, self.phase(player)) {
             (Command::StartTask(ask), _) => self.start_task(ask, player)?,
             (Command::Return, _) => self.return_to_script(player),
+            (Command::Next, Phase::Task(_, TaskStatus::Open)) => Plan { play: !task::skip_ahead(player), ..Plan::PLAY },
             (_, Phase::Task(..) | Phase::Left) => return None,
             (Command::Next, Phase::Question(ask)) => self.answer(ask, None, player)?,
             (Command::Answer(answer), Phase::Question(ask)) => self.answer(ask, Some(answer), player)?,

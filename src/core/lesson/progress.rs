@@ -1,4 +1,4 @@
-//! Whether the first guess at each question was right.
+//! Whether the first guess at each question was right, which tasks are solved, and which entries are finished.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,8 @@ use crate::scenario::Scenario;
 /// Do not edit it when a question is reworded.
 const FORMER_WORDINGS: &str = include_str!("former_wordings.txt");
 
-/// Guesses are keyed by `COURSE/LESSON#ID`, or by the text of a question that has no id.
+/// Guesses are keyed by `COURSE/LESSON#ID`, or by the text of a question that has no id. Other keys begin with
+/// their kind and the version of their format, so earlier releases keep and ignore them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress(BTreeMap<String, bool>);
 
@@ -41,6 +42,16 @@ impl Progress {
         (guesses.iter().filter(|right| **right).count(), guesses.len())
     }
 
+    /// How many tasks of a lesson are solved, and how many it has.
+    pub(super) fn solved_tasks(&self, scenario: &Scenario, src: Option<&str>) -> (usize, usize) {
+        let tasks = (0..scenario.asks.len()).filter(|ask| scenario.is_task(*ask));
+        (tasks.clone().filter(|ask| self.0.contains_key(&solved_key(scenario, src, *ask))).count(), tasks.count())
+    }
+
+    pub(super) fn is_finished(&self, id: &str) -> bool {
+        self.0.contains_key(&finished_key(id))
+    }
+
     fn guess(&self, scenario: &Scenario, src: Option<&str>, ask: usize) -> Option<bool> {
         let built_in = src.and_then(LessonPath::parse).zip(scenario.question_id(ask));
         let prefix = built_in.map(|(path, id)| format!("{} {id} ", path.name));
@@ -50,6 +61,25 @@ impl Progress {
         let mut keys = [key.as_str()].into_iter().chain(former).chain([scenario.asks[ask].question.as_str()]);
         keys.find_map(|key| self.0.get(key).copied())
     }
+}
+
+pub fn record_solved(progress: &mut Progress, scenario: &Scenario, src: Option<&str>, ask: usize) {
+    if ask < scenario.asks.len() {
+        progress.0.insert(solved_key(scenario, src, ask), true);
+    }
+}
+
+/// Records that the learner reached the last step. `id` is the URL of a lesson, or the slug of a story.
+pub fn record_finished(progress: &mut Progress, id: &str) {
+    progress.0.insert(finished_key(id), true);
+}
+
+fn solved_key(scenario: &Scenario, src: Option<&str>, ask: usize) -> String {
+    format!("solved.v1:{}", key(scenario, src, ask))
+}
+
+fn finished_key(id: &str) -> String {
+    format!("finished.v1:{}", LessonPath::parse(id).map_or_else(|| id.to_owned(), |path| path.scope()))
 }
 
 fn key(scenario: &Scenario, src: Option<&str>, ask: usize) -> String {

@@ -265,11 +265,11 @@ phrases! {
     EmbedLines = "Code to paste",
     EmbedHtml = "HTML",
     EmbedSphinx = "Sphinx",
-    EmbedMdBook = "mdBook",
+    EmbedMdBook = "Markdown",
     EmbedFrame = "iframe",
     EmbedHtmlHint = "For any web page. Include the script once, and add the element wherever you want a cluster.",
     EmbedSphinxHint = "Requires the sphinx_monscope extension. To install it, run “monscope embed --sphinx docs/_ext”.",
-    EmbedMdBookHint = "Add a script tag for monscope-blocks.js to theme/head.hbs.",
+    EmbedMdBookHint = "Load monscope-blocks.js on every page. In mdBook, add its script tag to theme/head.hbs.",
     EmbedFrameHint = "For sites that don't allow scripts.",
     EmbedPreview = "Preview",
     NoticeOlder = "This run was saved by an older version of monscope, so some details may differ.",
@@ -376,4 +376,17 @@ phrases! {
 
     // A long run.
     LogEarlier = "To see earlier events, move back on the timeline",
+
+    @internal
+    LearnIntro = "Lessons ask you to predict what the monitors will do. Stories explain a run step by step.",
+    LearnSearchHint = "Search: lease, partition …",
+    LearnNone = "No lessons or stories match your search.",
+    LearnRejoining = "Leaving and rejoining",
+    LearnClocks = "Clocks and clients",
+    LearnLesson = "Lesson {n}",
+    LearnFinished = "finished",
+    LearnFinishedCount = "{n} of {all} finished",
+    LearnTasks = "{n} of {all} tasks solved",
+    LearnAll = "All topics",
+    HelpManual = "Open the manual",
 }

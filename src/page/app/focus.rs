@@ -12,7 +12,7 @@ const SUCCESSORS: [(&str, &str); 5] = [
     (".summary, .fold", "[role=tab].on"),
     (".stops", ".more > .chip"),
     (".transport", ".phase-row .unfold"),
-    (".gallery", ".story .primary.solid"),
+    (".learn", ".story .primary.solid"),
 ];
 
 #[derive(Clone)]

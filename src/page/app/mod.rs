@@ -14,7 +14,6 @@ use yew::prelude::*;
 
 use super::browser::{SightWatch, icon, into_sight, prefers_less_motion, use_element};
 use super::controls::bar::Bar;
-use super::controls::gallery::Gallery;
 use super::controls::presenter::PresenterHelp;
 use super::controls::toolbar::Toolbar;
 use super::controls::transport::{Transport, clock_state, use_clock};
@@ -22,6 +21,7 @@ use super::controls::{breakpoints, context_menu, keyboard, timeline_options};
 use super::dialogs::export::Sheet;
 use super::dialogs::share::{EmbedView, ShareView};
 use super::dialogs::{help, notifications, share};
+use super::editor::use_editor;
 use super::experiments::Experiments;
 use super::navigation::{SavedRun, mode_of, use_history};
 use super::panels::reference::ReferenceView;
@@ -32,7 +32,7 @@ use super::stage::ring::Ring;
 use super::stage::{Stage, comparison, legend, verdict};
 
 use super::phases::PhaseButtons;
-use super::state::{Change, Dialog, Menu, PageHandle, RunHandle, Tool, Ui, View, use_run};
+use super::state::{Change, Dialog, EDITOR_TAB, Menu, PageHandle, RunHandle, Tool, Ui, View, use_run};
 use super::story::{self, Course, Story, TimelineCover};
 use super::timeline::{Timeline, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
@@ -73,8 +73,7 @@ enum Column {
     Story,
     /// The label of a simulated fix above the panels.
     Simulation,
-    Lessons,
-    Stories,
+    Learn,
     /// Troubleshoot, before there is a cluster to draw.
     Symptoms,
     Report,
@@ -83,11 +82,10 @@ enum Column {
 impl Column {
     fn of(page: &PageHandle) -> Self {
         match page.view {
-            View::Lessons => Self::Lessons,
-            View::Stories => Self::Stories,
+            View::Lessons => Self::Learn,
             View::Troubleshoot if page.case.has_cluster() => Self::Report,
             View::Troubleshoot => Self::Symptoms,
-            View::Run if story::is_there(page) => Self::Story,
+            View::Run if page.run.story().is_shown() => Self::Story,
             View::Run if troubleshoot::is_simulating(page) => Self::Simulation,
             View::Run => Self::Sandbox,
         }
@@ -98,7 +96,7 @@ impl Column {
             Self::Sandbox => "sandbox",
             Self::Story => "story",
             Self::Simulation => "simulation",
-            Self::Lessons | Self::Stories => "list",
+            Self::Learn => "learn",
             Self::Symptoms => "symptoms",
             Self::Report => "report",
         }
@@ -109,8 +107,10 @@ impl Column {
             Self::Sandbox => Html::default(),
             Self::Story => html! { <Story /> },
             Self::Simulation => html! { <SimulationBanner /> },
-            Self::Lessons => html! { <div key="lessons" class="column"><Course /></div> },
-            Self::Stories => html! { <div key="stories" class="column"><Gallery {standalone} /></div> },
+            Self::Learn => {
+                let story_url = move |slug: &str| share::page_url(standalone, &format!("scenario={slug}&notes=wait"));
+                html! { <div key="learn" class="column"><Course {story_url} /></div> }
+            }
             Self::Symptoms | Self::Report => html! { <div key="case" class="column"><Troubleshoot /></div> },
         }
     }
@@ -130,9 +130,10 @@ pub fn App(props: &AppProps) -> Html {
     let column = Column::of(&page);
     let (is_run, quiet, asks) = (page.view == View::Run, column == Column::Story, story.question_open());
     let has_panels = is_run && panels::there(&page).next().is_some();
+    let shows_editor = is_run && page.tab == EDITOR_TAB;
     let has_duration = run.recording().is_none_or(|recording| recording.has_duration());
-    let has_time =
-        (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && column != Column::Symptoms && has_duration;
+    let has_cluster = !matches!(column, Column::Learn | Column::Symptoms);
+    let has_time = (parts.has(Panel::Transport) || parts.has(Panel::Timeline)) && has_cluster && has_duration;
 
     use_playback(opening, &root);
     let (second, inspected) = (page.second(), page.inspected());
@@ -141,6 +142,7 @@ pub fn App(props: &AppProps) -> Html {
     let inspected_ring = second_ring.as_ref().filter(|_| inspected.run.is_second()).unwrap_or(&opening.ring);
     use_clock(run, page.lang, &clock, has_time && parts.has(Panel::Transport));
     troubleshoot::use_case(&page, standalone);
+    use_editor(&page);
     use_history(&page, standalone, opening.restored);
     transfer::use_paste(&page, &root, standalone);
     let (onfocusin, onfocusout) = focus::use_kept_focus(&root, (column, asks, page.presents, page.sheet(), page.blank));
@@ -148,7 +150,7 @@ pub fn App(props: &AppProps) -> Html {
     use_reveal(&root, ".transport", page.time_controls);
     use_reveal(&root, ".stops", page.stops);
     // An element that opens on this panel must not scroll its host page.
-    use_reveal(&root, ".body", standalone && panels::shows_sequence(&page));
+    use_reveal(&root, ".body", standalone && (panels::shows_sequence(&page) || shows_editor));
     let first_load = *use_memo((), |()| loads);
     let last_run = opening.last_run.clone().filter(|_| loads == first_load && quiet);
 
@@ -179,7 +181,7 @@ pub fn App(props: &AppProps) -> Html {
             data-story={quiet.then(|| if story.is_followed() || story.task_open() { "told" } else { "left" })}
             data-compares={flag(second.is_some())} data-course={flag(story.has_questions())} data-asks={flag(asks)}
             data-expanded={flag(quiet && has_panels && panels::is_expanded(&page))}
-            data-sequence={flag(panels::shows_sequence(&page))}
+            data-sequence={flag(panels::shows_sequence(&page))} data-editor={flag(shows_editor)}
             data-over={page.sheet()} data-stops={flag(page.stops)}
             data-armed={flag(page.tool != Tool::Select)} data-noted={flag(has_notes)} data-blank={flag(page.blank)}
             data-presents={page.presents.then_some(if page.presents_panel { "panel" } else { "" })}
@@ -276,7 +278,7 @@ fn second_timeline(page: &PageHandle) -> Html {
 fn on_monitor(page: &PageHandle, id: MonId) {
     match page.view {
         View::Troubleshoot => page.dispatch(Change::Select(Some(id))),
-        View::Lessons | View::Stories => page.dispatch(Change::View(View::Run)),
+        View::Lessons => {}
         View::Run if page.run.story().question_open() && page.tool == Tool::Select => {
             story::answer_with_monitor(&PageHandle::new(&page.run.first(), &page.ui), id);
         }
@@ -316,9 +318,10 @@ fn use_reveal(root: &NodeRef, selector: &'static str, is_open: bool) {
 #[hook]
 fn use_playback(opening: &Opening, root: &NodeRef) {
     let (run, root) = (opening.run.clone(), root.clone());
-    let (plays, standalone) = (opening.plays, opening.standalone);
+    // The list focuses its own search field.
+    let (plays, takes_focus) = (opening.plays, opening.standalone && opening.ui.view != View::Lessons);
     use_effect_with((), move |()| {
-        if standalone && let Some(root) = root.cast::<HtmlElement>() {
+        if takes_focus && let Some(root) = root.cast::<HtmlElement>() {
             // The page has the window to itself: its keys work at once.
             let _can_always_be_focused = root.focus();
         }

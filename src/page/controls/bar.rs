@@ -1,4 +1,4 @@
-//! The top bar: the four modes, the current run, sharing, language, theme and help.
+//! The top bar: the three modes, the current run, sharing, language, theme and help.
 
 use std::rc::Rc;
 
@@ -111,10 +111,6 @@ fn modes(page: &PageHandle, standalone: bool) -> Html {
     let current = Mode::of(page);
     let item = |mode: Mode| {
         let url = share::page_url(standalone, &format!("mode={}", mode.name()));
-        // Bundlers leave out the standalone page, and the course with it.
-        if mode == Mode::Learn && url.is_none() && !page.run.story().has_questions() {
-            return Html::default();
-        }
         let open = page.on(move |page, ()| mode.open(page));
         let label = page.lang.say(mode.label()).into();
         html! { <li data-mode={mode.name()}>{ link(url, (mode == current).then_some("page"), open, label) }</li> }

@@ -42,8 +42,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     }
     let steps = page.view == View::Run && page.run.story().pauses_at_notes();
     // Where the cluster is hidden or beside the point, keys scroll the text.
-    if matches!(page.view, View::Lessons | View::Stories) || page.view == View::Troubleshoot && !page.case.has_cluster()
-    {
+    if page.view == View::Lessons || page.view == View::Troubleshoot && !page.case.has_cluster() {
         match key.as_str() {
             "?" => page.dispatch(Change::Dialog(Dialog::Help)),
             "Escape" => page.dispatch(Change::Escape),

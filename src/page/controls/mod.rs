@@ -3,7 +3,6 @@
 pub mod bar;
 pub mod breakpoints;
 pub mod context_menu;
-pub mod gallery;
 pub mod keyboard;
 mod overlays;
 pub mod presenter;

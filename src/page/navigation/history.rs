@@ -18,8 +18,8 @@ use yew::prelude::*;
 use super::entry_state::{EntryState, history};
 use super::saved::SavedRun;
 use super::url::{Params, location};
-use super::{Mode, restore, sandbox_scenario, shown_example, with_mode, with_step};
-use crate::page::state::{PageHandle, View};
+use super::{Mode, names_editor, restore, sandbox_scenario, shown_example, with_mode, with_step};
+use crate::page::state::{EDITOR_TAB, PageHandle, View};
 
 /// What the user would call another page. Each gets a history entry.
 #[derive(PartialEq)]
@@ -60,6 +60,7 @@ struct Entry {
     revision: Option<(u32, u32)>,
     step: Option<Time>,
     presents: bool,
+    shows_editor: Option<bool>,
 }
 
 impl Entry {
@@ -83,12 +84,11 @@ impl Entry {
             revision: None,
             step,
             presents: page.presents,
+            shows_editor: None,
         };
         entry.update(page);
         entry.run.url = location().unwrap_or_default();
-        if let Some(document) = window().and_then(|window| window.document()) {
-            document.set_title(&page_title(page));
-        }
+        set_title(page);
         entry
     }
 
@@ -140,6 +140,14 @@ impl Entry {
         }
     }
 
+    fn track_editor(&mut self, page: &PageHandle, history: &History) {
+        let is_open = page.view == View::Run && page.tab == EDITOR_TAB;
+        if self.shows_editor.replace(is_open) != Some(is_open) && names_editor(&Params::current()) != is_open {
+            let params = Params::current().without("panel");
+            self.replace_url(&if is_open { params.with("panel", EDITOR_TAB) } else { params }, history);
+        }
+    }
+
     fn track_state(&mut self, page: &PageHandle, history: &History) {
         let state = EntryState::new(Some(self.index), &page.run);
         if self.state != state && history.replace_state(&state.to_js(), "").is_ok() {
@@ -168,7 +176,7 @@ fn describe(page: &PageHandle) -> (Params, Option<Scenario>) {
     let unchanged = || page.run.with_player(|player| (player.by_hand() == 0).then(|| player.as_made()));
     let mode = Mode::of(page);
     if page.view != View::Run {
-        // The run beside a list is worth keeping only if the user has acted on it.
+        // The run behind the list is worth keeping only if the user has acted on it.
         return (with_mode(params, page), unchanged().filter(|_| page.view != View::Troubleshoot));
     }
     let built_in = page.run.with_player(|player| player.built_in().filter(|it| it.seed() == player.scenario().seed));
@@ -184,7 +192,7 @@ fn describe(page: &PageHandle) -> (Params, Option<Scenario>) {
     (if page.run.story().is_followed() { with_step(params, page) } else { params }, unchanged())
 }
 
-fn page_title(page: &PageHandle) -> String {
+fn set_title(page: &PageHandle) {
     let lang = page.lang;
     let run = || page.run.with_player(|player| title(player.scenario(), lang).to_owned());
     let topic = match (page.view, Mode::of(page)) {
@@ -195,7 +203,9 @@ fn page_title(page: &PageHandle) -> String {
             None => lang.owned(mode.label()),
         },
     };
-    format!("{topic} · {}", lang.say(Phrase::PageName))
+    if let Some(document) = window().and_then(|window| window.document()) {
+        document.set_title(&format!("{topic} · {}", lang.say(Phrase::PageName)));
+    }
 }
 
 /// `restored`: the run comes from storage rather than from the URL.
@@ -234,6 +244,12 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
             entry.track_step(page, history);
             entry.track_presenter(page, history);
         }
+        // Editing the title does not lead to another page.
+        Some(entry) if page.is_editing() && (entry.place.view, entry.place.mode) == (page.view, Mode::of(page)) && page.view == View::Run => {
+            entry.place = Place::of(page);
+            entry.update(page);
+            set_title(page);
+        }
         // The URL stays, so that a reload reads the file again.
         Some(entry) if entry.place.view == View::Troubleshoot && is_scenario_from_cli(page) => {
             *entry = Entry::new(page, entry.index, Some(page.run.with_player(Player::as_made)));
@@ -245,7 +261,10 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
             *entry = Entry::new(page, index, original);
         }
     }
-    current.iter_mut().for_each(|entry| entry.track_state(page, history));
+    if let Some(entry) = current {
+        entry.track_state(page, history);
+        entry.track_editor(page, history);
+    }
 }
 
 /// Whether the file of `monscope FILE` has turned out to be a scenario.

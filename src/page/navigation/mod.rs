@@ -1,4 +1,4 @@
-//! The four modes of the page, how to reach them, and their URLs.
+//! The three modes of the page, how to reach them, and their URLs.
 
 mod entry_state;
 mod history;
@@ -11,39 +11,34 @@ use monscope_core::player::Player;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::case::Symptom;
-use monscope_core::view::wording::{Lang, Phrase};
+use monscope_core::view::wording::Phrase;
 use web_sys::window;
 
 use super::browser::prefers_less_motion;
 use super::state::case::{CaseChange, CaseState, Cause, Submission};
-use super::state::{Change, PageHandle, View};
+use super::state::{Change, EDITOR_TAB, PageHandle, View};
+pub use super::state::{SANDBOX_START, sandbox_scenario};
 use super::{story, troubleshoot};
 pub use entry_state::EntryState;
 pub use history::use_history;
 pub use saved::SavedRun;
 pub use url::Params;
 
-/// The sandbox opens after its first election.
-pub const SANDBOX_START: Time = Time::from_ms(9_000);
-
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
     Learn,
-    Stories,
     Sandbox,
     Troubleshoot,
 }
 
 impl Mode {
-    pub const ALL: [Self; 4] = [Self::Learn, Self::Stories, Self::Sandbox, Self::Troubleshoot];
+    pub const ALL: [Self; 3] = [Self::Learn, Self::Sandbox, Self::Troubleshoot];
 
     pub fn of(page: &PageHandle) -> Self {
         match page.view {
             View::Lessons => Self::Learn,
-            View::Stories => Self::Stories,
             View::Troubleshoot => Self::Troubleshoot,
-            View::Run if page.run.story().has_questions() => Self::Learn,
-            View::Run if story::is_there(page) => Self::Stories,
+            View::Run if page.run.story().is_shown() => Self::Learn,
             View::Run if troubleshoot::is_simulating(page) => Self::Troubleshoot,
             View::Run => Self::Sandbox,
         }
@@ -51,7 +46,8 @@ impl Mode {
 
     /// The mode that a URL names. `#open=` is how the CLI hands over files.
     pub fn named(params: &Params) -> Option<Self> {
-        let name = params.get("mode");
+        // Stories once had a mode of their own.
+        let name = params.get("mode").map(|name| if name == "stories" { Self::Learn.name().to_owned() } else { name });
         let mode = Self::ALL.into_iter().find(|mode| Some(mode.name()) == name.as_deref());
         mode.or_else(|| params.get("open").map(|_| Self::Troubleshoot))
     }
@@ -60,7 +56,6 @@ impl Mode {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Learn => "learn",
-            Self::Stories => "stories",
             Self::Sandbox => "sandbox",
             Self::Troubleshoot => "troubleshoot",
         }
@@ -69,7 +64,6 @@ impl Mode {
     pub const fn label(self) -> Phrase {
         match self {
             Self::Learn => Phrase::NavLearn,
-            Self::Stories => Phrase::NavStories,
             Self::Sandbox => Phrase::NavSandbox,
             Self::Troubleshoot => Phrase::NavTroubleshoot,
         }
@@ -78,7 +72,6 @@ impl Mode {
     pub const fn view(self) -> View {
         match self {
             Self::Learn => View::Lessons,
-            Self::Stories => View::Stories,
             Self::Sandbox => View::Run,
             Self::Troubleshoot => View::Troubleshoot,
         }
@@ -122,14 +115,13 @@ pub fn shown_example(page: &PageHandle) -> Option<Symptom> {
     page.case.example().filter(|_| page.view == View::Troubleshoot)
 }
 
-pub fn sandbox_scenario(lang: Lang) -> Scenario {
-    Scenario { title: lang.owned(Phrase::NavSandboxTitle), ..Scenario::of(5) }
-}
-
-/// Returns to the user's latest free run, or starts one.
+/// Returns to the user's draft or latest free run, or starts one.
 fn open_sandbox(page: &PageHandle) {
     page.run.show_recording(None);
-    if !story::is_there(page) && !troubleshoot::is_simulating(page) {
+    if !page.run.story().is_shown() && !troubleshoot::is_simulating(page) {
+        return;
+    }
+    if !page.is_editing() && page.resume_editor() {
         return;
     }
     let is_free = |it: &Scenario| it.notes.len() < 2 && it.asks.is_empty() && !troubleshoot::is_users_cluster(page, it);
@@ -151,7 +143,8 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
         run.show_recording(None);
     }
     let is_loaded =
-        run.with_player(Player::as_made) == saved.scenario && run.story().with_lesson(Lesson::bookmark) == lesson;
+        run.with_player(Player::as_made) == saved.scenario && run.story().with_lesson(Lesson::bookmark) == lesson
+ && run.story().pauses_at_notes() == (waits_at_notes == Some(true));
     if !is_loaded {
         run.story().set_pauses_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
         run.load(saved.scenario.clone());
@@ -168,6 +161,13 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
         run.go_to_moment(at, events);
     }
     run.set_playing(autoplay == Some(true) && saved.view == View::Run && !prefers_less_motion());
+    if saved.view == View::Run && names_editor(&Params::parse(&saved.url)) {
+        page.edit_run(true);
+    }
+}
+
+fn names_editor(params: &Params) -> bool {
+    params.get("panel").as_deref() == Some(EDITOR_TAB)
 }
 
 /// Adds the current step of a story or lesson.
@@ -186,7 +186,7 @@ pub async fn switch_language(page: PageHandle, tag: &str, link: String) {
     };
     let params = match (Mode::of(&page), page.view, lesson) {
         (Mode::Learn, View::Run, Some(src)) => with_step(presentation.with("src", &src), &page),
-        (Mode::Learn | Mode::Stories | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
+        (Mode::Learn | Mode::Sandbox, View::Run, _) => Params::parse(&format!("#{link}")),
         // The case is restored from the tab's storage: evidence stays out of the URL.
         _ => with_mode(presentation, &page),
     };

@@ -10,6 +10,7 @@ use monscope_core::view::wording::{Lang, Line};
 use yew::prelude::*;
 
 use super::case::{CaseChange, CaseState};
+use super::editor::{EDITOR_TAB, EditorHandle};
 use super::experiments::Experiment;
 
 /// What the text column shows.
@@ -18,8 +19,8 @@ pub enum View {
     /// The run's story, lesson or panels.
     #[default]
     Run,
+    /// The list under Learn.
     Lessons,
-    Stories,
     Troubleshoot,
 }
 
@@ -164,9 +165,10 @@ pub struct Ui {
     /// Whether a story shows all time controls.
     pub time_controls: bool,
     pub view: View,
-    /// The search in the list of stories.
+    /// The search in the list under Learn.
     pub query: String,
     pub case: CaseState,
+    pub editor: EditorHandle,
 }
 
 #[derive(Clone, PartialEq)]
@@ -212,6 +214,8 @@ pub enum Change {
     Search(String),
     Case(CaseChange),
     Loaded,
+    /// The editor has replaced the run.
+    Edited { has_same_monitors: bool },
 }
 
 impl Reducible for Ui {
@@ -301,12 +305,20 @@ impl Reducible for Ui {
             }
             Change::Search(query) => ui.query = query,
             Change::Case(change) => ui.case.apply(change),
+            Change::Edited { has_same_monitors } => {
+                (ui.event, ui.menu) = (None, None);
+                if !has_same_monitors {
+                    (ui.selected, ui.picked, ui.lost) = (None, Vec::new(), Vec::new());
+                }
+            }
             Change::Loaded => {
                 ui = Self {
                     lang: ui.lang,
                     theme: ui.theme,
                     parts: ui.parts,
-                    tab: ui.tab,
+                    // The editor would turn any run into a draft.
+                    tab: if ui.tab == EDITOR_TAB { "" } else { ui.tab },
+                    editor: ui.editor,
                     axis: ui.axis,
                     all_tools: ui.all_tools,
                     by_itself: ui.by_itself,
@@ -367,7 +379,7 @@ impl Ui {
             self.picked.clear();
         } else if self.sheet().is_some() {
             (self.settings, self.experiment) = (false, None);
-        } else if matches!(self.view, View::Lessons | View::Stories) || self.view != View::Run && !self.parts.bar() {
+        } else if self.view == View::Lessons || self.view != View::Run && !self.parts.bar() {
             self.view = View::Run;
         } else if self.notice.is_some() {
             self.notice = None;

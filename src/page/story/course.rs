@@ -45,6 +45,12 @@ pub(super) fn current(page: &PageHandle) -> Option<LessonPath> {
     LessonPath::parse(&page.run.src()?)
 }
 
+/// The id that the open lesson or built-in story has in the list.
+pub(super) fn entry_id(page: &PageHandle) -> Option<String> {
+    let story = || page.run.with_player(|player| Some(player.built_in()?.slug.to_owned()));
+    current(page).map(|path| path.url()).or_else(story)
+}
+
 fn absolute(url: &str) -> Option<String> {
     let base = window()?.document()?.base_uri().ok()??;
     Some(Url::new_with_base(url, &base).ok()?.href())
@@ -80,7 +86,7 @@ pub(super) async fn open(page: PageHandle, path: LessonPath) {
     let loads = page.run.revision().loads;
     match fetch_lesson(&path, page.lang).await {
         _ if page.run.revision().loads != loads => {}
-        Ok(scenario) => page.open_fetched(scenario, &path.url()),
+        Ok(scenario) => page.open_story(scenario, Some(&path.url())),
         Err(error) => page.notify(true, Phrase::CourseFailed.with("error", error).line(page.lang)),
     }
 }

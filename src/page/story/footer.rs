@@ -1,13 +1,16 @@
 //! The row of buttons at the bottom of the story. The primary button is one element that never moves.
 
+use monscope_core::internal::Strings;
 use monscope_core::lesson::{Command, Lesson, Phase, TaskStatus};
+use monscope_core::scenario::gallery::GALLERY;
 use monscope_core::view::wording::{Phrase, Said};
 use yew::prelude::*;
 
 use super::course::{self, Placement};
+use super::storage::Recorder;
 use super::{Position, content, on_click};
 use crate::page::browser::icon;
-use crate::page::state::{Change, PageHandle, View};
+use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
 
 pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Placement>) -> Html {
     let lang = page.lang;
@@ -31,6 +34,7 @@ pub(super) fn view(page: &PageHandle, position: &Position, placement: Option<&Pl
             }
             { primary }
             { secondary(page, position) }
+            <Recorder position={position.clone()} />
         </div>
     }
 }
@@ -50,16 +54,31 @@ fn primary(page: &PageHandle, at: &Position, placement: Option<&Placement>) -> O
 
 /// Where the last step leads.
 fn sequel(page: &PageHandle, placement: Option<&Placement>) -> (Said, Callback<MouseEvent>) {
+    let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
     if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {
         (Phrase::LessonNext.with("title", title), page.on(|page, _| course::open_next(page)))
+    } else if can_navigate(page) && (placement.is_some() || is_last_story) {
+        let label = Phrase::LessonNext.with("title", page.lang.say(Phrase::NavSandbox));
+        (label, page.on(|page, _| page.open(sandbox_scenario(page.lang), SANDBOX_START)))
     } else if let Some(entry) = content::related_stories(page).first().copied() {
         let label = Phrase::StoryNextTitle.with("title", page.lang.told(entry.headline()));
         (label, page.on(move |page, _| page.tell(entry)))
-    } else if page.parts.bar() && !page.presents {
-        (Phrase::StoryBrowse.into(), page.press(Change::View(View::Stories)))
+    } else if can_navigate(page) {
+        (Strings::LearnAll.into(), show_list(page))
     } else {
         (Phrase::StoryRestart.into(), on_click(page, Command::GoTo(0)))
     }
+}
+
+fn can_navigate(page: &PageHandle) -> bool {
+    page.parts.bar() && !page.presents
+}
+
+fn show_list(page: &PageHandle) -> Callback<MouseEvent> {
+    page.on(|page, _| {
+        page.run.set_playing(false);
+        page.dispatch(Change::View(View::Lessons));
+    })
 }
 
 fn secondary(page: &PageHandle, position: &Position) -> Html {
@@ -82,6 +101,11 @@ fn secondary(page: &PageHandle, position: &Position) -> Html {
                     onclick={page.press(Change::ByItself(!page.by_itself))} />
                 { page.lang.say(Phrase::StoryByItself) }
             </label>
+        },
+        Phase::Note if position.is_end() && can_navigate(page) && !content::related_stories(page).is_empty() => html! {
+            <button type="button" class="text-button" onclick={show_list(page)}>
+                { page.lang.say(Strings::LearnAll) }
+            </button>
         },
         _ => Html::default(),
     }

@@ -1,7 +1,12 @@
 //! Keeps the learner's progress in the browser. Lessons also work where storage is refused.
 
-use monscope_core::lesson::Progress;
+use monscope_core::internal::{record_finished, record_solved};
+use monscope_core::lesson::{Phase, Progress, TaskStatus};
 use web_sys::{Storage, window};
+use yew::prelude::*;
+
+use super::{Position, course};
+use crate::page::state::use_page;
 
 const KEY: &str = "monscope-guesses";
 
@@ -19,4 +24,31 @@ pub(super) fn save(progress: &Progress) {
 
 pub(super) fn clear() {
     let _ = storage().map(|storage| storage.remove_item(KEY));
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct RecorderProps {
+    pub(super) position: Position,
+}
+
+/// Stores that a task is solved, or that the last step is reached. It renders nothing.
+#[component]
+pub(super) fn Recorder(RecorderProps { position }: &RecorderProps) -> Html {
+    let page = use_page();
+    use_effect_with(position.clone(), move |position| {
+        let mut progress = load();
+        if let Phase::Task(ask, TaskStatus::Solved) = position.phase {
+            let src = page.run.src();
+            page.run.with_player(|player| record_solved(&mut progress, player.scenario(), src.as_deref(), ask));
+            save(&progress);
+        } else if position.is_end()
+            // An embedded story that has no way to the list stores nothing on its host's site.
+            && (page.parts.bar() || page.run.story().has_questions())
+            && let Some(id) = course::entry_id(&page)
+        {
+            record_finished(&mut progress, &id);
+            save(&progress);
+        }
+    });
+    Html::default()
 }

@@ -6,6 +6,7 @@ const WORDS = {
   goOn: /^(continue|next|go on|继续)/i,
   start: /^(start|play|load)/i,
   allLessons: /all lessons|全部课程/i,
+  score: /correct on the first try|首次答对/,
   nobody: /^(nobody|no one|none)/i,
 };
 
@@ -124,10 +125,8 @@ export class Reader {
   async score() {
     await this.#text(WORDS.allLessons).click();
     const { title } = await this.run();
-    const row = await this.page.getByRole("listitem").filter({ hasText: title }).first().innerText();
-    const [right, of] = (row.slice(row.indexOf(title) + title.length).match(/\d+/g) ?? [])
-      .map(Number)
-      .sort((a, b) => a - b);
+    const score = this.page.getByRole("listitem").filter({ hasText: title }).getByText(WORDS.score).first();
+    const [right, of] = ((await score.innerText()).match(/\d+/g) ?? []).map(Number).sort((a, b) => a - b);
     return { right, of };
   }
 }

@@ -4,6 +4,7 @@
 mod search;
 mod translation;
 
+pub(crate) use search::matches_query;
 pub(crate) use translation::correct_title;
 
 use super::Scenario;
@@ -21,7 +22,7 @@ pub struct Entry {
     pub line: &'static str,
     /// The instant that its picture shows.
     pub moment: Time,
-    /// The slugs of two related stories.
+    /// The slugs of the next story under Learn, and of a related story.
     pub next: [&'static str; 2],
     pub text: &'static str,
 }
@@ -100,64 +101,64 @@ gallery! {
         "cold-start" at 90 then "leader-dies" "no-majority": "Five monitors find each other and elect a leader.",
         "leader-dies" at 30_000 then "peon-dies" "leader-cut-off":
             "The other monitors detect the loss and elect a new leader.",
-        "peon-dies" at 35_000 then "quorum-exit-enter" "three-vs-four":
+        "peon-dies" at 35_000 then "lone-monitor" "quorum-exit-enter":
             "Four of five are still up, yet map updates are blocked.",
-        "lone-monitor" at 1_000 then "cold-start" "joining": "It needs only its own vote to become the leader.",
+        "lone-monitor" at 1_000 then "sync" "cold-start": "It needs only its own vote to become the leader.",
     }
     Failures {
-        "no-majority" at 40_000 then "even-split" "three-vs-four":
+        "no-majority" at 40_000 then "three-vs-four" "even-split":
             "Two of five monitors keep calling elections, but cannot win.",
-        "three-vs-four" at 32_000 then "even-split" "joining": "A fourth monitor does not help in a second failure.",
-        "paused-leader" at 50_000 then "leader-dies" "one-way-link":
-            "A short pause is harmless; a long one causes an election.",
-        "commit-lost-leader" at 20_300 then "sync" "wrong-mtu": "The next leader commits the unfinished update.",
-        "sync" at 100_500 then "latecomer" "commit-lost-leader":
+        "three-vs-four" at 32_000 then "paused-leader" "even-split":
+            "A fourth monitor does not help in a second failure.",
+        "paused-leader" at 50_000 then "commit-lost-leader" "leader-dies":
+            "The leader hangs for 3 s, and later for 30 s.",
+        "commit-lost-leader" at 20_300 then "even-split" "sync": "The peons have accepted an uncommitted update.",
+        "sync" at 100_500 then "quorum-exit-enter" "latecomer":
             "A monitor that missed too many commits must synchronize.",
-        "clock-skew" at 16_000 then "paused-leader" "one-way-link": "A peon stays in quorum, but cannot serve reads.",
+        "clock-skew" at 16_000 then "two-victories" "paused-leader": "How a wrong clock affects a peon's lease.",
     }
     Networks {
-        "even-split" at 24_000 then "joining" "two-sites": "Two against two: neither side can elect a leader.",
+        "even-split" at 24_000 then "minority-cut-off" "joining": "Two against two: neither side can elect a leader.",
         "minority-cut-off" at 45_000 then "leader-cut-off" "even-split":
             "Three monitors form a quorum; the other two must wait.",
-        "leader-cut-off" at 40_000 then "minority-cut-off" "broken-link": "The majority elects a new leader.",
-        "broken-link" at 28_000 then "broken-link-connectivity" "one-way-link":
+        "leader-cut-off" at 40_000 then "broken-link" "minority-cut-off": "The majority elects a new leader.",
+        "broken-link" at 28_000 then "one-way-link" "broken-link-connectivity":
             "Two monitors keep replacing each other as leader.",
-        "one-way-link" at 28_000 then "broken-link" "wrong-mtu":
+        "one-way-link" at 28_000 then "wrong-mtu" "broken-link":
             "A peon receives the leader's messages, but cannot reply.",
-        "wrong-mtu" at 30_000 then "one-way-link" "commit-lost-leader":
+        "wrong-mtu" at 30_000 then "broken-link-connectivity" "one-way-link":
             "Small messages get through, but large ones are dropped.",
     }
     Membership {
         "new-cluster" at 20 then "joining" "cold-start": "The first leader commits the first monmap.",
         "joining" at 20_050 then "remove" "even-split": "Four monitors tolerate no more failures than three.",
-        "remove" at 25_000 then "joining" "disallowed-leader": "The leader commits its own removal from the monmap.",
+        "remove" at 25_000 then "too-old" "joining": "The leader commits its own removal from the monmap.",
         "quorum-exit-enter" at 20_000 then "exit-vs-kill" "latecomer":
             "What the quorum exit and quorum enter commands do.",
-        "exit-vs-kill" at 13_000 then "quorum-exit-enter" "leader-dies":
-            "A planned exit is only a little faster than a crash.",
-        "latecomer" at 20_050 then "old-proposal" "sync": "The quorum holds an election to let it back in.",
-        "too-old" at 15_000 then "latecomer" "strategy-mismatch":
-            "The cluster rejects a monitor that runs an older release.",
+        "exit-vs-kill" at 13_000 then "latecomer" "quorum-exit-enter": "A planned exit and a crash, side by side.",
+        "latecomer" at 20_050 then "no-majority" "old-proposal": "How it gets back into the quorum.",
+        "too-old" at 15_000 then "clock-skew" "latecomer": "The cluster rejects a monitor that runs an older release.",
     }
     Strategies {
         "broken-link-connectivity" at 45_000 then "classic-vs-connectivity" "two-sites":
             "How the connectivity strategy handles a broken link.",
-        "classic-vs-connectivity" at 50_000 then "two-sites" "broken-link":
+        "classic-vs-connectivity" at 50_000 then "disallowed-leader" "two-sites":
             "One broken link: an election storm, or a single election.",
         "disallowed-leader" at 5_000 then "two-sites" "remove": "How the disallow strategy skips a monitor.",
-        "two-sites" at 60_000 then "even-split" "broken-link-connectivity":
+        "two-sites" at 60_000 then "strategy-mismatch" "even-split":
             "A third site decides which data center keeps quorum.",
-        "strategy-mismatch" at 50_000 then "broken-link-connectivity" "too-old":
+        "strategy-mismatch" at 50_000 then "new-cluster" "broken-link-connectivity":
             "The others ignore a monitor that has an outdated monmap.",
     }
     Rare {
-        "two-victories" at 7_100 then "broken-link" "late-victory":
+        "two-victories" at 7_100 then "old-proposal" "broken-link":
             "One monitor votes twice, and two leaders are elected.",
-        "old-proposal" at 12_050 then "latecomer" "stale-answers": "A monitor starts with an old epoch in its store.",
-        "stale-deferral" at 17_000 then "two-victories" "paused-leader":
+        "old-proposal" at 12_050 then "stale-deferral" "latecomer": "A monitor starts with an old epoch in its store.",
+        "stale-deferral" at 17_000 then "late-victory" "two-victories":
             "A monitor keeps waiting for a candidate that has crashed.",
-        "late-victory" at 220 then "two-victories" "old-proposal": "One duplicated message causes more elections.",
-        "stale-answers" at 21_600 then "stale-deferral" "peon-dies": "A peon reports a quorum that no longer exists.",
+        "late-victory" at 220 then "stale-answers" "two-victories": "One duplicated message causes more elections.",
+        "stale-answers" at 21_600 then "timer-while-probing" "stale-deferral":
+            "A peon reports a quorum that no longer exists.",
         "timer-while-probing" at 6_400 then "late-victory" "leader-cut-off":
             "An isolated monitor calls an election on its own.",
     }

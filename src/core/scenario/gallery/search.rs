@@ -72,9 +72,13 @@ impl Entry {
     pub fn speaks_of(&self, words: &str, lang: Lang) -> bool {
         let texts = self.notes().chain([self.headline(), self.title(), self.line]).map(|text| lang.told(text));
         let terms = TOPICS.iter().filter(|(_, slugs)| slugs.contains(&self.slug)).map(|(terms, _)| *terms);
-        let text = texts.chain(terms).chain([self.slug]).collect::<Vec<_>>().join(" ").to_ascii_lowercase();
-        split_query(&words.to_ascii_lowercase()).iter().all(|word| has_word_starting_with(&text, word))
+        matches_query(&texts.chain(terms).chain([self.slug]).collect::<Vec<_>>().join(" "), words)
     }
+}
+
+pub(crate) fn matches_query(text: &str, query: &str) -> bool {
+    let text = text.to_ascii_lowercase();
+    split_query(&query.to_ascii_lowercase()).iter().all(|word| has_word_starting_with(&text, word))
 }
 
 /// Splits at spaces and separators, and between Latin and Chinese characters, which are often typed without a space.

@@ -1,0 +1,214 @@
+//! The list under Learn: lessons and built-in stories, by topic.
+
+use std::rc::Rc;
+
+use super::{LessonPath, Progress};
+use crate::mon::Time;
+use crate::scenario::Scenario;
+use crate::scenario::gallery::{Entry, GALLERY, Group, matches_query};
+use crate::text::{Lang, Phrase, Said, Strings, parse_catalog};
+
+/// Limits the cost of a thumbnail.
+const LATEST_THUMBNAIL: Time = Time::from_ms(60_000);
+
+/// Stories whose usual picture answers a question of the lesson beside them, with an earlier time in milliseconds.
+const EARLY_THUMBNAILS: [(&str, u64); 4] =
+    [("leader-dies", 19_425), ("paused-leader", 25_000), ("broken-link-connectivity", 30_000), ("too-old", 12_000)];
+
+/// The id in `topics.txt` and the heading of each topic, in the order of the built-in lessons. The first is for
+/// lessons without a topic.
+const TOPICS: [(&str, Phrase); 9] = [
+    ("", Phrase::CourseTitle),
+    ("first-steps", Phrase::GalleryFirstSteps),
+    ("rejoining", Strings::LearnRejoining),
+    ("failures", Phrase::GalleryFailures),
+    ("networks", Phrase::GalleryNetworks),
+    ("strategies", Phrase::GalleryStrategies),
+    ("membership", Phrase::GalleryMembership),
+    ("clocks-and-clients", Strings::LearnClocks),
+    ("edge-cases", Phrase::GalleryRare),
+];
+
+/// A story's topic is its group, except for the topics that the released [`Group`] has no variant for.
+fn story_topic(story: &Entry) -> Phrase {
+    match story.slug {
+        "sync" | "quorum-exit-enter" | "exit-vs-kill" | "latecomer" => Strings::LearnRejoining,
+        "clock-skew" => Strings::LearnClocks,
+        _ => Group::title(story.group),
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ListedLesson {
+    pub path: LessonPath,
+    /// `None` until the lesson is loaded.
+    pub scenario: Option<Rc<Scenario>>,
+    number: u64,
+    topic: Phrase,
+    summary: String,
+}
+
+impl ListedLesson {
+    /// `topics` is the course's `topics.txt`: lines of `NAME.topic = ID` and `NAME.LANG = SUMMARY`, all optional.
+    pub fn list(paths: Vec<LessonPath>, topics: &str, lang: Lang) -> Vec<Self> {
+        let lesson = |(number, path): (u64, LessonPath)| {
+            let field = |name: &str| {
+                let key = format!("{}.{name}", path.name);
+                parse_catalog(topics).flatten().find(|(id, _)| *id == key).map(|(_, text)| text)
+            };
+            let (_, topic) = TOPICS.into_iter().find(|(id, _)| Some(*id) == field("topic")).unwrap_or(TOPICS[0]);
+            let summary = field(lang.tag()).or_else(|| field("en")).unwrap_or_default().to_owned();
+            Self { path, scenario: None, number, topic, summary }
+        };
+        (1..).zip(paths).map(lesson).collect()
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum LearnEntry {
+    Lesson(ListedLesson),
+    Story(&'static Entry),
+}
+
+impl LearnEntry {
+    /// The headings that have entries matching `query`, each with its lessons and then its stories.
+    pub fn by_topic(lessons: &[ListedLesson], query: &str, lang: Lang) -> Vec<(Phrase, Vec<Self>)> {
+        let section = |(_, topic): (&str, Phrase)| {
+            let lessons = lessons.iter().filter(|lesson| lesson.topic == topic).cloned().map(Self::Lesson);
+            let stories = GALLERY.iter().filter(|story| story_topic(story) == topic).map(Self::Story);
+            let entries: Vec<_> = lessons.chain(stories).filter(|entry| entry.matches(query, lang)).collect();
+            (!entries.is_empty()).then_some((topic, entries))
+        };
+        TOPICS.into_iter().filter_map(section).collect()
+    }
+
+    /// The URL of a lesson, or the slug of a story.
+    pub fn id(&self) -> String {
+        match self {
+            Self::Lesson(lesson) => lesson.path.url(),
+            Self::Story(story) => story.slug.to_owned(),
+        }
+    }
+
+    pub fn summary(&self, lang: Lang) -> &str {
+        match self {
+            Self::Lesson(lesson) => &lesson.summary,
+            Self::Story(story) => lang.told(story.line),
+        }
+    }
+
+    /// "Lesson 3" or "Story".
+    pub fn kind(&self) -> Said {
+        match self {
+            Self::Lesson(lesson) => Strings::LearnLesson.with("n", lesson.number),
+            Self::Story(_) => Phrase::StoryTitle.into(),
+        }
+    }
+
+    /// A lesson is drawn at its first question, because any later picture could show an answer.
+    pub fn thumbnail_time(&self) -> Time {
+        match self {
+            Self::Lesson(lesson) => {
+                let asks = lesson.scenario.iter().flat_map(|scenario| &scenario.asks);
+                asks.map(|ask| ask.at).fold(LATEST_THUMBNAIL, Time::min)
+            }
+            Self::Story(story) => {
+                let early = EARLY_THUMBNAILS.iter().find(|(slug, _)| *slug == story.slug);
+                early.map_or(story.moment, |(_, ms)| Time::from_ms(*ms))
+            }
+        }
+    }
+
+    pub fn is_finished(&self, progress: &Progress) -> bool {
+        progress.is_finished(&self.id())
+    }
+
+    /// The learner's first guesses and solved tasks. Empty until the lesson is started.
+    pub fn scores(&self, progress: &Progress) -> Vec<Said> {
+        let Self::Lesson(ListedLesson { scenario: Some(scenario), path, .. }) = self else { return Vec::new() };
+        let (right, guesses) = progress.score(scenario, Some(&path.url()));
+        let (solved, tasks) = progress.solved_tasks(scenario, Some(&path.url()));
+        let mut scores = Vec::new();
+        if guesses > 0 {
+            scores.push(Phrase::CourseScore.with("right", right as u64).with("all", guesses as u64));
+        }
+        if tasks > 0 && (guesses + solved > 0 || self.is_finished(progress)) {
+            scores.push(Strings::LearnTasks.with("n", solved as u64).with("all", tasks as u64));
+        }
+        scores
+    }
+
+    fn matches(&self, query: &str, lang: Lang) -> bool {
+        match self {
+            _ if query.is_empty() => true,
+            Self::Story(story) => story.speaks_of(query, lang),
+            Self::Lesson(lesson) => {
+                let kind = self.kind().text(lang);
+                let mut texts = vec![kind.as_str(), &lesson.summary];
+                if let Some(scenario) = &lesson.scenario {
+                    texts.push(scenario.title_in(lang));
+                    texts.extend((0..scenario.notes.len()).map(|note| scenario.note_in(note, lang)));
+                    texts.extend((0..scenario.asks.len()).map(|ask| scenario.question_in(ask, lang)));
+                }
+                matches_query(&texts.join(" "), query)
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::progress::{record_finished, record_solved};
+    use crate::scenario::read;
+
+    const LESSON: &str = "monitors 3\nask 5s id q \"Zebra?\" yes* no\nask 6s id t kind task \"Go.\" \"leader none\"*";
+
+    fn lessons(topics: &str) -> Vec<ListedLesson> {
+        let paths = LessonPath::parse("v1/course/quiz/lesson.en.txt").into_iter().collect();
+        let mut lessons = ListedLesson::list(paths, topics, Lang::Zh);
+        lessons[0].scenario = read(LESSON).ok().map(Rc::new);
+        lessons
+    }
+
+    #[test]
+    fn each_story_leads_to_the_next_one_in_the_list() {
+        let entries = LearnEntry::by_topic(&[], "", Lang::En).into_iter().flat_map(|(_, entries)| entries);
+        let entries: Vec<_> = entries.collect();
+        assert_eq!(entries.len(), GALLERY.len());
+        assert_eq!(entries.last().cloned(), GALLERY.last().map(LearnEntry::Story));
+        for pair in entries.windows(2) {
+            assert!(matches!(pair[0], LearnEntry::Story(story) if story.next[0] == pair[1].id()), "{}", pair[0].id());
+        }
+    }
+
+    #[test]
+    fn a_lesson_is_found_with_or_without_a_topic() {
+        for (topics, heading, summary) in [
+            ("quiz.topic = networks\r\nquiz.en = A = B", Phrase::GalleryNetworks, "A = B"),
+            ("quiz.topic = other", Phrase::CourseTitle, ""),
+            ("<!doctype html>", Phrase::CourseTitle, ""),
+        ] {
+            let found = LearnEntry::by_topic(&lessons(topics), "zebra", Lang::En);
+            assert_eq!((found.len(), found[0].0, found[0].1[0].summary(Lang::En)), (1, heading, summary));
+        }
+    }
+
+    #[test]
+    fn a_thumbnail_stops_at_the_first_question() {
+        assert_eq!(LearnEntry::Lesson(lessons("").remove(0)).thumbnail_time(), Time::from_ms(5_000));
+    }
+
+    #[test]
+    fn a_solved_task_is_kept_across_languages_and_is_not_a_guess() {
+        let (entry, src) = (LearnEntry::Lesson(lessons("").remove(0)), "v2/course/quiz/lesson.zh.txt");
+        let mut progress = Progress::parse(r#"{"course/quiz#q":false}"#);
+        record_solved(&mut progress, &read(LESSON).expect("a lesson"), Some(src), 1);
+        assert!(!entry.is_finished(&progress));
+        record_finished(&mut progress, src);
+        let progress = Progress::parse(&progress.to_json());
+        let scores: Vec<_> = entry.scores(&progress).iter().map(|score| score.text(Lang::En)).collect();
+        assert_eq!(scores, ["0 of 1 correct on the first try", "1 of 1 tasks solved"]);
+        assert!(entry.is_finished(&progress));
+    }
+}

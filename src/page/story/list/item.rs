@@ -1,0 +1,79 @@
+//! One entry of the list.
+
+use monscope_core::internal::{LearnEntry, Strings};
+use monscope_core::lesson::Progress;
+use monscope_core::scenario::Scenario;
+use monscope_core::text::Lang;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::thumbnail::Thumbnail;
+use crate::page::browser::icon;
+use crate::page::browser::scripts::site_folder;
+use crate::page::state::PageHandle;
+use crate::page::story::course;
+use crate::page::widgets::link;
+
+pub(super) struct Context<'a> {
+    pub(super) page: &'a PageHandle,
+    pub(super) story_url: &'a Callback<&'static str, Option<String>>,
+    pub(super) progress: &'a Progress,
+    /// The id of the open lesson or story.
+    pub(super) current: Option<String>,
+}
+
+pub(super) fn view(context: &Context<'_>, entry: &LearnEntry) -> Html {
+    let Context { page, story_url, progress, current } = context;
+    let (lang, id) = (page.lang, entry.id());
+    let (class, title, url) = match entry {
+        LearnEntry::Lesson(lesson) => {
+            let title = lesson.scenario.as_deref().map(|it| course::lesson_title(&lesson.path, Some(it), lang));
+            (Some("with-questions"), title.unwrap_or_else(|| "…".to_owned()), course::page_url(&lesson.path, lang))
+        }
+        LearnEntry::Story(story) => (None, lang.told(story.headline()).to_owned(), story_url.emit(story.slug)),
+    };
+    let finished = entry.is_finished(progress).then(|| Strings::LearnFinished.into());
+    let is_finished = finished.is_some();
+    let facts = [entry.kind()].into_iter().chain(finished).chain(entry.scores(progress));
+    let content = html! {
+        <>
+            <Thumbnail entry={entry.clone()} />
+            <span class="grow">
+                <b>{ title }</b>{ " " }<small>{ entry.summary(lang) }</small>{ " " }
+                <small class="progress">{ for facts.map(|fact| html! { <span>{ fact.text(lang) }</span> }) }</small>
+            </span>
+            { is_finished.then(|| icon::TICK.node()) }
+        </>
+    };
+    let (current, entry) = ((current.as_ref() == Some(&id)).then_some("true"), entry.clone());
+    html! { <li key={id} {class}>{ link(url, current, page.on(move |page, ()| open(page, &entry)), content) }</li> }
+}
+
+pub(super) fn open(page: &PageHandle, entry: &LearnEntry) {
+    match entry {
+        LearnEntry::Story(story) => page.tell(story),
+        LearnEntry::Lesson(lesson) => match &lesson.scenario {
+            Some(scenario) => page.open_story(Scenario::clone(scenario), Some(&lesson.path.url())),
+            None => spawn_local(course::open(page.clone(), lesson.path.clone())),
+        },
+    }
+}
+
+/// The introductory article. A site that was built with a bundler does not have it.
+pub(super) fn article(lang: Lang) -> Option<Html> {
+    let file = if lang == Lang::En { "primer.html".to_owned() } else { format!("primer.{}.html", lang.tag()) };
+    let href = site_folder()? + &file;
+    Some(html! {
+        <ul><li>
+            <a class="button line" {href}>
+                <svg class="thumbnail" viewBox="0 0 48 48" aria-hidden="true" fill="none" stroke="var(--ink-3)">
+                    <path d="M8 3h32v42H8zM13 9h22M13 13h16M13 36h22M13 40h16" />
+                    <circle cx="24" cy="20" r="3" /><circle cx="18" cy="29" r="3" /><circle cx="30" cy="29" r="3" />
+                </svg>
+                <span>
+                    <b>{ lang.say(Strings::PrimerTitle) }</b>{ " " }<small>{ lang.say(Strings::PrimerDetail) }</small>
+                </span>
+            </a>
+        </li></ul>
+    })
+}

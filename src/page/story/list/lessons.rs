@@ -1,0 +1,69 @@
+//! Loads the list's lessons: first their names, then all their scripts in parallel.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use monscope_core::internal::ListedLesson;
+use monscope_core::lesson::LessonPath;
+use monscope_core::text::Lang;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::page::browser::fetch_text;
+use crate::page::state::PageHandle;
+use crate::page::story::course;
+
+#[derive(Clone)]
+pub(super) struct Lessons {
+    /// Whether the names are still missing.
+    pub(super) is_loading: bool,
+    pub(super) lessons: Vec<ListedLesson>,
+    pub(super) error: Option<String>,
+}
+
+/// Loads the lessons again whenever `attempt` changes.
+#[hook]
+pub(super) fn use_lessons(page: &PageHandle, attempt: u32) -> Lessons {
+    let redraw = use_force_update();
+    let key = (course::current(page), page.lang, attempt);
+    let state = use_memo(key.clone(), |_| RefCell::new(Lessons { is_loading: true, lessons: Vec::new(), error: None }));
+    let lessons = state.borrow().clone();
+    use_effect_with(key, move |(current, lang, _)| spawn_local(load(current.clone(), *lang, state, redraw)));
+    lessons
+}
+
+async fn load(current: Option<LessonPath>, lang: Lang, state: Rc<RefCell<Lessons>>, redraw: UseForceUpdateHandle) {
+    let (paths, error) = match fetch_paths(current, lang).await {
+        Ok(paths) => (paths, None),
+        Err(error) => (Vec::new(), Some(error)),
+    };
+    let topics = match paths.first() {
+        // This file is optional.
+        Some(path) => fetch_text(&format!("{}topics.txt", path.course)).await.unwrap_or_default(),
+        None => String::new(),
+    };
+    state.replace(Lessons { is_loading: false, lessons: ListedLesson::list(paths.clone(), &topics, lang), error });
+    redraw.force_update();
+    for (index, path) in paths.into_iter().enumerate() {
+        let (state, redraw) = (state.clone(), redraw.clone());
+        spawn_local(async move {
+            match course::fetch_lesson(&path, lang).await {
+                Ok(scenario) => state.borrow_mut().lessons[index].scenario = Some(Rc::new(scenario)),
+                Err(error) => state.borrow_mut().error = Some(error),
+            }
+            redraw.force_update();
+        });
+    }
+}
+
+/// The course of the open lesson, or else the built-in one. A site that was built with a bundler has none.
+async fn fetch_paths(current: Option<LessonPath>, lang: Lang) -> Result<Vec<LessonPath>, String> {
+    if let Some(current) = current
+        && let Ok(lessons) = course::fetch_index(&current).await
+        && lessons.contains(&current)
+    {
+        return Ok(lessons);
+    }
+    let Some(built_in) = course::built_in(lang) else { return Ok(Vec::new()) };
+    course::fetch_index(&built_in).await
+}

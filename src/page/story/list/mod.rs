@@ -1,0 +1,152 @@
+//! The list under Learn: the article, then lessons and stories by topic, with a search and the learner's progress.
+
+mod item;
+mod lessons;
+mod thumbnail;
+
+use monscope_core::internal::{LearnEntry, Strings};
+use monscope_core::view::wording::Phrase;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+use super::effects::{focus_story, shadow_root};
+use super::storage;
+use crate::page::browser::has_coarse_pointer;
+use crate::page::state::{Change, PageHandle, View, use_page};
+use crate::page::widgets::focus;
+
+#[derive(PartialEq, Properties)]
+pub struct CourseProps {
+    /// Returns the URL for the slug of a story.
+    pub story_url: Callback<&'static str, Option<String>>,
+}
+
+#[component]
+pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
+    let page = &use_page();
+    let (lang, heading, field) = (page.lang, use_node_ref(), use_node_ref());
+    let (progress, attempts) = (use_state(storage::load), use_state(|| 0_u32));
+    let course = lessons::use_lessons(page, *attempts);
+    use_list_focus(page, &heading, &field);
+    // Otherwise the stories would move under the pointer when the lessons arrive.
+    let is_waiting = course.is_loading && page.query.is_empty();
+    let topics = if is_waiting { Vec::new() } else { LearnEntry::by_topic(&course.lessons, &page.query, lang) };
+    let status =
+        topics.is_empty().then_some(if course.is_loading { Phrase::CourseLoading } else { Strings::LearnNone });
+
+    let retry = {
+        let heading = heading.clone();
+        move |_| {
+            focus(heading.cast());
+            attempts.set(*attempts + 1);
+        }
+    };
+    let forget = {
+        let (heading, progress) = (heading.clone(), progress.clone());
+        move |_| {
+            focus(heading.cast());
+            storage::clear();
+            progress.set(storage::load());
+        }
+    };
+    let oninput = page.on(|page, event: InputEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+            page.dispatch(Change::Search(field.value()));
+        }
+    });
+    let first = topics.first().and_then(|(_, entries)| entries.first()).cloned();
+    let onsubmit = page.on(move |page, event: SubmitEvent| {
+        event.prevent_default();
+        first.iter().for_each(|entry| item::open(page, entry));
+    });
+    let context = item::Context { page, story_url, progress: &progress, current: super::course::entry_id(page) };
+    let topic = |(title, entries): &(Phrase, Vec<LearnEntry>)| {
+        let finished = entries.iter().filter(|entry| entry.is_finished(&progress)).count();
+        let count = Strings::LearnFinishedCount.with("n", finished as u64).with("all", entries.len() as u64);
+        html! {
+            <div key={lang.say(*title)}>
+                <h2>{ lang.say(*title) }{ " " }<small>{ (finished > 0).then(|| count.text(lang)) }</small></h2>
+                <ul>{ for entries.iter().map(|entry| item::view(&context, entry)) }</ul>
+            </div>
+        }
+    };
+    html! {
+        <section class="learn" aria-label={lang.say(Phrase::NavLearn)} onkeydown={on_key}>
+            <form {onsubmit}>
+                <h1 tabindex="-1" ref={heading}>{ lang.say(Phrase::NavLearn) }</h1>
+                <input type="search" ref={field} aria-label={lang.say(Phrase::PickSearch)} {oninput}
+                    placeholder={lang.say(Strings::LearnSearchHint)} />
+                if page.run.story().has_questions() || !page.parts.bar() {
+                    <button type="button" class="line" onclick={page.press(Change::View(View::Run))}>
+                        { lang.say(Phrase::TaskLeave) }
+                    </button>
+                }
+            </form>
+            if page.query.is_empty() {
+                { item::article(lang) }
+                if !course.lessons.is_empty() {
+                    <p>{ lang.say(Strings::LearnIntro) }</p>
+                }
+            }
+            if let Some(error) = &course.error {
+                <p>
+                    <span role="alert">{ Phrase::CourseFailed.with("error", error).text(lang) }</span>
+                    <button type="button" class="line" onclick={retry}>{ lang.say(Phrase::TaskRetry) }</button>
+                </p>
+            }
+            <p role="status">{ status.map(|status| lang.say(status)) }</p>
+            <div>{ for topics.iter().map(topic) }</div>
+            if !progress.is_empty() && !topics.is_empty() {
+                <p>
+                    { lang.say(Phrase::CourseStored) }
+                    <button type="button" class="line" onclick={forget}>{ lang.say(Phrase::CourseForget) }</button>
+                </p>
+            }
+        </section>
+    }
+}
+
+/// Restores and focuses the search, and later hands the focus to the lesson that replaces the list.
+#[hook]
+fn use_list_focus(page: &PageHandle, heading: &NodeRef, field: &NodeRef) {
+    let (run, query, heading, field) = (page.run.clone(), page.query.clone(), heading.clone(), field.clone());
+    use_effect_with((), move |()| {
+        let field = field.cast::<HtmlInputElement>();
+        let root = field.as_ref().and_then(|field| field.closest(".monscope").ok()?);
+        field.iter().for_each(|field| field.set_value(&query));
+        // On a phone, the keyboard would cover the list.
+        if let Some(field) = field.filter(|_| !has_coarse_pointer()) {
+            field.select();
+            focus(Some(field.into()));
+        } else {
+            focus(heading.cast());
+        }
+        let is_unclaimed = move |root: &Element| {
+            let active = shadow_root(root).and_then(|shadow| shadow.active_element());
+            run.story().has_questions() && active.is_none_or(|active| active == *root)
+        };
+        move || spawn_local(async move { root.filter(is_unclaimed).iter().for_each(focus_story) })
+    });
+}
+
+/// Up and Down move between the search field and the entries. Typing anywhere searches.
+fn on_key(event: KeyboardEvent) {
+    let Some(target) = event.target_dyn_into::<Element>() else { return };
+    let stops = target.closest(".learn").ok().flatten().and_then(|it| it.query_selector_all("input, li > *").ok());
+    let Some(stops) = stops else { return };
+    let stop = |index: u32| stops.item(index)?.dyn_into::<Element>().ok();
+    let here = (0..stops.length()).find(|index| stop(*index).as_ref() == Some(&target)).unwrap_or(0);
+    match event.key().as_str() {
+        key @ ("ArrowDown" | "ArrowUp") => {
+            event.prevent_default();
+            focus(stop(if key == "ArrowDown" { here + 1 } else { here.saturating_sub(1) }));
+        }
+        key if key.chars().count() == 1 && key != " " && !event.ctrl_key() && !event.meta_key() => {
+            event.stop_propagation();
+            focus(stop(0));
+        }
+        _ => {}
+    }
+}

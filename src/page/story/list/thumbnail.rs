@@ -1,0 +1,46 @@
+//! A small picture of an entry's own run.
+
+use std::cell::RefCell;
+
+use gloo_timers::callback::Timeout;
+use monscope_core::internal::LearnEntry;
+use monscope_core::scenario::gallery::{Entry, GALLERY};
+use monscope_core::view::still::sign;
+use yew::prelude::*;
+
+thread_local! {
+    /// The pictures drawn so far, with the ids of their entries.
+    static CACHE: RefCell<Vec<(String, AttrValue)>> = const { RefCell::new(Vec::new()) };
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ThumbnailProps {
+    pub(super) entry: LearnEntry,
+}
+
+/// Each picture is simulated in a task of its own, so that the list opens at once and responds meanwhile.
+#[component]
+pub(super) fn Thumbnail(ThumbnailProps { entry }: &ThumbnailProps) -> Html {
+    let (redraw, id) = (use_force_update(), entry.id());
+    let picture = CACHE.with_borrow(|cache| cache.iter().find(|(known, _)| *known == id).map(|(_, svg)| svg.clone()));
+    use_effect_with(picture.is_none().then(|| entry.clone()), move |missing| {
+        let timer = missing.clone().map(|entry| {
+            Timeout::new(0, move || {
+                let Some(shapes) = draw(&entry) else { return };
+                let svg = format!("<svg viewBox='0 0 48 48' aria-hidden=true>{shapes}</svg>");
+                CACHE.with_borrow_mut(|cache| cache.push((id, svg.into())));
+                redraw.force_update();
+            })
+        });
+        move || drop(timer)
+    });
+    html! { <i class="thumbnail">{ picture.map(Html::from_html_unchecked) }</i> }
+}
+
+fn draw(entry: &LearnEntry) -> Option<String> {
+    let text = match entry {
+        LearnEntry::Story(story) => story.text,
+        LearnEntry::Lesson(lesson) => lesson.scenario.as_ref()?.to_text().leak(),
+    };
+    Some(sign(&Entry { text, moment: entry.thumbnail_time(), ..GALLERY[0] }))
+}
