@@ -4,10 +4,9 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 use fs_err as fs;
-use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use crate::files::{copy_file, list_files};
-use crate::{Profile, html};
+use crate::{Profile, html, markdown};
 
 /// The folder of the figures' scenarios and images, in `docs/` and in the site.
 const FIGURES: &str = "primer";
@@ -51,73 +50,15 @@ pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
 
 fn render_page(markdown: &str, translation: &Translation) -> Result<String> {
     let Translation { lang, stem, learn_url, learn_label } = translation;
-    let body = render_body(markdown);
-    let heading = body.strip_prefix("<h1>").and_then(|rest| rest.split_once("</h1>"));
-    let (title, _) = heading.with_context(|| format!("docs/{stem}.md must begin with a `# ` heading"))?;
-    Ok(format!(
-        r#"<!doctype html>
-<html lang="{lang}">
-  <head>
-    <meta charset="utf-8">
-    <meta name="viewport" content="width=device-width, initial-scale=1">
-    <meta name="color-scheme" content="light dark">
-    <title>{title} · monscope</title>
-    <link rel="icon" type="image/svg+xml" href="icon.svg">
-    <link rel="stylesheet" href="primer.css">
-    <link rel="preload" as="fetch" crossorigin href="monscope-figure-app_bg.wasm">
-    <script type="module" blocking="render" src="monscope-figure.js"></script>
-  </head>
-  <body>
-    <header><a href="{learn_url}"><img src="icon.svg" alt="" width="24" height="24">monscope</a></header>
-    <main>
-{body}
-    </main>
-    <footer><a href="{learn_url}">{learn_label}</a></footer>
-  </body>
-</html>
-"#
-    ))
-}
-
-/// Renders Markdown, keeping only the text of links that have no target in the site.
-fn render_body(markdown: &str) -> String {
-    let mut is_in_link = false;
-    let events = Parser::new(markdown).filter_map(|mut event| {
-        match &mut event {
-            Event::Start(Tag::Link { dest_url, .. }) => {
-                *dest_url = resolve_link(dest_url)?.into();
-                is_in_link = true;
-            }
-            Event::End(TagEnd::Link) if !is_in_link => return None,
-            Event::End(TagEnd::Link) => is_in_link = false,
-            _ => {}
-        }
-        Some(event)
-    });
-    let mut body = String::new();
-    pulldown_cmark::html::push_html(&mut body, events);
-    body
-}
-
-/// The URL of a link in the site. The other chapters of the manual have none.
-fn resolve_link(url: &str) -> Option<String> {
-    let Some((stem, fragment)) = url.split_once(".md").filter(|_| !url.contains("://")) else {
-        return Some(url.to_owned());
-    };
-    TRANSLATIONS.iter().any(|translation| translation.stem == stem).then(|| format!("{stem}.html{fragment}"))
+    let head = r#"<link rel="preload" as="fetch" crossorigin href="monscope-figure-app_bg.wasm">
+    <script type="module" blocking="render" src="monscope-figure.js"></script>"#;
+    let page = markdown::Page { lang, root: "", head, home_url: learn_url, link: (learn_url, learn_label) };
+    page.render(markdown).with_context(|| format!("cannot render docs/{stem}.md"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn only_links_with_a_target_in_the_site_remain() {
-        assert_eq!(
-            render_body("[a](primer.zh.md#rank) [b](election.md#defer) [c](https://example.org/c.md)"),
-            "<p><a href=\"primer.zh.html#rank\">a</a> b <a href=\"https://example.org/c.md\">c</a></p>\n"
-        );
-    }
 
     #[test]
     fn the_heading_is_required_and_becomes_the_title() -> Result<()> {

@@ -15,7 +15,10 @@ pub(crate) fn finish(html: &str, profile: Profile) -> Result<String> {
         continues = is_directive && !line.contains('>');
         !is_directive && !line.trim().is_empty()
     };
-    let html: String = html.split_inclusive('\n').filter(is_content).collect();
+    add_policy(html.split_inclusive('\n').filter(is_content).collect(), profile)
+}
+
+pub(crate) fn add_policy(html: String, profile: Profile) -> Result<String> {
     if profile == Profile::Debug {
         return Ok(html);
     }

@@ -7,6 +7,8 @@ mod assets;
 mod course;
 mod files;
 mod html;
+mod manual;
+mod markdown;
 mod minify;
 
 use std::path::{Path, PathBuf};
@@ -45,6 +47,7 @@ pub enum Profile {
 pub fn assemble(sources: &Sources, site: &Path, profile: Profile) -> Result<()> {
     assets::write(sources, site)?;
     article::write(&sources.page.join("docs"), site, profile)?;
+    manual::write(&sources.page.join("docs"), site, profile)?;
     let index = site.join("index.html");
     fs::write(&index, html::finish(&fs::read_to_string(&index)?, profile)?)?;
     if profile == Profile::Release {

@@ -12,17 +12,10 @@ use wasm_bindgen_cli_support::Bindgen;
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The page's sources, besides `www` and the core.
-pub const INPUTS: [&str; 16] = [
+pub const INPUTS: [&str; 9] = [
     "Cargo.lock",
     "Cargo.toml",
-    "docs/election",
-    "docs/election.md",
-    "docs/election.zh.md",
-    "docs/primer",
-    "docs/primer.md",
-    "docs/primer.zh.md",
-    "docs/troubleshooting.md",
-    "docs/troubleshooting.zh.md",
+    "docs",
     "index.html",
     "src/worker",
     "src/figure.rs",

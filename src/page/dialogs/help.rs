@@ -5,8 +5,9 @@ use monscope_core::text::glossary::TERMS;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
+use crate::page::browser::icon;
+use crate::page::browser::scripts::site_folder;
 use crate::page::panels::PANELS;
-
 use crate::page::state::PageHandle;
 use crate::page::widgets::Window;
 
@@ -49,7 +50,14 @@ pub fn view(page: &PageHandle) -> Html {
     let keys = KEYS.into_iter().chain(panels);
     let children = html! {
         <div class="help" tabindex="0">
-
+            // A site that was built with a bundler has no manual.
+            if let Some(folder) = site_folder() {
+                <p>
+                    <a class="button line" href={folder + "manual/index.html"} target="_blank" rel="noopener">
+                        { lang.say(Strings::HelpManual) }{ icon::OPEN.node() }
+                    </a>
+                </p>
+            }
             <h3>{ lang.say(Phrase::HelpKeys) }</h3>
             <dl>{ for keys.map(|(key, phrase)| html! {
                 <><dt>{ for key.split(' ').map(|key| html! { <kbd>{ key }</kbd> }) }</dt>

@@ -1,0 +1,51 @@
+//! Writes the chapters in `docs/SUMMARY.md` to `manual/`, so that Help works offline and without mdBook.
+
+use std::path::Path;
+
+use anyhow::{Context, Result};
+use fs_err as fs;
+use pulldown_cmark::{Event, Parser, Tag};
+
+use crate::files::copy_file;
+use crate::markdown::{Page, chapter_path};
+use crate::{Profile, html};
+
+pub(crate) fn write(docs: &Path, site: &Path, profile: Profile) -> Result<()> {
+    let folder = site.join("manual");
+    fs::create_dir_all(&folder)?;
+    let write_page = |stem: &str, markdown: &str| -> Result<()> {
+        let (lang, link) = match stem.split_once('.') {
+            Some((_, "zh")) => ("zh", ("index.html", "目录")),
+            _ if stem == "index" => ("en", ("../index.html", "Open monscope")),
+            _ => ("en", ("index.html", "Contents")),
+        };
+        let head = r#"<link rel="stylesheet" href="../manual.css">"#;
+        let page = Page { lang, root: "../", head, home_url: link.0, link }.render(markdown);
+        let page = page.with_context(|| format!("cannot render docs/{stem}.md"))?;
+        Ok(fs::write(site.join(chapter_path(stem)), html::add_policy(page, profile)?)?)
+    };
+    let summary = fs::read_to_string(docs.join("SUMMARY.md"))?;
+    write_page("index", &summary.replace("\n# ", "\n## ").replacen("Summary", "Manual", 1))?;
+    for chapter in local_targets(&summary) {
+        let stem = chapter.trim_end_matches(".md");
+        // The article has its own page.
+        if !chapter_path(stem).starts_with("manual/") {
+            continue;
+        }
+        let markdown = fs::read_to_string(docs.join(&chapter))?;
+        write_page(stem, &markdown)?;
+        for file in local_targets(&markdown).filter(|target| !target.contains(".md")) {
+            copy_file(&docs.join(&file), &folder.join(&file))?;
+        }
+    }
+    Ok(())
+}
+
+/// The targets of links and images that are files in `docs/`.
+fn local_targets(markdown: &str) -> impl Iterator<Item = String> {
+    let targets = Parser::new(markdown).filter_map(|event| match event {
+        Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => Some(dest_url.into_string()),
+        _ => None,
+    });
+    targets.filter(|target| !target.contains(':') && !target.starts_with(['#', '.', '/']))
+}

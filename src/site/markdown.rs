@@ -1,0 +1,111 @@
+//! Renders a chapter of `docs/` as a page of the site.
+
+use anyhow::{Context, Result};
+use pulldown_cmark::{Alignment, Event, Options, Parser, Tag, TagEnd};
+
+pub(crate) struct Page<'a> {
+    pub(crate) lang: &'a str,
+    /// The relative URL of the site's folder.
+    pub(crate) root: &'a str,
+    /// Additional elements of `<head>`.
+    pub(crate) head: &'a str,
+    pub(crate) home_url: &'a str,
+    /// The URL and label of the link in the footer.
+    pub(crate) link: (&'a str, &'a str),
+}
+
+impl Page<'_> {
+    pub(crate) fn render(&self, markdown: &str) -> Result<String> {
+        let Self { lang, root, head, home_url, link: (url, label) } = self;
+        let body = render_body(markdown, root);
+        let heading = body.strip_prefix("<h1").and_then(|rest| rest.split_once('>')?.1.split_once("</h1>"));
+        let (title, _) = heading.context("the file must begin with a `# ` heading")?;
+        Ok(format!(
+            r#"<!doctype html>
+<html lang="{lang}">
+  <head>
+    <meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <meta name="color-scheme" content="light dark">
+    <title>{title} · monscope</title>
+    <link rel="icon" type="image/svg+xml" href="{root}icon.svg">
+    <link rel="stylesheet" href="{root}primer.css">
+    {head}
+  </head>
+  <body>
+    <header><a href="{home_url}"><img src="{root}icon.svg" alt="" width="24" height="24">monscope</a></header>
+    <main>
+{body}
+    </main>
+    <footer><a href="{url}">{label}</a></footer>
+  </body>
+</html>
+"#
+        ))
+    }
+}
+
+/// The path in the site of the chapter `docs/STEM.md`.
+pub(crate) fn chapter_path(stem: &str) -> String {
+    let folder = if stem.split('.').next() == Some("primer") { "" } else { "manual/" };
+    format!("{folder}{stem}.html")
+}
+
+fn render_body(markdown: &str, root: &str) -> String {
+    let mut events: Vec<_> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
+    let mut anchors = Vec::new();
+    let mut rest = events.as_mut_slice();
+    while let [event, following @ ..] = rest {
+        match event {
+            Event::Start(Tag::Link { dest_url, .. }) if !dest_url.contains("://") => {
+                if let Some((stem, fragment)) = dest_url.split_once(".md") {
+                    *dest_url = format!("{root}{}{fragment}", chapter_path(stem)).into();
+                }
+            }
+            Event::Start(Tag::Heading { id, .. }) => {
+                let name = anchor(following);
+                let count = anchors.iter().filter(|earlier| **earlier == name).count();
+                *id = Some(if count == 0 { name.clone() } else { format!("{name}-{count}") }.into());
+                anchors.push(name);
+            }
+            // Alignment needs inline styles, which the security policy blocks.
+            Event::Start(Tag::Table(columns)) => columns.fill(Alignment::None),
+            _ => {}
+        }
+        rest = following;
+    }
+    let mut body = String::new();
+    pulldown_cmark::html::push_html(&mut body, events.into_iter());
+    // Lets the keyboard scroll them.
+    body.replace("<pre>", r#"<pre tabindex="0">"#).replace("<table>", r#"<table tabindex="0">"#)
+}
+
+/// The id that mdBook gives the heading whose content starts `events`.
+fn anchor(events: &[Event<'_>]) -> String {
+    let mut text = String::new();
+    for event in events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_)))) {
+        if let Event::Text(part) | Event::Code(part) = event {
+            text += part;
+        }
+    }
+    text.to_lowercase().replace(' ', "-").replace(|c: char| !c.is_alphanumeric() && c != '-' && c != '_', "")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn links_to_chapters_stay_in_the_site() {
+        let body = render_body("[a](primer.zh.md#rank) [b](election.md#defer) [c](https://example.org/c.md)", "../");
+        for url in ["../primer.zh.html#rank", "../manual/election.html#defer", "https://example.org/c.md"] {
+            assert!(body.contains(&format!("href=\"{url}\"")), "{body}");
+        }
+    }
+
+    #[test]
+    fn headings_have_unique_anchors() {
+        let body = render_body("## Why `mon_lease`?\n## Why mon_lease", "");
+        assert!(body.contains("id=\"why-mon_lease\"") && body.contains("id=\"why-mon_lease-1\""), "{body}");
+    }
+}
