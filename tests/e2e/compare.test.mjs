@@ -178,6 +178,24 @@ test("the form changes the strategy, the edition, the monitors, an option or an 
     page.assertNoComplaints();
   }));
 
+test("the form adds a fault to a healthy cluster, so that the runs differ at once", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?mode=sandbox&autoplay=0");
+    for (const [label, question] of [
+      ["Election strategy", "a link to the leader fails"],
+      ["Number of monitors", "3 monitors crash"],
+      ["One action", "the leader crashes"],
+    ]) {
+      await (await page.tool("Compare")).click();
+      await field(page, "What to change").selectOption({ label });
+      await sheet(page).getByRole("radio", { name: `What if ${question}?`, checked: true }).waitFor();
+      await page.button("Run side by side").click();
+      await page.expectVerdict(/blocked/);
+      await (await page.tool("Undo")).click();
+    }
+    page.assertNoComplaints();
+  }));
+
 test("the form explains what is wrong", () =>
   withPage({}, async (page) => {
     await page.open(at(0, "monitors 5\nat 12s kill 4"));

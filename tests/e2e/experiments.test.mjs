@@ -25,6 +25,7 @@ test("a sweep includes faults injected by hand, and a bar opens a run that can b
     await page.open(SANDBOX);
     await page.monitor("a").press("k");
     const sheet = await openExperiment(page, "Sweep");
+    await sheet.getByText(/own faults.*kill mon\.a/).waitFor();
     await sweepLease(sheet);
     await sheet.getByRole("heading", { name: "Results for: Test cluster" }).waitFor();
     const blocked = await rowsOf(sheet, BLOCKED);
@@ -50,6 +51,24 @@ test("a sweep includes faults injected by hand, and a bar opens a run that can b
     await page.page.goto(link);
     await page.ready();
     assert.deepEqual(await scenarioOf(page), opened);
+    page.assertNoComplaints();
+  }));
+
+test("a sweep of a healthy cluster adds a fault, and its results replace the cluster", () =>
+  withPage({}, async (page) => {
+    await page.open(SANDBOX);
+    await page.button("Time controls").click();
+    const sheet = await openExperiment(page, "Sweep");
+    await page.button("To scale").waitFor();
+    await sheet.getByText(/adds a fault.*kill mon\.a/).waitFor();
+    await sweepLease(sheet);
+    await sheet.getByRole("heading", { name: "Results for: What if the leader crashes?" }).waitFor();
+    assert.ok(Number((await rowsOf(sheet, BLOCKED))[1][1]) > 10);
+    assert.ok((await sheet.boundingBox()).width > page.page.viewportSize().width - 4);
+    await page.monitor("a").waitFor({ state: "hidden" });
+    await page.page.keyboard.press("Escape");
+    await expectFocus(page, await page.tool("Sweep"));
+    await page.expectMonitor("a", "leader");
     page.assertNoComplaints();
   }));
 
@@ -277,6 +296,7 @@ test("experiments work on an imported cluster", () =>
     await page.open(SANDBOX);
     await simulateCluster(page, monStat("0,1,2,3,4 a,b,c,d,e"));
     const sheet = await openExperiment(page, "Sweep");
+    await sheet.getByRole("radio", { name: "What happens without a fault?" }).check();
     await sweepLease(sheet);
     await sheet.getByText("This scenario injects no faults").waitFor();
     await sheet.getByRole("tab", { name: "Find" }).click();

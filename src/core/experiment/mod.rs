@@ -11,8 +11,10 @@
 mod baseline;
 pub(crate) mod compare;
 mod limits;
+pub(crate) mod opening;
 mod outcome;
 mod presets;
+pub(crate) mod question;
 mod search;
 mod settle;
 mod simulation;

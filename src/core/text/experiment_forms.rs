@@ -90,5 +90,12 @@ phrases! {
     FindOpen = "Open this run",
     FindIgnored = "The search starts at the first full quorum, so it ignored the scenario's later actions ({count}).",
     @internal
+    AskLegend = "Question",
+    AskLeaderCrash = "What if the leader crashes?",
+    AskBrokenLink = "What if a link to the leader fails?",
+    AskCrashes = "What if {n} monitors crash?",
+    AskNoFault = "What happens without a fault?",
+    AskAddedFault = "The experiment adds a fault at {at}: {action}.",
+    AskOwnFault = "The experiment uses this run's own faults. The first is at {at}: {action}.",
     SweepBarCutOff = "{value} (a lower bound in {n} runs)",
 }

@@ -30,7 +30,7 @@ pub fn text_field(label: &'static str, value: &str, placeholder: Option<&'static
 }
 
 /// A radio button of `group`, or a checkbox if there is no group.
-pub fn option(group: Option<&'static str>, label: &'static str, checked: bool, onchange: Callback<Event>) -> Html {
+pub fn option(group: Option<&'static str>, label: &str, checked: bool, onchange: Callback<Event>) -> Html {
     let kind = if group.is_some() { "radio" } else { "checkbox" };
     html! { <label class="check"><input type={kind} name={group} {checked} {onchange} />{ label }</label> }
 }

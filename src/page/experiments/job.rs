@@ -16,6 +16,9 @@ use crate::page::browser::scripts::run_job;
 use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::focus;
 
+/// On a narrower page, the sheet always covers the stage. It matches `experiments.css`.
+const MIN_TWO_COLUMN_WIDTH: i32 = 960;
+
 /// What a job has produced so far.
 pub trait Results: 'static {
     /// Describes a job that was canceled after `{done}` of `{total}` runs.
@@ -42,6 +45,8 @@ pub struct StartedJob<R> {
     pub status: Status,
     /// The title of the scenario, which may have left the stage since.
     pub title: String,
+    /// The run's load count when one of the results was last opened.
+    opened: Option<u32>,
     controller: AbortController,
 }
 
@@ -139,7 +144,8 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         let Ok(controller) = AbortController::new() else { return };
         let (lang, signal) = (self.page.lang, controller.signal());
         let title = title(scenario, lang).to_owned();
-        let started = StartedJob { results, status: Status::Running, title, controller: controller.clone() };
+        let started =
+            StartedJob { results, status: Status::Running, title, opened: None, controller: controller.clone() };
         self.update(|state| (state.job, state.error) = (Some(started), None));
         // A weak reference lets the job end when the element is removed.
         let (state, display) = (Rc::downgrade(&self.state), self.display.clone());
@@ -168,11 +174,16 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
 
     /// Plays a result. The sheet stays open unless it covers the stage.
     pub fn open(&self, scenario: Scenario, at: Time) {
-        let sheet = self.display.start_button.cast::<Element>().and_then(|it| it.closest(".experiments").ok()?);
-        let is_beside_stage = sheet
-            .is_some_and(|sheet| sheet.parent_element().is_some_and(|root| sheet.client_width() < root.client_width()));
+        let root = self.display.start_button.cast::<Element>().and_then(|it| it.closest(".monscope").ok()?);
+        let is_beside_stage = root.is_some_and(|root| root.client_width() >= MIN_TWO_COLUMN_WIDTH);
         let tab = self.page.experiment.filter(|_| is_beside_stage);
         self.page.show(scenario, at);
+        let loads = self.page.run.revision().loads;
+        self.update(|state| state.job.iter_mut().for_each(|job| job.opened = Some(loads)));
         self.page.dispatch(Change::Experiment(tab));
+    }
+
+    pub fn is_result_on_stage(&self) -> bool {
+        self.state().job.as_ref().is_some_and(|job| job.opened == Some(self.page.run.revision().loads))
     }
 }

@@ -4,42 +4,58 @@ mod compare;
 mod find;
 mod form;
 mod job;
+mod subject;
 mod sweep;
 
+use std::rc::Rc;
+
+use monscope_core::player::Player;
 use monscope_core::text::Phrase;
 use yew::prelude::*;
 
 use super::browser::icon;
-use super::state::{Change, Experiment, use_page};
+use super::state::{Change, Experiment, use_page, use_run};
 use super::widgets::{icon_button, on_tab_key, use_borrowed_focus};
 use compare::CompareForm;
 use job::use_job;
+use subject::Subject;
 
 /// Stays mounted while the sheet is closed, so that forms, jobs and results are kept.
 #[component]
 pub fn Experiments() -> Html {
     let page = use_page();
     let (sweep, find) = (use_job(), use_job());
-    let Some(open) = page.experiment else {
+    let revision = use_run(&page.run, |run| (run.revision().loads, run.revision().history));
+    // Seeking also changes the revision, and is too frequent for the simulation that a new subject needs.
+    let scenario = use_memo(page.experiment.map(|_| revision), |it| it.map(|_| page.run.with_player(Player::as_made)));
+    let subject = use_memo(scenario, |scenario| scenario.is_some().then(|| Rc::new(Subject::of(&page))));
+    let Some((open, subject)) = page.experiment.zip((*subject).clone()) else {
         return Html::default();
     };
     let content = match open {
-        Experiment::Compare => html! { <CompareForm /> },
-        Experiment::Sweep => sweep::view(&sweep),
+        // The form starts over when the run gets its own fault, because its draft can refer to the added one.
+        Experiment::Compare => {
+            let key = u8::from(subject.own_fault().is_some());
+            html! { <CompareForm {key} {subject} /> }
+        }
+        Experiment::Sweep => sweep::view(&sweep, &subject),
         Experiment::Find => find::view(&find),
     };
-    html! { <Sheet {open}>{ content }</Sheet> }
+    let is_wide = open == Experiment::Sweep && sweep.state().job.is_some() && !sweep.is_result_on_stage();
+    html! { <Sheet {open} {is_wide}>{ content }</Sheet> }
 }
 
 #[derive(PartialEq, Properties)]
 struct SheetProps {
     open: Experiment,
+    /// Whether the sheet replaces the cluster and the timeline.
+    is_wide: bool,
     children: Html,
 }
 
 /// The focus moves into the sheet, and returns when it closes. Keys pressed in it do not reach the cluster.
 #[component]
-fn Sheet(&SheetProps { open, ref children }: &SheetProps) -> Html {
+fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
     let page = &use_page();
     let (lang, node) = (page.lang, use_node_ref());
     use_borrowed_focus(&node, open, "[role=tab].on");
@@ -61,7 +77,8 @@ fn Sheet(&SheetProps { open, ref children }: &SheetProps) -> Html {
     };
     let name = lang.say(Phrase::ExperimentsTitle);
     html! {
-        <section class="settings experiments" aria-label={name} ref={node} {onkeydown}>
+        <section class="settings experiments" data-wide={is_wide.then_some("")} aria-label={name} ref={node}
+            {onkeydown}>
             <div class="head">
                 <div role="tablist" aria-label={name} onkeydown={Callback::from(on_tab_key)}>
                     { for Experiment::ALL.map(tab) }

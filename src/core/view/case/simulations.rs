@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::experiment::opening::opening_time;
 use crate::experiment::{NO_LEADER_AT, as_printed};
 use crate::input::Evidence;
 use crate::mon::MonId;
@@ -36,7 +37,8 @@ pub enum SimulationKind {
 impl Simulation {
     pub(super) fn of_logs(scenario: &Scenario, lang: Lang) -> Self {
         let (label, result) = (lang.owned(Phrase::CaseLikeLogs), Some(lang.owned(Phrase::CaseLikeLogsResult)));
-        Self { kind: SimulationKind::Logs, label, result, scenario: scenario.to_text(), at_ms: 0 }
+        let at_ms = opening_time(scenario).0 / 1_000;
+        Self { kind: SimulationKind::Logs, label, result, scenario: scenario.to_text(), at_ms }
     }
 
     fn new(kind: SimulationKind, Show { label, scenario, at_ms }: Show, result: Option<String>) -> Self {

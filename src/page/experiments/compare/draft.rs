@@ -1,8 +1,11 @@
 //! What the user has entered in the Compare form, and the comparison that it describes.
 
+use monscope_core::internal::FaultTopic;
 use monscope_core::mon::release::options::OPTIONS;
 use monscope_core::scenario::{Action, Change, Edition, Scenario, Scripted, Strategy, read_change};
 use monscope_core::text::{Phrase, Said};
+
+use crate::page::experiments::subject::Subject;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
@@ -26,6 +29,23 @@ impl Kind {
         }
     }
 
+    /// The change that is most likely to affect the run. The strategy matters only if a link fails.
+    fn suggest(subject: &Subject) -> Self {
+        match subject.own_fault().map(|fault| &fault.action) {
+            None | Some(Action::Cut { .. }) => Self::Strategy,
+            Some(_) => Self::Option,
+        }
+    }
+
+    /// The fault that best shows the effect of this change.
+    const fn topic(self) -> FaultTopic {
+        match self {
+            Self::Strategy => FaultTopic::BrokenLink,
+            Self::Monitors => FaultTopic::LostMajority,
+            Self::Edition | Self::Option | Self::Action => FaultTopic::LeaderCrash,
+        }
+    }
+
     /// The values to choose from. Empty if the value is typed.
     pub const fn choices(self) -> &'static [&'static str] {
         match self {
@@ -39,6 +59,9 @@ impl Kind {
 #[derive(Clone, PartialEq)]
 pub struct Draft {
     pub kind: Kind,
+    /// The fault to add if the run has none. It follows `kind` until the user chooses one.
+    pub topic: Option<FaultTopic>,
+    pub is_topic_chosen: bool,
     /// An index into the table of Ceph options.
     pub option: usize,
     /// The action to replace. `None`: an action is added at `time`.
@@ -49,10 +72,27 @@ pub struct Draft {
 }
 
 impl Draft {
+    pub fn new(subject: &Subject) -> Self {
+        let kind = Kind::suggest(subject);
+        Self::suggest(kind, Some(kind.topic()), subject)
+    }
+
+    pub fn with_kind(&self, kind: Kind, subject: &Subject) -> Self {
+        let topic = if self.is_topic_chosen { self.topic } else { Some(kind.topic()) };
+        Self { is_topic_chosen: self.is_topic_chosen, ..Self::suggest(kind, topic, subject) }
+    }
+
+    pub fn with_topic(&self, topic: Option<FaultTopic>, subject: &Subject) -> Self {
+        let draft = if self.kind == Kind::Action { Self::suggest(self.kind, topic, subject) } else { self.clone() };
+        Self { topic, is_topic_chosen: true, ..draft }
+    }
+
     /// A draft with a value that differs from the scenario's.
-    pub fn suggest(kind: Kind, scenario: &Scenario) -> Self {
+    fn suggest(kind: Kind, topic: Option<FaultTopic>, subject: &Subject) -> Self {
+        let scenario = &subject.scenario(topic).plain();
         let option = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();
-        let draft = Self { kind, option, replaced: None, time: "10s".to_owned(), value: String::new() };
+        let time = "10s".to_owned();
+        let draft = Self { kind, topic, is_topic_chosen: false, option, replaced: None, time, value: String::new() };
         let value = match kind {
             Kind::Strategy if scenario.strategy == Strategy::Connectivity => Strategy::Classic.name().to_owned(),
             Kind::Strategy => Strategy::Connectivity.name().to_owned(),

@@ -4,26 +4,33 @@ mod draft;
 
 use std::rc::Rc;
 
+use monscope_core::mon::Span;
 use monscope_core::mon::release::options::OPTIONS;
-use monscope_core::mon::{MonId, Span};
 use monscope_core::player::Player;
 use monscope_core::scenario::{Edition, Scenario, Scripted};
 use monscope_core::text::{Phrase, Said};
-use monscope_core::view::verdict::{Telling, action};
 use yew::prelude::*;
 
 use super::form::text_field;
+use super::subject::Subject;
 use crate::page::state::{PageHandle, use_page};
 use crate::page::widgets::{select, with_code};
 use draft::{Draft, Kind, replaceable};
 
+/// A comparison opens this long after an added fault, when the runs have had time to differ.
+const RESULT_DELAY: Span = Span::from_secs(30);
+
+#[derive(PartialEq, Properties)]
+pub struct CompareProps {
+    pub subject: Rc<Subject>,
+}
+
 #[component]
-pub fn CompareForm() -> Html {
+pub fn CompareForm(CompareProps { subject }: &CompareProps) -> Html {
     let page = &use_page();
     let lang = page.lang;
-    let revision = page.run.revision();
-    let scenario = use_memo((revision.loads, revision.history), |_| page.run.with_player(Player::as_made).plain());
-    let draft = use_state(|| Draft::suggest(Kind::Strategy, &scenario));
+    let draft = use_state(|| Draft::new(subject));
+    let scenario = Rc::new(subject.scenario(draft.topic).plain());
     let error = use_state(|| None::<Said>);
     let edit = {
         let (draft, error) = (draft.clone(), error.clone());
@@ -34,18 +41,20 @@ pub fn CompareForm() -> Html {
     };
     let onsubmit = {
         let (scenario, draft, error) = (scenario.clone(), draft.clone(), error.clone());
+        let result_at = subject.question(draft.topic).map(|question| question.fault.at + RESULT_DELAY);
         page.on(move |page, event: SubmitEvent| {
             event.prevent_default();
             match draft.comparison(&scenario) {
-                Ok(comparison) => open(page, comparison),
+                Ok(comparison) => page.show(comparison, result_at.unwrap_or_else(|| page.run.now())),
                 Err(reason) => error.set(Some(reason)),
             }
         })
     };
-    let form = Form { page, scenario: &scenario, draft: &draft, edit: &edit };
+    let form = Form { page, subject, scenario: &scenario, draft: &draft, edit: &edit };
     html! {
         <>
             <form {onsubmit}>
+                { form.question() }
                 { form.kind() }
                 if draft.kind == Kind::Action { { form.action() } } else { { form.setting() } }
                 <div class="actions">
@@ -62,11 +71,6 @@ pub fn CompareForm() -> Html {
     }
 }
 
-/// Continues at the current time, so that the difference so far shows at once.
-fn open(page: &PageHandle, scenario: Scenario) {
-    page.show(scenario, page.run.now());
-}
-
 /// Buttons that open one of the compared runs as an ordinary scenario.
 fn current(page: &PageHandle) -> Html {
     let Some(second) = page.second() else {
@@ -75,7 +79,7 @@ fn current(page: &PageHandle) -> Html {
     let button = |of: &PageHandle| {
         let label = Phrase::CompareOpenAlone.with("run", of.run_label().unwrap_or_default()).text(page.lang);
         let run = of.run.clone();
-        let onclick = page.on(move |page, _| open(page, run.with_player(Player::as_made).plain()));
+        let onclick = page.on(move |page, _| page.show(run.with_player(Player::as_made).plain(), page.run.now()));
         html! { <button type="button" class="line" {onclick}>{ label }</button> }
     };
     html! {
@@ -88,6 +92,7 @@ fn current(page: &PageHandle) -> Html {
 
 struct Form<'a> {
     page: &'a PageHandle,
+    subject: &'a Rc<Subject>,
     scenario: &'a Rc<Scenario>,
     draft: &'a Draft,
     edit: &'a Callback<Draft>,
@@ -109,9 +114,15 @@ impl Form<'_> {
         text_field(self.page.lang.say(label), &self.draft.value, None, set)
     }
 
+    fn question(&self) -> Html {
+        let subject = self.subject.clone();
+        self.subject.view(self.draft.topic, &self.on(move |draft, _, topic| draft.with_topic(topic, &subject)))
+    }
+
     fn kind(&self) -> Html {
         let titles = Kind::ALL.map(|kind| self.page.lang.owned(kind.title())).to_vec();
-        let choose = self.on(|_, scenario, index: usize| Draft::suggest(Kind::ALL[index], scenario));
+        let subject = self.subject.clone();
+        let choose = self.on(move |draft, _, index: usize| draft.with_kind(Kind::ALL[index], &subject));
         self.list(Phrase::CompareWhat, titles, self.draft.kind as usize, choose)
     }
 
@@ -147,17 +158,16 @@ impl Form<'_> {
     fn action(&self) -> Html {
         let (lang, draft) = (self.page.lang, self.draft);
         let actions = replaceable(self.scenario);
-        let name = |id: &MonId| self.scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
-        let describe = |it: &Scripted| {
-            format!("{} · {}", lang.span_left(Span(it.at.0)), action(&it.action, &name, Telling::Command, lang))
-        };
+        let describe = |it: &Scripted| format!("{} · {}", lang.span_left(Span(it.at.0)), self.subject.action_text(it));
         let items = actions.iter().map(describe).chain([lang.owned(Phrase::CompareAddAction)]).collect();
         let chosen = actions.iter().position(|it| Some(it) == draft.replaced.as_ref()).unwrap_or(actions.len());
         let choose = self.on(move |it, scenario, index: usize| it.replacing(actions.get(index).cloned(), scenario));
         let set_time = self.on(|it, _, time| Draft { time, ..it.clone() });
         html! {
             <>
-                { self.list(Phrase::CompareFirstAction, items, chosen, choose) }
+                <key={draft.topic.map_or(u8::MAX, |topic| topic as u8)}>
+                    { self.list(Phrase::CompareFirstAction, items, chosen, choose) }
+                </>
                 <div class="fields">
                     { self.value_field(Phrase::CompareSecondAction) }
                     if draft.replaced.is_none() {

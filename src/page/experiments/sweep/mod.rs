@@ -5,13 +5,15 @@ mod results;
 mod settings;
 
 use monscope_core::experiment::{Sweep, SweepSpec, shorter_lease};
-use monscope_core::player::Player;
+use monscope_core::internal::{FaultTopic, opening_time};
+use monscope_core::scenario::Scenario;
 use monscope_core::text::{Phrase, Said};
 use monscope_core::view::job::Job;
 use yew::prelude::*;
 
 use super::form::{Frame, parse_end_time, parse_whole, seconds, text_field};
 use super::job::JobHandle;
+use super::subject::Subject;
 use crate::page::state::{Change, Experiment};
 use crate::page::widgets::select;
 use results::SweepResults;
@@ -30,6 +32,7 @@ struct Axis {
 }
 
 pub struct SweepForm {
+    topic: Option<FaultTopic>,
     axes: [Axis; 2],
     runs: String,
     /// Empty for the scenario's default.
@@ -41,7 +44,8 @@ pub struct SweepForm {
 
 impl Default for SweepForm {
     fn default() -> Self {
-        Self { axes: Default::default(), runs: "1000".to_owned(), until: String::new(), fills: 0 }
+        let topic = Some(FaultTopic::LeaderCrash);
+        Self { topic, axes: Default::default(), runs: "1000".to_owned(), until: String::new(), fills: 0 }
     }
 }
 
@@ -71,8 +75,12 @@ impl SweepForm {
     }
 }
 
+fn swept_scenario(handle: &Handle) -> Scenario {
+    Subject::of(&handle.page).scenario(handle.state().form.topic)
+}
+
 fn start(handle: &Handle) -> Result<(), Said> {
-    let (scenario, spec) = (handle.page.run.with_player(Player::as_made), handle.state().form.spec()?);
+    let (scenario, spec) = (swept_scenario(handle), handle.state().form.spec()?);
     let is_preset = {
         let (preset, preset_spec) = shorter_lease(handle.page.lang);
         preset == scenario && preset_spec.vary == spec.vary
@@ -85,17 +93,20 @@ fn start(handle: &Handle) -> Result<(), Said> {
 /// Puts the preset's scenario on the stage, so that the user can go on to sweep it with other values.
 fn start_preset(handle: &Handle) {
     let (scenario, spec) = shorter_lease(handle.page.lang);
+    let at = opening_time(&scenario);
     handle.page.show_paused(scenario);
+    handle.page.run.go_to(at);
     handle.page.dispatch(Change::Experiment(Some(Experiment::Sweep)));
     handle.update(|state| state.form.fill(&spec));
     let _the_preset_is_valid = start(handle);
 }
 
-pub fn view(handle: &Handle) -> Html {
+pub fn view(handle: &Handle, subject: &Subject) -> Html {
     let (lang, state) = (handle.page.lang, handle.state());
     let form = &state.form;
     let fields = html! {
         <>
+            { subject.view(form.topic, &handle.edit(|form, topic| form.topic = topic)) }
             <>{ for form.shown_axes().iter().enumerate().map(|(index, axis)| axis_fields(handle, index, axis)) }</>
             <div class="fields">
                 { text_field(lang.say(Phrase::SweepRuns), &form.runs, None,
@@ -121,7 +132,7 @@ fn axis_fields(handle: &Handle, index: usize, axis: &Axis) -> Html {
     let chosen = names().position(|name| name == axis.name).unwrap_or_default();
     let choose = handle.on(move |handle, position: usize| {
         let name = names().nth(position).unwrap_or_default();
-        let values = settings::example_values(name, &handle.page.run.with_player(Player::as_made));
+        let values = settings::example_values(name, &swept_scenario(handle));
         handle.update(|state| state.form.axes[index] = Axis { name: name.to_owned(), values });
     });
     html! {

@@ -2,7 +2,7 @@
 
 use monscope_core::experiment::{Sweep, Tally, Variant};
 use monscope_core::internal::{
-    Strings, lower_bounds, marked_quantiles, omits_second_run, result_warnings, sweep_warnings,
+    Strings, lower_bounds, marked_quantiles, omits_second_run, opening_time, result_warnings, sweep_warnings,
 };
 use monscope_core::mon::{MonId, Time};
 use monscope_core::scenario::{Edition, Scenario};
@@ -17,8 +17,6 @@ use crate::page::experiments::form::{count, seconds};
 use crate::page::experiments::job::{Results, StartedJob};
 use crate::page::widgets::with_code;
 
-/// How long before its first fault a run opens.
-const LEAD_IN: Time = Time::from_ms(1_000);
 /// Titles have a length limit, and grow if a run that was opened is swept again.
 const MAX_TITLE_PART_CHARS: usize = 80;
 
@@ -77,7 +75,7 @@ fn first_fault(scenario: &Scenario) -> Option<Time> {
 fn open_run(handle: &Handle, (variant, run): (usize, u32)) {
     let scenario = handle.state().job.as_ref().map(|job| titled_run(job, variant, run, handle.page.lang));
     if let Some(scenario) = scenario {
-        let at = Time(first_fault(&scenario).unwrap_or_default().0.saturating_sub(LEAD_IN.0));
+        let at = opening_time(&scenario);
         handle.open(scenario, at);
     }
 }

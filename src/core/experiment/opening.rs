@@ -1,0 +1,24 @@
+//! Where playback starts in a run that is derived from another run, or from logs.
+
+use super::Baseline;
+use crate::mon::{Span, Time};
+use crate::player::lead_in::LeadIn;
+use crate::scenario::Scenario;
+
+const SECOND_US: u64 = 1_000_000;
+/// How long before its first action a run opens.
+const LEAD_IN: Span = Span::from_secs(1);
+
+/// Skips the election at startup, unless the scenario is a lesson or a story about starting up.
+pub fn opening_time(scenario: &Scenario) -> Time {
+    if !scenario.asks.is_empty() {
+        return Time::ZERO;
+    }
+    if !scenario.notes.is_empty() {
+        return LeadIn::of(scenario).map_or(Time::ZERO, |lead_in| lead_in.start);
+    }
+    match scenario.timeline().iter().find(|it| it.at > Time::ZERO) {
+        Some(first) => Time(first.at.0.saturating_sub(LEAD_IN.0)),
+        None => Time(Baseline::new(scenario).at().0.next_multiple_of(SECOND_US)),
+    }
+}

@@ -1,0 +1,81 @@
+//! The faults that Compare and Sweep offer for a run that has none, and so nothing to measure.
+
+use super::settle::{STARTUP_TIMEOUT, Settling, live_monitors};
+use super::simulation::Simulation;
+use crate::mon::{MonId, Span, Time};
+use crate::scenario::{Action, By, How, Scenario, Scripted};
+use crate::text::{Said, Strings};
+
+/// An added fault occurs at a multiple of this interval.
+const TIME_STEP: Span = Span::from_secs(10);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultTopic {
+    LeaderCrash,
+    BrokenLink,
+    /// One crash more than the cluster tolerates.
+    LostMajority,
+}
+
+/// A question about a cluster, and the fault that answers it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FaultQuestion {
+    pub topic: FaultTopic,
+    pub text: Said,
+    pub fault: Scripted,
+}
+
+impl FaultQuestion {
+    /// Empty if the scenario has its own fault, or does not reach a stable quorum.
+    pub fn offered_for(scenario: &Scenario) -> Vec<Self> {
+        let last_action = scenario.timeline().last().map_or(Time::ZERO, |it| it.at);
+        if own_fault(scenario).is_some() || last_action > Time::ZERO + STARTUP_TIMEOUT {
+            return Vec::new();
+        }
+        let mut run = Simulation::of(&scenario.plain());
+        run.advance_to(last_action);
+        let settled = Settling::new(run, STARTUP_TIMEOUT).finish();
+        let Some(leader) = settled.stable_quorum().map(|quorum| quorum.leader) else { return Vec::new() };
+        let (world, at) = (&settled.run.world, Time(settled.run.now().0.next_multiple_of(TIME_STEP.0)));
+        let members: Vec<MonId> = live_monitors(world).filter(|mon| world.monitor(*mon).state.in_quorum()).collect();
+
+        let ask = |topic, text, action| Self { topic, text, fault: Scripted { at, action, by: By::Author } };
+        let mut all = vec![ask(FaultTopic::LeaderCrash, Strings::AskLeaderCrash.into(), Action::Kill(vec![leader]))];
+        if let Some(&peon) = members.iter().find(|mon| **mon != leader) {
+            let cut = Action::Cut { from: leader, to: peon, both: true, how: How::Drop };
+            all.push(ask(FaultTopic::BrokenLink, Strings::AskBrokenLink.into(), cut));
+        }
+        let crashes = members.len().saturating_sub(scenario.seats() / 2);
+        if crashes > 1 {
+            let text = Strings::AskCrashes.with("n", crashes as u64);
+            all.push(ask(FaultTopic::LostMajority, text, Action::Kill(members[..crashes].to_vec())));
+        }
+        all
+    }
+}
+
+/// The first action that can disturb the cluster.
+pub fn own_fault(scenario: &Scenario) -> Option<Scripted> {
+    let is_routine = |action: &Action| matches!(action, Action::Boot(_) | Action::Commit { .. } | Action::Heal(_));
+    scenario.timeline().into_iter().find(|it| !is_routine(&it.action))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse;
+
+    #[test]
+    fn faults_are_offered_only_where_they_fit() {
+        for (text, count) in [
+            ("monitors 1", 1),
+            ("monitors 2", 2),
+            ("monitors 5", 3),
+            ("monitors 5\nat 12s kill 4", 0),
+            ("monitors 5\nat 0s cut 3 - 4", 0),
+            ("monitors 5\nat 0s boot 0 1", 0),
+        ] {
+            assert_eq!(FaultQuestion::offered_for(&parse(text).expect(text)).len(), count, "{text}");
+        }
+    }
+}

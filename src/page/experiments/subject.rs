@@ -1,0 +1,90 @@
+//! The run that Compare and Sweep examine, and the choice of a fault if it has none.
+
+use monscope_core::internal::{FaultQuestion, FaultTopic, Strings, own_fault};
+use monscope_core::mon::{MonId, Span};
+use monscope_core::player::Player;
+use monscope_core::scenario::{Origin, Scenario, Scripted};
+use monscope_core::text::{Lang, Phrase};
+use monscope_core::view::case::cluster_key;
+use monscope_core::view::verdict::{Telling, action};
+use yew::prelude::*;
+
+use super::form::option;
+use crate::page::state::PageHandle;
+
+#[derive(PartialEq)]
+pub struct Subject {
+    scenario: Scenario,
+    own_fault: Option<Scripted>,
+    questions: Vec<FaultQuestion>,
+    /// A run that was made from logs is recognized by its title.
+    keeps_title: bool,
+    lang: Lang,
+}
+
+impl Subject {
+    pub fn of(page: &PageHandle) -> Self {
+        let scenario = page.run.with_player(Player::as_made);
+        Self {
+            own_fault: own_fault(&scenario),
+            questions: FaultQuestion::offered_for(&scenario),
+            keeps_title: scenario.origin == Origin::Written && page.case.derived_keys.contains(&cluster_key(&scenario)),
+            lang: page.lang,
+            scenario,
+        }
+    }
+
+    pub const fn own_fault(&self) -> Option<&Scripted> {
+        self.own_fault.as_ref()
+    }
+
+    /// Falls back to the first question if the cluster is too small for `topic`.
+    pub fn question(&self, topic: Option<FaultTopic>) -> Option<&FaultQuestion> {
+        let topic = topic?;
+        self.questions.iter().find(|it| it.topic == topic).or(self.questions.first())
+    }
+
+    /// The run with the question's fault, and the question as its title.
+    pub fn scenario(&self, topic: Option<FaultTopic>) -> Scenario {
+        let mut scenario = self.scenario.clone();
+        if let Some(question) = self.question(topic) {
+            scenario.script.push(question.fault.clone());
+            if !self.keeps_title {
+                scenario.title = question.text.text(self.lang);
+                scenario.lesson.title.clear();
+            }
+        }
+        scenario
+    }
+
+    /// `kill mon.a`
+    pub fn action_text(&self, scripted: &Scripted) -> String {
+        let name = |id: &MonId| self.scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
+        action(&scripted.action, &name, Telling::Command, self.lang)
+    }
+
+    /// Offers the questions, and states the fault that the experiment will have.
+    pub fn view(&self, topic: Option<FaultTopic>, choose: &Callback<Option<FaultTopic>>) -> Html {
+        let (lang, chosen) = (self.lang, self.question(topic));
+        let describe = |phrase: Phrase, fault: &Scripted| {
+            let text = phrase.with("action", self.action_text(fault)).with("at", lang.span_left(Span(fault.at.0)));
+            html! { <p>{ text.text(lang) }</p> }
+        };
+        if self.questions.is_empty() {
+            return self.own_fault().map(|fault| describe(Strings::AskOwnFault, fault)).unwrap_or_default();
+        }
+        let radio = |topic: Option<FaultTopic>, label: &str| {
+            option(Some("question"), label, chosen.map(|it| it.topic) == topic, choose.reform(move |_| topic))
+        };
+        html! {
+            <fieldset>
+                <legend>{ lang.say(Strings::AskLegend) }</legend>
+                <>{ for self.questions.iter().map(|it| radio(Some(it.topic), &it.text.text(lang))) }</>
+                { radio(None, lang.say(Strings::AskNoFault)) }
+                if let Some(question) = chosen {
+                    { describe(Strings::AskAddedFault, &question.fault) }
+                }
+            </fieldset>
+        }
+    }
+}
