@@ -17,6 +17,7 @@ test("more logs join the case, and the report is still there after a simulation"
     const read = view.getByText("Read: mon.a.log.gz, mon.b.log.gz and mon.c.log.gz.");
     await read.waitFor();
     await page.button("Simulate a run like this").click();
+    assert.ok((await page.now()) >= 11_000, "the startup is skipped");
     await page.button("Back to the report").click();
     await read.waitFor();
     page.assertNoComplaints();
@@ -35,6 +36,21 @@ test("Show me seeks the recording, which keeps its position during a simulation"
     await page.region.getByRole("button", { name: label, exact: true }).waitFor();
     await page.monitor("b").click();
     await view.getByRole("button", { name: "Event log", pressed: true }).waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("status output that is newer than the logs decides the last picture", () =>
+  withPage({}, async (page) => {
+    const view = await openLogs(page, await recorded("leader-killed", /^ceph-mon\.[bc]/));
+    await page.expectMonitor("b", "leader");
+    const status = "e1: 3 mons at {a=127.0.0.1:6789/0,b=127.0.0.1:6790/0,c=127.0.0.1:6791/0}, " +
+      "election epoch 80, quorum 0,1,2 a,b,c";
+    await openLogs(page, { name: "stat.txt", mimeType: "text/plain", buffer: Buffer.from(status) });
+    await page.expectVerdict("mon.a leads");
+    const note = page.region.getByText("Includes the status output.").first();
+    await note.waitFor();
+    await view.getByRole("button", { name: "Show me" }).last().click();
+    await note.waitFor({ state: "detached" });
     page.assertNoComplaints();
   }));
 

@@ -182,12 +182,19 @@ impl Parts {
             report.note_untested_commands(lang);
             CaseReport::new(&report, &context, &options)
         });
+        let recording = match (timeline, snapshot) {
+            (Some(mut timeline), Some(snapshot)) if evidence.has_status() => {
+                timeline.end_with(snapshot);
+                Some(timeline)
+            }
+            (timeline, snapshot) => timeline.or(snapshot),
+        };
         let of_status = imported.iter().flat_map(|scenario| simulations::of_status(scenario, &evidence, lang));
         Variant {
             summary: summary(&evidence.files, run, lang),
             warnings: Vec::new(),
             reports,
-            recording: timeline.or(snapshot),
+            recording,
             scenario: imported.as_ref().or(like_logs.as_ref()).map(Scenario::to_text),
             keys: imported.iter().chain(&like_logs).map(cluster_key).collect(),
             simulations: of_status.chain(like_logs.iter().map(|it| Simulation::of_logs(it, lang))).collect(),

@@ -3,6 +3,7 @@
 //!
 //! Times are microseconds from the start of the recording. Monitors are indices into its names.
 
+mod latest;
 mod of_logs;
 mod of_report;
 mod replay;
@@ -41,6 +42,8 @@ pub struct Recording {
     /// Monitors out of quorum that are known to reach each other.
     groups: Vec<Vec<u8>>,
     events: Vec<Event>,
+    /// The state after the logs, with the same monitors, if status output changes it.
+    latest: Option<Box<Self>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -182,6 +185,9 @@ impl Recording {
                 }
                 None => rename_in(&event.text, &pairs),
             };
+        }
+        if let Some(latest) = &mut self.latest {
+            latest.names.clone_from(&new);
         }
         self.names = new;
     }

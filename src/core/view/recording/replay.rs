@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::{Origin, Recording, until};
 use crate::mon::{MonId, Time};
 use crate::player::Clock;
+use crate::text::Strings;
 use crate::view::timeline::scale::{SUB, ZOOM_ONE};
 use crate::view::timeline::{Facts, Landmark, Notes, Scale};
 use crate::view::wording::{Lang, Phrase};
@@ -122,8 +123,9 @@ impl Source for Replay {
         self.recording.verdict(scene, lang)
     }
 
-    fn clock_text(&self, _: Lang) -> String {
+    fn clock_text(&self, lang: Lang) -> String {
         match self.recording.origin {
+            Origin::Logs if self.recording.latest_at(self.now).is_some() => lang.owned(Strings::RecordedLatest),
             Origin::Logs => self.recording.wall_clock().precise_text(self.now),
             Origin::Status(_) => String::new(),
         }

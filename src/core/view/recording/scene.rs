@@ -31,6 +31,9 @@ impl Monitor {
 
 impl Recording {
     pub fn scene(&self, now: Time) -> Scene {
+        if let Some(latest) = self.latest_at(now) {
+            return latest.scene(now);
+        }
         let (votes, election) = (self.votes_at(now), self.last_victory(now));
         let monitors = (0..self.monitors.len()).map(|id| self.mon_scene(id, now, &votes, election));
         let monitors: Vec<MonScene> = monitors.collect();
@@ -54,6 +57,9 @@ impl Recording {
     }
 
     pub fn provenance(&self, now: Time) -> Vec<Provenance> {
+        if let Some(latest) = self.latest_at(now) {
+            return latest.provenance(now);
+        }
         let of = |monitor: &Monitor| {
             let (status, known) = monitor.status(now);
             let is_only_out = matches!(status, Status::Outside | Status::Missing);
@@ -160,6 +166,7 @@ impl Recording {
             .chain(self.cuts.iter().map(|change| change.0))
             .chain(self.outages.iter().flat_map(|&(from, to)| [Some(from), to]).flatten())
             .chain(self.events.iter().map(|event| event.at))
+            .chain(self.latest_from())
             .collect();
         changes.sort_unstable();
         changes.dedup();

@@ -2,6 +2,7 @@
 
 use super::{Origin, Quorum, Recording};
 use crate::mon::{MonId, State};
+use crate::text::Strings;
 use crate::view::stage::label::state_word;
 use crate::view::verdict::{blocked_for, quorum_line};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
@@ -9,6 +10,9 @@ use crate::view::{Known, MonScene, Scene, Verdict};
 
 impl Recording {
     pub fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
+        if let Some(latest) = self.latest_at(scene.now) {
+            return Verdict { since: lang.plain(Strings::RecordedWithStatus), ..latest.verdict(scene, lang) };
+        }
         let reach = |group: &Vec<MonId>| {
             Phrase::RecordedReach.with("mons", names(group.iter().filter_map(|id| scene.mon(*id)), lang)).text(lang)
         };

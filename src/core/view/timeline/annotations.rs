@@ -112,7 +112,7 @@ impl Strip<'_> {
 
     fn time_of_day(&self, clock: WallClock, out: &mut Vec<Shape>) {
         let (y, width) = (self.heights.axis(), self.x(self.facts.until).clamp(1.0, self.room.width.max(1.0)));
-        let ticks: Vec<(f32, Time)> = if self.scale.is_squeezed() {
+        let mut ticks: Vec<(f32, Time)> = if self.scale.is_squeezed() {
             let count = ((width / MIN_TICK_STEP / 1.3) as u16).max(1);
             (0..=count).map(|index| f32::from(index) * width / f32::from(count)).map(|x| (x, self.time(x))).collect()
         } else {
@@ -120,6 +120,8 @@ impl Strip<'_> {
             let min_step_us = (to.since(from).0 as f32 * MIN_TICK_STEP / width) as u64;
             clock.ticks(from, to, min_step_us).map(|at| (self.x(at), at)).collect()
         };
+        // The compressed scale can stretch one second over several ticks.
+        ticks.dedup_by_key(|(_, at)| clock.text(*at));
         let mut lines = vec![[0.0, y, width, y]];
         for (x, at) in ticks {
             let text = clock.text(at);
