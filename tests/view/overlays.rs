@@ -103,6 +103,26 @@ fn each_overlay_is_visible_on_a_phone() {
 }
 
 #[test]
+fn leases_and_versions_are_drawn_as_bars_and_blocks() {
+    let widths = |text: &str, at_ms, fill: &str| -> Vec<f32> {
+        let shapes = picture(&player(text, at_ms), LAPTOP).discs.remove(1).words.into_iter();
+        shapes.filter(|it| matches!(it.form, Form::Boxes(_)) && it.pen.fill == fill).map(|it| it.at[0][2]).collect()
+    };
+    let bar = |at_ms| widths("monitors 3\noverlays leases\nat 10s kill 0", at_ms, "peon");
+    assert!(bar(10_000)[0] > bar(13_000)[0] && bar(15_000).is_empty());
+    let blocks = |at_ms| widths("monitors 3\noverlays paxos\nat 10s commit 1", at_ms, "ink-2").len();
+    assert_eq!([blocks(9_000), blocks(15_000)], [1, 2]);
+}
+
+#[test]
+fn an_overlay_does_not_replace_the_epochs_on_a_projector() {
+    let texts = texts(&player("monitors 5\noverlays leases", 10_000), (448.0, 330.0));
+    for start in ["epoch", "lease valid"] {
+        assert_eq!(texts.iter().filter(|text| text.starts_with(start)).count(), 5, "{texts:?}");
+    }
+}
+
+#[test]
 fn a_toggled_overlay_is_saved_and_does_not_change_the_run() {
     let (mut toggled, plain) = (player("monitors 3\noverlays paxos", 0), player("monitors 3", 9_000));
     toggled.toggle_overlay(Overlay::Leases);

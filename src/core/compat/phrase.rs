@@ -17,6 +17,11 @@ macro_rules! retired_phrases {
 }
 
 retired_phrases! {
+    NavStories = "Stories",
+    CourseIntro = "Predict what the monitors will do, then watch the simulation to check your answer.",
+    StoryBrowse = "Browse stories",
+    PickNone = "No stories match your search.",
+    PickSearchHint = "Search {n} stories: lease, split, restart …",
     DocAsNow = "`as_now` goes with a cluster that Ceph printed; in a scenario say `starts down` of a monitor",
     DocTwoLeaders = "write `never` with `two_leaders` instead of false",
     DocLongerOutage = "an outage stops the run once it is as long as this: write `outage >= 10s`",
@@ -30,6 +35,8 @@ retired_phrases! {
     NoticeDown = "{mons} are outside the quorum, so they are down here.",
     NoticeIdle = "{options}: no effect here.",
     NoticeLed = "There {led} leads, by scores that were not printed; here {leads} does.",
+    LeaseValidTerse = "{=tone}valid{/}",
+    QuestionHands = "Read out each answer and ask for a show of hands.",
     ToolsTitle = "Tools",
     SetDoneAgain = "Your actions will be replayed at the same simulated times as before.",
     ShortState = "{=tone}{state}{/} {epoch}",

@@ -28,7 +28,6 @@ phrases! {
 
     // For narrow labels.
     ClockOffsetTerse = "{=fault}{offset}{/}",
-    LeaseValidTerse = "{=tone}valid{/}",
     LeaseExpiredTerse = "{=fault}expired{/}",
     LeaseTimedOutTerse = "{=fault}timed out{/}",
     PaxosCommittedTerse = "{=strong}v{version}{/}",

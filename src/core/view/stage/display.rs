@@ -6,7 +6,7 @@ use super::in_motion::Moving;
 use super::label::{Around, Detail, Label, label, label_for_question, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::{Layout, Place, Spot};
-use super::overlay_drawing::{footer, label_lines, link_score, score_text};
+use super::overlay_drawing::{footer, gauges, label_lines, link_score, score_text};
 use super::partition::partition_shapes;
 use super::regions::{group_outlines, quorum_regions};
 use super::scene::{MonScene, Scene};
@@ -138,6 +138,7 @@ impl StagePicture {
             let Some(mon) = scene.mon(disc.id) else { continue };
             disc.label = label_for_question(mon, layout.detail, around);
             disc.words = label_shapes(&disc.label, disc.place, layout, scene);
+            disc.words.extend(gauges(mon, &disc.label, disc.place, layout.detail, around));
             disc.words.extend(crowd_shapes(mon, layout, around));
         }
     }
@@ -361,6 +362,7 @@ impl Draw<'_> {
             let is_outlined = scene.groups.iter().any(|group| group.contains(&mon.id));
             let place = if is_outlined { spot.label_parted } else { spot.label };
             let mut words = label_shapes(&label, place, layout, scene);
+            words.extend(gauges(mon, &label, place, layout.detail, around));
             words.extend(crowd_shapes(mon, layout, around));
             Some(Disc {
                 id: mon.id,
@@ -401,7 +403,7 @@ impl Draw<'_> {
         let around = Around { scene: self.scene, usual_epoch: 0, lang };
         // Without the countdown, which a screen reader would announce continually.
         let overlays = label_lines(mon, Detail::Short, around).into_iter();
-        let overlays = overlays.map(|line| Phrase::OverlayInName.with("detail", line.text()).text(lang));
+        let overlays = overlays.map(|(line, _)| Phrase::OverlayInName.with("detail", line.text()).text(lang));
         parts
             .into_iter()
             .map(|phrase| {

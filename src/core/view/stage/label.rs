@@ -1,5 +1,6 @@
 //! What is said beside a disc: as much of it as there is room for.
 
+use super::gauge::Gauge;
 use super::overlay::MonitorOverlay;
 use super::overlay_drawing::{is_roomy, label_lines};
 use super::scene::{MonScene, Scene};
@@ -184,7 +185,10 @@ pub(super) fn label_for_question(mon: &MonScene, detail: Detail, around: Around<
 
 fn with_overlays(mut label: Label, mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
     if detail <= Detail::Name {
-        label_lines(mon, detail, around).into_iter().for_each(|line| label.add(false, line));
+        for (line, gauge) in label_lines(mon, detail, around) {
+            label.add(false, line);
+            label.height += gauge.map_or(0, Gauge::height);
+        }
     }
     label
 }
@@ -210,9 +214,11 @@ fn base_label(mon: &MonScene, detail: Detail, around: Around<'_>) -> Label {
     if is_stacked {
         // There is no room for state and epoch side by side.
         let acked = Some(waits_for(mon, detail, around)).filter(|line| !line.is_empty() && is_voter(mon));
-        label.add(false, acked.unwrap_or_else(|| state_alone(mon, detail, lang)));
-        // An overlay takes the place of the epoch.
-        if shows_epoch(mon) && (is_roomy(around) || mon.overlay == MonitorOverlay::default()) {
+        // An overlay takes the place of the word "candidate", which the vote boxes imply.
+        if votes(mon).is_none() || is_roomy(around) || mon.overlay == MonitorOverlay::default() {
+            label.add(false, acked.unwrap_or_else(|| state_alone(mon, detail, lang)));
+        }
+        if shows_epoch(mon) {
             label.add_badge(epoch_badge(mon, lang), detail);
         }
     } else {

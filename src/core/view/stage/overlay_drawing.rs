@@ -1,7 +1,8 @@
 //! Draws the overlays: lines in the labels of monitors, scores on links, and boxes below the ring.
 
-use super::label::{Around, Detail};
-use super::layout::Layout;
+use super::gauge::Gauge;
+use super::label::{Around, Detail, Label};
+use super::layout::{Layout, Place};
 use super::overlay::LeaseStatus;
 use super::scene::{MonScene, Scene};
 use crate::mon::{ClockOffset, RankSet};
@@ -23,28 +24,32 @@ pub(super) fn is_roomy(around: Around<'_>) -> bool {
     around.all() <= 3
 }
 
-/// The lines that the overlays add to a monitor's label.
-pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) -> Vec<Line> {
+/// The lines that the overlays add to a monitor's label, each with the gauge below it.
+pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) -> Vec<(Line, Option<Gauge>)> {
     let (overlay, lang) = (mon.overlay, around.lang);
     let is_up = mon.state != Some(StateName::Down);
     let is_terse = detail >= Detail::Tiny && !is_roomy(around);
+    // A small label has room for only one gauge.
+    let is_single = overlay.lease.is_none() || overlay.paxos.is_none();
+    let has_gauges = detail <= Detail::Short || detail <= Detail::Name && around.all() <= 5 && is_single;
     let either = |full: Phrase, terse: Phrase| if is_terse { terse } else { full };
     let mut lines = Vec::new();
     if let Some(offset) = overlay.clock.filter(|offset| *offset != ClockOffset::ZERO) {
         let phrase = either(Phrase::ClockOffsetLabel, Phrase::ClockOffsetTerse);
-        lines.push(phrase.with("offset", lang.signed_clock_offset(offset)).line(lang));
+        lines.push((phrase.with("offset", lang.signed_clock_offset(offset)).line(lang), None));
     }
     if let Some(lease) = overlay.lease.filter(|_| is_up) {
-        let said = match lease.at(around.scene.now) {
+        let lease = lease.at(around.scene.now);
+        let said = match lease {
             LeaseStatus::Valid(Some(until)) if detail == Detail::Full => {
                 Phrase::LeaseValidFor.with("left", lang.span_left(until.since(around.scene.now)))
             }
-            LeaseStatus::Valid(_) => either(Phrase::LeaseValid, Phrase::LeaseValidTerse).into(),
+            LeaseStatus::Valid(_) => Phrase::LeaseValid.into(),
             LeaseStatus::Expired => either(Phrase::LeaseExpired, Phrase::LeaseExpiredTerse).into(),
             LeaseStatus::TimedOut => either(Phrase::LeaseTimedOut, Phrase::LeaseTimedOutTerse).into(),
             LeaseStatus::None => Phrase::LeaseNone.into(),
         };
-        lines.push(said.toned_line(Tone::Peon, lang));
+        lines.push((said.toned_line(Tone::Peon, lang), has_gauges.then_some(Gauge::Lease(lease))));
     }
     if let Some(paxos) = overlay.paxos {
         let line = |phrase: Phrase, version: u64| phrase.with("version", version).toned_line(Tone::Electing, lang);
@@ -53,15 +58,29 @@ pub(super) fn label_lines(mon: &MonScene, detail: Detail, around: Around<'_>) ->
             paxos.accepted.map(|version| line(either(Phrase::PaxosAccepted, Phrase::PaxosAcceptedTerse), version));
         if is_terse {
             committed.append(&accepted.unwrap_or_default());
-            lines.push(committed);
+            lines.push((committed, None));
         } else {
-            lines.extend([committed].into_iter().chain(accepted));
+            lines.push((committed, has_gauges.then_some(Gauge::Versions(paxos))));
+            lines.extend(accepted.map(|line| (line, None)));
         }
     }
     if let Some(score) = overlay.score.filter(|_| is_up) {
-        lines.push(either(Phrase::ScoreTotal, Phrase::ScoreTotalTerse).with("score", score_text(score)).line(lang));
+        let said = either(Phrase::ScoreTotal, Phrase::ScoreTotalTerse).with("score", score_text(score));
+        lines.push((said.line(lang), None));
     }
     lines
+}
+
+/// Draws the gauges of a label, which ends with the monitor's [`label_lines`].
+pub(super) fn gauges(mon: &MonScene, label: &Label, place: Place, detail: Detail, around: Around<'_>) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for ((_, gauge), line) in label_lines(mon, detail, around).iter().rev().zip(label.lines.iter().rev()) {
+        if let Some(gauge) = gauge {
+            let top = Place { x: place.x.round(), y: place.y.round() + f32::from(line.baseline + 4), ..place };
+            shapes.extend(gauge.shapes(top, around.scene.now));
+        }
+    }
+    shapes
 }
 
 /// Trailing zeros are dropped: scores differ in the fourth decimal, but most are exactly 1.

@@ -1,0 +1,67 @@
+//! The small pictures below the overlay lines of a label: a lease as a bar, and Paxos versions as a row of blocks.
+
+use super::layout::Place;
+use super::overlay::{LeaseStatus, PaxosVersions};
+use crate::mon::{Span, Time};
+use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
+use crate::view::wording::Line;
+
+/// Sizes in pixels. No gauge is wider than the text above it.
+const BAR_WIDTH: f32 = 60.0;
+const BLOCK_PITCH: f32 = 19.0;
+const MAX_BLOCKS: u64 = 4;
+/// A block has room for two digits.
+const MAX_NUMBERED_VERSION: u64 = 99;
+/// The default of `mon_lease`.
+const FULL_BAR: Span = Span::from_secs(5);
+
+#[derive(Clone, Copy)]
+pub(super) enum Gauge {
+    Lease(LeaseStatus),
+    Versions(PaxosVersions),
+}
+
+impl Gauge {
+    pub(super) const fn height(self) -> u16 {
+        match self {
+            Self::Lease(_) => 6,
+            Self::Versions(_) => 16,
+        }
+    }
+
+    /// `place` is the top of the gauge.
+    pub(super) fn shapes(self, place: Place, now: Time) -> Vec<Shape> {
+        let bar =
+            |pen, width| Shape::new(Form::Boxes(2.0), pen, vec![[place.left_edge(BAR_WIDTH), place.y, width, 5.0]]);
+        match self {
+            Self::Lease(LeaseStatus::Valid(Some(until))) => {
+                let share = (until.since(now).0 as f32 / FULL_BAR.0 as f32).min(1.0);
+                vec![bar(Pen::line("peon", 1.0), BAR_WIDTH), bar(Pen::fill("peon"), (share * BAR_WIDTH).ceil())]
+            }
+            Self::Lease(LeaseStatus::Expired | LeaseStatus::TimedOut) => vec![bar(Pen::line("fault", 1.0), BAR_WIDTH)],
+            Self::Lease(LeaseStatus::Valid(None) | LeaseStatus::None) => Vec::new(),
+            Self::Versions(versions) => blocks(versions, place),
+        }
+    }
+}
+
+/// The latest versions. A block is solid once its version is committed.
+fn blocks(PaxosVersions { committed, accepted }: PaxosVersions, place: Place) -> Vec<Shape> {
+    let last = accepted.unwrap_or(committed);
+    let count = last.min(MAX_BLOCKS);
+    let (left, width) = (place.left_edge(count as f32 * BLOCK_PITCH - 2.0), BLOCK_PITCH - 2.0);
+    let mut shapes = Vec::new();
+    for index in 0..count {
+        let (version, x) = (last - count + index + 1, left + index as f32 * BLOCK_PITCH);
+        let (pen, ink) = match version <= committed {
+            true => (Pen::fill("ink-2"), "panel"),
+            false => (Pen::line("electing", 1.25).dashed(3.0, 2.0), "electing-ink"),
+        };
+        shapes.push(Shape::new(Form::Boxes(2.0), pen, vec![[x, place.y, width, 14.0]]));
+        if last <= MAX_NUMBERED_VERSION {
+            let look = Type::new(ink, 11.0).weight(600).anchor(Anchor::Middle);
+            shapes.push(Shape::text(Line::plain(version.to_string()), (x + width / 2.0, place.y + 11.0), look));
+        }
+    }
+    shapes
+}
