@@ -82,7 +82,7 @@ test("a lesson is taken by keyboard, and the focus follows its steps", () =>
     await expectFocus(button("Step 1 of 8"));
     assert.ok(await button("Step 5 of 8").isDisabled(), "no dot leads past an open question");
     await button("All lessons").press("Enter");
-    await expectFocus(page.region.getByRole("heading", { name: "Lessons" }));
+    await expectFocus(page.region.getByRole("searchbox"));
     await page.region.getByRole("link", { name: "Quorum and the monmap" }).press("Enter");
     await expectFocus(goOn);
   }));
@@ -110,4 +110,32 @@ test("a task is solved only by actions that it allows", () =>
     await page.until(async () => (await page.now()) === 81_000, "the lesson is as it was");
     await page.expectMonitor("a", "leader");
     page.assertNoComplaints();
+  }));
+
+test("a task can be skipped ahead to its goal, and then explains the result", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open(`${LESSON}&t=81000&autoplay=0`);
+    const { story, button } = lessonOf(page);
+    await button(/^Make mon.b the leader without killing/).click();
+    await (await page.tool("Quorum exit")).click();
+    await page.monitor("a").click();
+    await button("Skip ahead").click();
+    await story.getByText(/The goal was reached 11\.\d+\ss after you told mon.a to leave/).waitFor();
+    await story.getByText("mon.b is the leader because").waitFor();
+    page.assertNoComplaints();
+  }));
+
+test("on a phone, a lesson shows both compared clusters with its note and its question", () =>
+  withPage({ viewport: { width: 360, height: 740 }, hasTouch: true }, async (page) => {
+    await page.open("?mode=learn&speed=100");
+    await page.region.getByRole("link", { name: "Quorum and the monmap" }).click();
+    const { button, goOn } = lessonOf(page);
+    const names = ["4 monitors", "3 monitors"].map((name) => page.region.getByRole("heading", { name, exact: true }));
+    for (const control of [goOn, button("no leader")]) {
+      for (const part of [control, ...names]) {
+        const { y, height } = await part.boundingBox();
+        assert.ok(y >= 0 && y + height <= 740, `${part} is at ${y}`);
+      }
+      await control.click();
+    }
   }));

@@ -1,8 +1,14 @@
 //! An attempt at a task: whether its goal was reached, and by allowed means.
 
+use crate::mon::Span;
 use crate::player::Player;
-use crate::scenario::{Action, By};
+use crate::scenario::{Action, By, Scripted};
 use crate::text::{Phrase, Said};
+
+/// How far one skip goes if the goal is not reached. This is enough for a failover.
+const MAX_SKIP: Span = Span::from_secs(30);
+/// Keeps a skip in a large or busy cluster from blocking the page.
+const MAX_SKIP_STEPS: usize = 20_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TaskStatus {
@@ -12,17 +18,28 @@ pub enum TaskStatus {
     Failed(Said),
 }
 
+/// The last action before the goal was reached, and the time between the two.
+#[derive(Clone, Debug)]
+pub(crate) struct Solution {
+    pub action: Scripted,
+    pub elapsed: Span,
+    /// The part of `elapsed` in which map updates were blocked.
+    pub blocked: Span,
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Attempt {
     pub(super) ask: usize,
     pub(super) solved: bool,
+    /// A bookmark does not restore it.
+    pub(super) solution: Option<Solution>,
     /// Why the goal is not a condition.
     error: Option<Said>,
 }
 
 impl Attempt {
     pub(super) const fn new(ask: usize) -> Self {
-        Self { ask, solved: false, error: None }
+        Self { ask, solved: false, solution: None, error: None }
     }
 
     fn goal<'a>(&self, player: &'a Player) -> &'a str {
@@ -40,6 +57,9 @@ impl Attempt {
     pub(super) fn check(&mut self, player: &Player) -> bool {
         let is_solved_now = !self.solved && self.is_at_goal(player) && self.status(player) == TaskStatus::Open;
         self.solved |= is_solved_now;
+        if is_solved_now && let Some((action, blocked)) = player.last_deed() {
+            self.solution = Some(Solution { action: action.clone(), elapsed: player.now().since(action.at), blocked });
+        }
         is_solved_now
     }
 
@@ -72,4 +92,25 @@ impl Attempt {
         let missing = rules.require.iter().find(|action| !used.contains(action)).filter(|_| self.is_at_goal(player))?;
         Some(Phrase::TaskRequired.with("action", scenario.action_words(missing)))
     }
+}
+
+/// Runs ahead, and returns whether the player stopped at a breakpoint such as the goal. A seek would pass it.
+pub(super) fn skip_ahead(player: &mut Player) -> bool {
+    let until = player.now() + MAX_SKIP;
+    player.pause_at(None);
+    for _ in 0..MAX_SKIP_STEPS {
+        let next = player.next_at().filter(|at| *at <= until);
+        if player.stop_by(next.unwrap_or(until)) {
+            return true;
+        }
+        if next.is_none() {
+            player.advance_to(until);
+            break;
+        }
+        player.go_on();
+        if player.stopped().is_some() {
+            return true;
+        }
+    }
+    false
 }

@@ -278,6 +278,18 @@ fn a_task_is_solved_only_by_allowed_actions() {
 }
 
 #[test]
+fn skipping_ahead_in_a_task_stops_at_the_goal() {
+    let mut session = at_the_end(LESSON, 0);
+    session.send(Command::StartTask(2));
+    session.send(Command::Next);
+    assert_eq!(session.state(), (80_000, Phase::Task(2, TaskStatus::Open)));
+    session.act(Action::Pause(vec![MonId(1), MonId(2)]));
+    session.send(Command::Next);
+    assert_eq!((session.task_status().as_str(), session.playing), ("Solved", false));
+    assert!(session.state().0 < 100_000 && !session.send(Command::Next));
+}
+
+#[test]
 fn a_task_can_allow_or_require_actions() {
     let text = "monitors 3\nnote 5s \"Hi.\"\nask 5s \"Go.\" \"state 1 electing\"*\nonly pause resume\nrequire pause 2";
     let status_after = |action: Action| {

@@ -10,13 +10,11 @@ phrases! {
     LessonReplay = "Show me",
     StoryNextTitle = "Next: {title}",
     StoryAlso = "Related: {title}",
-    StoryBrowse = "Browse stories",
     StoryRestart = "Back to the first step",
     // Questions.
     QuestionPickMonitor = "Click a monitor here or in the diagram.",
     QuestionNoPenalty = "There is no penalty for a wrong guess.",
     QuestionSkip = "Just show me",
-    QuestionHands = "Read out each answer and ask for a show of hands.",
     QuestionReveal = "Reveal",
     QuestionHidden = "Hidden until you answer",
     QuestionAnswered = "You answered: {answer}. Now watch what happens.",
@@ -45,7 +43,6 @@ phrases! {
     TaskRequired = "Not solved: this task requires `{action}`.",
     TaskBadGoal = "The goal of this task is not a valid condition: {error}",
     // The list of lessons.
-    CourseIntro = "Predict what the monitors will do, then watch the simulation to check your answer.",
     CourseLoading = "Loading…",
     CourseFailed = "Could not load a course file: {error}",
     CourseScore = "{right} of {all} correct on the first try",
@@ -66,4 +63,10 @@ phrases! {
     DocTaskAnswers = "a task needs exactly one answer: its goal, marked as correct",
     DocTaskScript = "the answer to a task cannot have scripted actions; remove them",
     DocAnswerTooEarly = "the actions that an answer triggers must be scheduled later than the question",
+    @internal
+    TaskReached = "The goal was reached {span} after {action}.",
+    TaskReachedAtOnce = "The goal was reached as soon as {action}.",
+    TaskReachedAllBlocked = "The goal was reached {span} after {action}. Map updates were blocked the whole time.",
+    TaskReachedBlocked = "The goal was reached {span} after {action}. In that time, map updates were blocked for \
+        {blocked}.",
 }

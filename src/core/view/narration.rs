@@ -1,12 +1,14 @@
 //! Keeps the picture consistent with the note or question beside it.
 
 use super::note::{Piece, pieces};
-use super::stage::scene::Scene;
+use super::stage::scene::{DeedScene, Scene};
+use super::verdict::did;
 use crate::lesson::Lesson;
-use crate::mon::MonId;
+use crate::mon::{MonId, Span};
 use crate::player::Player;
 use crate::player::phases::Focus;
-use crate::scenario::StateName;
+use crate::scenario::{Action, Scripted, StateName};
+use crate::text::{Lang, Strings};
 
 /// Removes what would give away the answer to an open question. What has already happened stays visible.
 pub fn conceal_answer(scene: &mut Scene) {
@@ -36,4 +38,33 @@ pub fn icon_state(mon: MonId, scene: &Scene, compared: Option<&Scene>) -> Option
     let mon = scene.mon(mon)?;
     let mut others = compared.iter().flat_map(|scene| &scene.monitors);
     mon.state.filter(|_| !others.any(|other| other.name == mon.name && other.state != mon.state))
+}
+
+/// Which action solved the current task, and how long it took. This stays true if the run plays on.
+pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String> {
+    let solution = lesson.solution()?;
+    let Scripted { at, action, by } = solution.action.clone();
+    let action = did(&DeedScene { at, action, by, unwritable: solution.blocked }, scene, lang);
+    let phrase = match (solution.elapsed, solution.blocked) {
+        (Span(0), _) => Strings::TaskReachedAtOnce,
+        (_, Span(0)) => Strings::TaskReached,
+        (elapsed, blocked) if blocked >= elapsed => Strings::TaskReachedAllBlocked,
+        _ => Strings::TaskReachedBlocked,
+    };
+    let (span, blocked) = (lang.span_fine(solution.elapsed), lang.span_fine(solution.blocked));
+    Some(phrase.with("action", action).with("span", span).with("blocked", blocked).text(lang))
+}
+
+/// How many monitors have a lane in the timeline. A monitor that only an unchosen answer creates needs none.
+pub fn lane_count(player: &Player) -> usize {
+    let scenario = player.scenario();
+    if scenario.asks.is_empty() {
+        return scenario.monitors.len();
+    }
+    let created = player.script().iter().flat_map(|entry| match &entry.action {
+        Action::Boot(mons) | Action::Restart(mons) => mons.as_slice(),
+        Action::Add(mon) => std::slice::from_ref(mon),
+        _ => &[],
+    });
+    created.map(|mon| mon.index() + 1).fold(scenario.seats(), usize::max)
 }

@@ -1,7 +1,9 @@
 //! The scrolling part of the story: the note, question, verdicts or task.
 
+use monscope_core::internal::task_summary;
 use monscope_core::lesson::{AnswerLabel, Command, Lesson, Phase, TaskStatus, Verdict, answer_labels};
 use monscope_core::scenario::gallery::{self, Entry};
+use monscope_core::view::why;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
@@ -74,11 +76,7 @@ fn heading(page: &PageHandle, ask: usize) -> Html {
 fn question(page: &PageHandle, ask: usize) -> Html {
     let labels = page.run.with_player(|player| answer_labels(player.scenario(), ask, page.lang));
     let is_short = labels.iter().all(|label| label.range.is_some() || label.text.len() <= SHORT_ANSWER_BYTES);
-    let hint = match labels.iter().any(|label| label.monitor.is_some()) {
-        _ if page.presents => Some(Phrase::QuestionHands),
-        true => Some(Phrase::QuestionPickMonitor),
-        false => None,
-    };
+    let has_hint = !page.presents && labels.iter().any(|label| label.monitor.is_some());
     let (scene, (verdicts, other_answers)) = (page.run.scene(), verdicts(page));
     let answer = |(index, label): (usize, &AnswerLabel)| {
         let rank = label.monitor.and_then(|mon| scene.mon(mon)?.rank);
@@ -102,8 +100,8 @@ fn question(page: &PageHandle, ask: usize) -> Html {
                 <p class="lead">{ prose::view(page, &text) }</p>
             }
             { heading(page, ask) }
-            if let Some(hint) = hint {
-                <p class="story-hint">{ page.lang.say(hint) }</p>
+            if has_hint {
+                <p class="story-hint">{ page.lang.say(Phrase::QuestionPickMonitor) }</p>
             }
             <ul class={classes!("answers", is_short.then_some("short"))}>
                 { for labels.iter().enumerate().map(answer) }
@@ -209,9 +207,19 @@ fn ending(page: &PageHandle, position: &Position) -> Html {
 fn task(page: &PageHandle, ask: usize, status: &TaskStatus) -> Html {
     let lang = page.lang;
     let hint = page.run.with_player(|player| player.scenario().because_in(ask, 0, lang).map(str::to_owned));
+    let hint = hint.filter(|_| *status != TaskStatus::Solved);
     let status = match status {
-        TaskStatus::Open => html! { <p>{ lang.say(Phrase::TaskHelp) }</p> },
-        TaskStatus::Solved => html! { <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b></p> },
+        TaskStatus::Open => html! {
+            <>
+                <p>{ lang.say(Phrase::TaskHelp) }</p>
+                if page.run.with_player(|player| player.by_hand() > 0) {
+                    <button type="button" class="line skip" onclick={on_click(page, Command::Next)}>
+                        { lang.say(Phrase::StorySkip) }
+                    </button>
+                }
+            </>
+        },
+        TaskStatus::Solved => solved(page),
         TaskStatus::Failed(reason) => html! { <p class="outcome-box">{ prose::view(page, &reason.text(lang)) }</p> },
     };
     html! {
@@ -221,6 +229,20 @@ fn task(page: &PageHandle, ask: usize, status: &TaskStatus) -> Html {
             if let Some(hint) = hint {
                 <details><summary>{ lang.say(Phrase::TaskHint) }</summary><p>{ prose::view(page, &hint) }</p></details>
             }
+        </>
+    }
+}
+
+fn solved(page: &PageHandle) -> Html {
+    let (lang, scene) = (page.lang, page.run.scene());
+    let summary = page.run.story().with_lesson(|lesson, _| task_summary(lesson, &scene, lang));
+    html! {
+        <>
+            <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</p>
+            // It follows the run, so a screen reader would announce it repeatedly.
+            <p class="lead" aria-live="off">
+                { prose::of_run(page, &page.run.with_player(|player| why::answer(player, lang).sentence)) }
+            </p>
         </>
     }
 }
