@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
+use monscope_core::internal::lane_count;
 use monscope_core::lesson::{Command, Lesson, Phase, Progress, TaskStatus, Verdict, answer_labels};
 use monscope_core::mon::{Span, Time};
 use monscope_core::player::{Breakpoint, Met, Player};
@@ -108,6 +109,10 @@ fn the_run_plays_the_action_that_the_learner_chooses() {
         let down = player.world().monitors().iter().filter(|mon| !player.world().process(mon.id).up);
         assert_eq!(down.map(|mon| mon.id.index()).collect::<Vec<_>>(), [stopped]);
     }
+    let added = at(2, 2, 164);
+    assert_eq!(added.world().monitors().iter().filter(|mon| added.world().process(mon.id).up).count(), 4);
+    assert_eq!(added.world().leader(), None, "new monitors cannot restore the quorum");
+    assert_eq!([lane_count(&added), lane_count(&at(2, 1, 164))], [7, 5]);
     assert_eq!(at(12, 0, 119).world().leader(), None, "`ceph mon add` ends the quorum");
     assert!(at(12, 1, 119).world().leader().is_some());
 }

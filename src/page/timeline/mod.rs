@@ -10,6 +10,7 @@ mod pointer;
 
 use std::rc::Rc;
 
+use monscope_core::internal::lane_count;
 use monscope_core::mon::MonId;
 use monscope_core::scenario::links::page_options::Panel;
 use monscope_core::view::MonScene;
@@ -55,7 +56,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
     let revision = page.run.revision();
     let existing = page.run.scene().monitors.iter().filter(|mon| mon.exists()).count();
-    let names = use_memo((revision.loads, revision.sources, page.selected, existing), |_| names(&page));
+    let lanes = if page.run.is_recorded() { page.run.scene().monitors.len() } else { page.run.with_player(lane_count) };
+    let names = use_memo((revision.loads, revision.sources, page.selected, existing, lanes), |_| names(&page, lanes));
     // While a question is open, moving in time could reveal its answer.
     let is_locked = page.run.story().question_open();
     let (run_label, is_second) = (page.run_label(), page.run.is_second());
@@ -99,14 +101,14 @@ pub fn has_phase_axis(page: &PageHandle) -> bool {
         && !page.presents
 }
 
-fn names(page: &PageHandle) -> Html {
+fn names(page: &PageHandle, lanes: usize) -> Html {
     let scene = page.run.scene();
     let name = |id: MonId, name: &str| match name.len() {
         ..=MAX_FULL_NAME_CHARS => ["mon.", name].concat(),
         _ if page.run.is_recorded() => name.to_owned(),
         _ => page.run.with_player(|player| short_name(player, id)),
     };
-    let monitors = scene.monitors.iter().filter(|_| scene.monitors.len() <= MAX_LABELLED_LANES);
+    let monitors = scene.monitors.iter().take(lanes).filter(|_| lanes <= MAX_LABELLED_LANES);
     let item = |mon: &MonScene| {
         let class = (page.selected == Some(mon.id)).then_some("sel");
         html! { <li {class}>{ mon.exists().then(|| name(mon.id, &mon.name)) }</li> }

@@ -113,6 +113,8 @@ pub struct Facts {
     pub(super) annotations: Option<Annotations>,
     /// The monitors that do not exist until they first boot.
     pub(super) created_later: Vec<MonId>,
+    /// How many lanes at the end are not drawn.
+    unused_lanes: usize,
 }
 
 impl Facts {
@@ -162,6 +164,11 @@ impl Facts {
         }
     }
 
+    pub(super) fn set_lane_count(&mut self, count: usize) {
+        let unused = self.lanes.len().saturating_sub(count);
+        self.moved += u32::from(std::mem::replace(&mut self.unused_lanes, unused) != unused);
+    }
+
     pub fn waits(&self) -> &[Wait] {
         &self.waits
     }
@@ -176,7 +183,7 @@ impl Facts {
     }
 
     pub fn monitors(&self) -> usize {
-        self.lanes.len()
+        self.lanes.len() - self.unused_lanes
     }
 
     /// What a monitor was from when on, in order of time.

@@ -9,6 +9,7 @@ use crate::scenario::{Action, By};
 use crate::sim::invariants::Property;
 use crate::sim::trace::MARKS_KEPT;
 use crate::sim::{Event, EventId, EventKind};
+use crate::view::narration::lane_count;
 use crate::view::verdict::{MAX_STARTUP, Telling, action};
 use crate::view::wording::{Lang, Phrase};
 
@@ -32,6 +33,7 @@ impl Facts {
     /// Reads what is new since the last time. When events that were read are no more, begin with new facts.
     pub fn read(&mut self, player: &Player) {
         self.read_events(player.known(), player.known_marks(), Some(player));
+        self.set_lane_count(lane_count(player));
     }
 
     /// Outages, waits and the current time need the player, which callers of release `432a30c` do not pass.
