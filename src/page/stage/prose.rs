@@ -39,9 +39,11 @@ pub fn of_run(page: &PageHandle, text: &str) -> Html {
 fn with_icons(page: &PageHandle, text: &str, compared: Option<&Scene>) -> Html {
     let scene = page.run.scene();
     let names: Vec<&str> = scene.monitors.iter().map(|mon| mon.name.as_str()).collect();
-    let piece = |piece: Piece<'_>| match piece {
+    let mut pieces = pieces(text, &names);
+    let punctuation: Vec<_> = (0..pieces.len()).map(|index| take_punctuation(&mut pieces, index)).collect();
+    let piece = |(piece, (before, after)): (Piece<'_>, (&str, &str))| match piece {
         Piece::Text(words) => html! { { words.to_owned() } },
-        Piece::Code(words) => html! { <b class="command-name">{ words.to_owned() }</b> },
+        Piece::Code(words) => html! { <span class="command-name">{ before }<b>{ words }</b>{ after }</span> },
         Piece::Mon(mon, words) => {
             let state = icon_state(mon, &scene, compared).map(state_class);
             let rank = scene.mon(mon).and_then(|mon| mon.rank).map(|rank| rank.0.to_string());
@@ -52,7 +54,22 @@ fn with_icons(page: &PageHandle, text: &str, compared: Option<&Scene>) -> Html {
         }
         Piece::Term(term, word) => explained(term, word),
     };
-    pieces(text, &names).into_iter().map(piece).collect()
+    pieces.into_iter().zip(punctuation).map(piece).collect()
+}
+
+/// If the piece at `index` is a command, takes the punctuation around it from its neighbors, so that they wrap as one.
+fn take_punctuation<'a>(pieces: &mut [Piece<'a>], index: usize) -> (&'a str, &'a str) {
+    let (mut before, mut after) = ("", "");
+    if let (earlier, [Piece::Code(_), later @ ..]) = pieces.split_at_mut(index) {
+        if let Some(Piece::Text(text)) = earlier.last_mut() {
+            (*text, before) = text.split_at(text.trim_end_matches(|c| "(（“".contains(c)).len());
+        }
+        if let Some(Piece::Text(text)) = later.first_mut() {
+            let rest = text.trim_start_matches(|c| ").,:;?”），。：；？、".contains(c));
+            (after, *text) = text.split_at(text.len() - rest.len());
+        }
+    }
+    (before, after)
 }
 
 /// A word of the glossary: what it means stands below the text while it is pointed at or in focus.

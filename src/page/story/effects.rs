@@ -8,7 +8,7 @@ use web_sys::{CustomEvent, CustomEventInit, Element, ShadowRoot};
 use yew::prelude::*;
 
 use super::{Position, content};
-use crate::page::browser::{SizeWatch, prefers_less_motion, to_js, use_element};
+use crate::page::browser::{SizeWatch, into_sight, prefers_less_motion, to_js, use_element};
 use crate::page::state::PageHandle;
 use crate::page::widgets::focus;
 
@@ -93,7 +93,10 @@ pub(super) fn has_focus(container: &Element) -> bool {
 /// pressed once too often would choose it.
 pub(super) fn focus_story(container: &Element) {
     let find = |selector| container.query_selector(selector).ok().flatten();
-    focus(find(".story .primary.solid").or_else(|| find(".story .question")));
+    let target = find(".story .primary.solid").or_else(|| find(".story .question"));
+    // Focusing alone would center the target, and scroll the cluster off a phone's screen.
+    target.iter().for_each(into_sight);
+    focus(target);
 }
 
 /// Passes the focus on when the control that has it goes away with its step.
