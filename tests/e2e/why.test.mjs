@@ -296,3 +296,14 @@ test("the sequence diagram follows the clock, seeks, expands and is exported", (
     assert.equal(download.suggestedFilename(), "leader-dies-sequence.svg");
     page.assertNoComplaints();
   }));
+
+test("during playback, Why names the new leader in the same frame as the headline", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await page.open("?scenario=leader-dies&t=24370&autoplay=0");
+    const why = await page.panel("Why");
+    await page.button("Play").click();
+    for (let frame = 0; frame < 300 && !(await page.verdict.innerText()).includes("mon.b leads"); frame++) {
+      await page.advance(32);
+    }
+    assert.match(await why.innerText(), /mon\.b is the leader/);
+  }));

@@ -2,6 +2,7 @@
 //! of it, and every step of the decision.
 
 use monscope_core::internal::{Strings, milestones};
+use monscope_core::lesson::{Lesson, Phase, TaskStatus};
 use monscope_core::mon::{Branch, Time};
 use monscope_core::sim::EventId;
 use monscope_core::view::why::{
@@ -15,7 +16,7 @@ use super::PanelEntry;
 use crate::page::browser::{Icon, icon};
 use crate::page::stage::prose::{self, with_terms};
 use crate::page::stage::svg;
-use crate::page::state::{Change, Dialog, PageHandle, use_page, use_run};
+use crate::page::state::{Change, Dialog, Pace, PageHandle, RunHandle, use_page, use_run, use_run_at};
 
 pub const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, key: "1", view: |_| html! { <WhyView /> } };
@@ -23,6 +24,9 @@ pub const PANEL: PanelEntry =
 /// Causes shown at first, and how many of the earliest are among them.
 const CAUSES: usize = 8;
 const CAUSES_LAST: usize = 2;
+
+/// A larger cluster has an election event in almost every frame, so the panel follows only its phases.
+const MAX_MONITORS_PER_EVENT: usize = 7;
 
 /// A step along causes and effects: what was selected before, and when, and where it led.
 #[derive(Clone, Copy, PartialEq)]
@@ -52,10 +56,23 @@ pub fn show(page: &PageHandle, event: EventId) {
     page.dispatch(Change::SelectEvent(Some(event)));
 }
 
+/// Renders with the cluster when the election advances, and otherwise at the slower pace of text.
+#[hook]
+fn use_refresh(run: &RunHandle) {
+    use_run(run, |run| run.revision().redraws);
+    use_run_at(Pace::Picture, run, |run| {
+        run.phases(|phases, player| {
+            let is_small = player.world().monitors().len() <= MAX_MONITORS_PER_EVENT;
+            let event = is_small.then(|| player.latest_of_interest().map(|event| event.id));
+            (phases.current(player), player.world().serving(), event)
+        })
+    });
+}
+
 #[component]
 fn WhyView() -> Html {
     let page = &use_page();
-    use_run(&page.run, |run| run.revision().redraws);
+    use_refresh(&page.run);
     let is_outdated = is_outdated(page);
     let event = asked(page).filter(|_| !is_outdated);
     // The same event, explained once.
@@ -154,15 +171,17 @@ fn Milestones(MilestonesProps { lines }: &MilestonesProps) -> Html {
 #[component]
 pub fn Summary() -> Html {
     let page = &use_page();
-    use_run(&page.run, |run| run.revision().redraws);
+    use_refresh(&page.run);
     let (run, lang) = (page.run.clone(), page.lang);
     // A forecast would give away the story, so it comes only after the user has acted.
     let ahead = use_memo(page.run.revision().history, move |_| {
         run.with_player(|player| (player.by_hand() > 0).then(|| Ahead::of(player, lang)).flatten())
     });
+    // A solved task shows the same sentence.
+    let is_solved = matches!(page.run.story().with_lesson(Lesson::phase), Phase::Task(_, TaskStatus::Solved));
     html! {
         <div class="panel why summary">
-            if !page.run.story().is_followed() {
+            if !page.run.story().is_followed() && !is_solved {
                 <p class="answer">{ prose::of_run(page, &in_short(page, ahead.as_ref().as_ref()).sentence) }</p>
             }
             <button type="button" class="quiet" onclick={page.press(Change::Explain)}>

@@ -227,9 +227,9 @@ pub fn icon(event: &Event) -> Option<Glyph> {
         EventKind::Deliver | EventKind::Send | EventKind::Drop => event.message.map(glyph::of),
         EventKind::Victory => Some(glyph::of(Kind::Victory)),
         EventKind::Timer | EventKind::Timecheck => Some(drawn(glyph::CLOCK, Paint::Hollow, "clock")),
-        EventKind::User | EventKind::Violation | EventKind::Abort => {
-            Some(drawn("M-6-6L6 6M6-6L-6 6", Paint::Bold, "fault"))
-        }
+        // A mouse pointer, because an action can be a fix as well as a fault.
+        EventKind::User => Some(drawn("M-5-7V7L-.5 3H6Z", Paint::Hollow, "clock")),
+        EventKind::Violation | EventKind::Abort => Some(drawn("M-6-6L6 6M6-6L-6 6", Paint::Bold, "fault")),
         _ => None,
     }
 }
