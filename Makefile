@@ -16,8 +16,8 @@ native_benches := --bench core --bench calls --bench logs --bench sweep
 optimised_tests := $(patsubst %,--config profile.dev.package.%.opt-level=2,monscope-page monscope-test-support)
 
 # Those of the page's tests that find most mistakes; the others take long together.
-quick_page := $(patsubst %,./%.test.mjs,address cluster compare figure keyboard layout lesson navigation page \
-	story troubleshoot weight why)
+quick_page := $(patsubst %,./%.test.mjs,address cluster compare editor figure keyboard layout lesson navigation \
+	page story troubleshoot weight why)
 long_page = $(filter-out $(quick_page),$(patsubst tests/e2e/%,./%,$(wildcard tests/e2e/*.test.mjs)))
 page_tests = cd tests/e2e && node --test --test-concurrency=2 --test-reporter=spec
 

@@ -9,6 +9,7 @@ import { parseArgs } from "node:util";
 import { FULL_BROWSER, launch } from "../tests/e2e/browser.mjs";
 import { serve } from "../tests/e2e/server.mjs";
 import { measureChapter } from "./chapter.mjs";
+import { measureEditor } from "./editor.mjs";
 import { measureExperiments } from "./experiments.mjs";
 import { measureLongLogs } from "./long-logs.mjs";
 import { measureSize } from "./size.mjs";
@@ -115,6 +116,7 @@ const measurements = {
   chapter: () => measureChapter(browser, settings.scrollMs),
   "long logs": () => measureLongLogs(browser, settings.logMegabytes),
   experiments: () => measureExperiments(browser, server.origin, settings),
+  editor: () => measureEditor(browser, server.origin, asked.smoke ? 1 : 21),
   "first visit": (name) => measureStartup(browser, name, { runs }),
   "first visit, processor / 4": (name) => measureStartup(browser, name, { runs, cpuSlowdown: 4 }),
 };

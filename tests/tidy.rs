@@ -22,6 +22,7 @@ const IN_CORE: Arrows = &[
     ("experiment", &["mon", "player", "scenario", "sim", "text"]),
     ("diagnosis", &["experiment", "input", "mon", "player", "scenario", "shell", "text"]),
     ("player", &["mon", "scenario", "sim", "text"]),
+    ("editor", &["input", "mon", "player", "scenario", "text"]),
     ("lesson", &["mon", "player", "scenario", "text"]),
 ];
 
@@ -34,7 +35,8 @@ const IN_PAGE: Arrows = &[
     ("timeline", &["browser", "stage", "state", "widgets"]),
     ("sequence", &["browser", "stage", "state"]),
     ("figure", &["browser", "sequence", "stage", "state", "widgets"]),
-    ("panels", &["browser", "sequence", "stage", "state", "widgets"]),
+    ("editor", &["browser", "state", "widgets"]),
+    ("panels", &["browser", "editor", "sequence", "stage", "state", "widgets"]),
     ("experiments", &["browser", "state", "widgets"]),
     ("story", &["browser", "stage", "state", "widgets"]),
     ("troubleshoot", &["browser", "panels", "stage", "state", "widgets"]),

@@ -4,14 +4,21 @@ use std::fmt::Display;
 use std::path::Path;
 use std::process::ExitCode;
 
+use monscope_core::internal::SourceError;
+use monscope_core::text::Lang;
+
 use crate::output;
+
+/// How many characters of a long source line are shown on each side of an error.
+const CONTEXT_CHARS: usize = 70;
 
 pub(crate) type Result<T> = std::result::Result<T, Error>;
 
 /// What went wrong, with advice on fixing it.
 #[derive(Debug)]
 pub(crate) struct Error {
-    message: String,
+    /// Each message, and the lines that show where it applies.
+    messages: Vec<(String, Vec<String>)>,
     help: Vec<String>,
 }
 
@@ -20,7 +27,13 @@ impl Error {
     pub const STATUS: u8 = 2;
 
     pub fn new(message: impl Into<String>) -> Self {
-        Self { message: message.into(), help: Vec::new() }
+        Self { messages: vec![(message.into(), Vec::new())], help: Vec::new() }
+    }
+
+    /// All errors of the file named `label`.
+    pub fn in_source(label: &str, errors: &[SourceError], lang: Lang) -> Self {
+        let messages = errors.iter().map(|it| (format!("{label}: {}", it.error.text(lang)), excerpt(it)));
+        Self { messages: messages.collect(), help: Vec::new() }
     }
 
     pub fn read(path: &Path, cause: impl Display) -> Self {
@@ -47,8 +60,25 @@ impl Error {
 
     /// Prints the error and returns the exit status.
     pub fn report(&self) -> ExitCode {
-        output::error(&self.message);
+        for (message, excerpt) in &self.messages {
+            output::error(message);
+            excerpt.iter().for_each(output::detail);
+        }
         self.help.iter().for_each(output::help);
         ExitCode::from(Self::STATUS)
     }
+}
+
+/// The source line, and a caret below the error's column.
+fn excerpt(SourceError { error, line }: &SourceError) -> Vec<String> {
+    let Some(line) = line else { return Vec::new() };
+    let chars: Vec<char> = line.replace('\t', " ").chars().collect();
+    let column = (error.column as usize).saturating_sub(1).min(chars.len());
+    let (start, end) = (column.saturating_sub(CONTEXT_CHARS), chars.len().min(column + CONTEXT_CHARS));
+    let ellipsis = |is_cut| if is_cut { "..." } else { "" };
+    let before = output::escape(&format!("{}{}", ellipsis(start > 0), String::from_iter(&chars[start..column])));
+    let after = String::from_iter(&chars[column..end]) + ellipsis(end < chars.len());
+    let number = format!("{:>3}", error.line);
+    let (margin, indent) = (" ".repeat(number.len()), " ".repeat(output::width(&before)));
+    vec![format!("{number} | {before}{after}"), format!("{margin} | {indent}^")]
 }

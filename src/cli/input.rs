@@ -6,6 +6,7 @@ use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
 use monscope_core::input::Evidence;
+use monscope_core::internal::source_errors;
 use monscope_core::logs;
 use monscope_core::paste::{self, FILE_MAX, Opened};
 use monscope_core::scenario::Scenario;
@@ -76,7 +77,7 @@ pub(crate) fn warn_about(scenario: &Scenario, label: &str, lang: Lang) {
 }
 
 pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Opened> {
-    paste::open(bytes).map_err(|error| Error::new(format!("{label}: {}", error.text(lang))))
+    paste::open(bytes).map_err(|error| Error::in_source(label, &source_errors(bytes, error), lang))
 }
 
 /// Reads a whole input of at most [`FILE_MAX`] bytes.

@@ -39,9 +39,9 @@ pub(crate) fn pad(text: &str, columns: usize) -> String {
     format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
 }
 
-/// The number of terminal columns. Labels are ASCII, `≥` or Chinese, whose characters take two columns.
+/// The number of terminal columns. East Asian scripts and emoji, which start at U+2E80, take two each.
 pub(crate) fn width(text: &str) -> usize {
-    text.chars().map(|c| if c.is_ascii() || c == '≥' { 1 } else { 2 }).sum()
+    text.chars().map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
 /// Styled lines for standard output. Styles are dropped outside a terminal and under `NO_COLOR`.
@@ -128,6 +128,11 @@ pub(crate) fn note(message: impl AsRef<str>) {
 
 pub(crate) fn help(message: impl AsRef<str>) {
     diagnostic(LITERAL, "help", message.as_ref());
+}
+
+/// A line below a diagnostic.
+pub(crate) fn detail(line: impl AsRef<str>) {
+    let _ = writeln!(anstream::stderr(), "{}", escape(line.as_ref()));
 }
 
 fn diagnostic(style: Style, label: &str, message: &str) {

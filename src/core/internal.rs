@@ -1,7 +1,14 @@
 //! Exports for monscope's own page and CLI. They are outside the compatibility promise, and can change in any release.
 
 pub use crate::diagnosis::report::checks_made;
+pub use crate::editor::analysis::Analysis;
+pub use crate::editor::assist::{Completion, TextEdit, highlight, time_at_caret};
+pub use crate::editor::expectations::ExpectationCheck;
+pub use crate::editor::problems::EditorProblem;
+pub use crate::editor::{Draft, playable, rounded_now};
 pub use crate::experiment::compare::comparison_warnings;
+pub use crate::experiment::opening::opening_time;
+pub use crate::experiment::question::{FaultQuestion, FaultTopic, own_fault};
 pub use crate::experiment::sweep::{
     cut_off_runs, lower_bounds, marked_quantiles, omits_second_run, result_warnings, sweep_warnings,
 };
@@ -13,18 +20,23 @@ pub use crate::figure::spec::{FigureSpec, FigureView};
 pub use crate::input::anonymize::name_mapping;
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::reader::is_file_refused;
+pub use crate::input::source_errors::{SourceError, source_errors};
 pub use crate::input::warnings::{file_warnings, log_warnings};
+pub use crate::lesson::outline::{LearnEntry, ListedLesson};
+pub use crate::lesson::progress::{record_finished, record_solved};
 pub use crate::lesson::steps::postpone_first_step;
 pub use crate::player::lead_in::LeadIn;
 pub use crate::player::phases::clock::PhaseClock;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
+pub use crate::scenario::format::text::outline::TokenRole;
+pub use crate::scenario::format::usage::{action_usages, condition_usages};
 pub use crate::scenario::links::snippets::{figure_attributes, figure_snippet};
 pub use crate::text::lang::{install_catalog, install_embedded_catalogs};
 pub use crate::text::strings::Strings;
 pub use crate::view::case::private::{masked_files, real_names};
 pub use crate::view::comparison_bounds::{blocked_text, stopped_at};
 pub use crate::view::draw::xml::escape_xml;
-pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state};
+pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
 pub use crate::view::phase_sentence::Claim;
 pub use crate::view::sequence::{
@@ -33,4 +45,5 @@ pub use crate::view::sequence::{
 pub use crate::view::stage::emphasis::{focused_scene, phased_picture};
 pub use crate::view::stage::partition::{PartitionControls, SideControl};
 pub use crate::view::stage::partition_layout::separated_sides;
+pub use crate::view::thumbnail::entry_thumbnail;
 pub use crate::view::why::milestones::milestones;

@@ -63,6 +63,7 @@
 mod compat;
 #[doc(hidden)]
 pub mod diagnosis;
+mod editor;
 #[doc(hidden)]
 pub mod experiment;
 mod figure;

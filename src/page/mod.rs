@@ -10,6 +10,7 @@ mod app;
 mod browser;
 mod controls;
 mod dialogs;
+mod editor;
 mod element;
 mod experiments;
 mod figure;

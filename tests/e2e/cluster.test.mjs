@@ -136,8 +136,9 @@ test("a pasted map elects in its own edition, by its own strategy", () =>
 test("the gallery opens, plays and steps by keyboard alone", () =>
   withPage({ clock: "manual" }, async (page) => {
     await page.open("?autoplay=0");
-    await page.mode("Stories").press("Enter");
+    await page.mode("Learn").press("Enter");
     await page.region.getByRole("link", { name: "Cold start" }).waitFor();
+    await page.page.keyboard.type("cold start");
     await page.page.keyboard.press("ArrowDown");
     await page.page.keyboard.press("Enter");
     await page.region.getByRole("region", { name: "Story" }).getByText("Cold start").waitFor();

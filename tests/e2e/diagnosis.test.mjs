@@ -169,7 +169,7 @@ test("a link to a moment stays in the simulation, which repeats the observed ver
 test("evidence that is dropped outside its case starts a new one, which can take the old evidence", () =>
   withPage({}, async (page) => {
     const report = await diagnose(page, monStat("0,1,2 a,b,c"));
-    await page.region.getByRole("link", { name: "Stories" }).click();
+    await page.region.getByRole("link", { name: "Learn", exact: true }).click();
     await page.drop(await pasted("mon_dump.txt"), "dump.txt");
     await report.getByText("Started a new troubleshooting case.").waitFor();
     await report.getByText("Read: dump.txt.").waitFor();

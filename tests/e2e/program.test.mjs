@@ -84,7 +84,7 @@ test("it opens a scenario file, shares it without the token, and rereads it on r
 
 test("it opens a lesson", () =>
   withServer([inRepository("www/course/01-who-leads/lesson.txt")], async (page) => {
-    await page.region.getByText("One monitor is elected leader").first().waitFor();
+    await page.region.getByText("These three have not started yet").first().waitFor();
     page.assertNoComplaints();
   }));
 

@@ -54,6 +54,14 @@ test("seven monitors by connectivity, a longer lease, a slow and lossy network, 
     page.assertNoComplaints();
   }));
 
+test("a run with another number of monitors opens after its first election", () =>
+  withPage({ clock: "manual" }, async (page) => {
+    await withSettings(page, "?mode=sandbox&autoplay=0");
+    await field(page, "Monitors").fill("7");
+    await start(page).click();
+    assert.match(await page.monitor("g").getAttribute("aria-label"), /peon/);
+  }));
+
 test("bad input is explained beside its field, and nothing is lost", () =>
   withPage({}, async (page) => {
     await withSettings(page);

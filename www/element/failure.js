@@ -95,5 +95,6 @@ export async function explain(element, error, session, gallery) {
   const title = titleOf(text);
   if (title) view.prepend(make("h1", title));
   view.append(...fallbacks(element));
-  if (text) view.append(make("pre", text.trim()));
+  // The listing is numbered like the error, which counts the line break after the start tag.
+  if (text) view.append(line ? excerpt(text.trimEnd(), line) : make("pre", text.trim()));
 }

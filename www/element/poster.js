@@ -13,11 +13,11 @@ const OUTLINE = `
   <aside aria-hidden="true"></aside><div class="tools"></div>
   <div class="time by-phase"><div class="phase-row"></div><div class="phase-bar"></div><div class="strip"></div></div>
   <p class="loading" role="status"></p>`;
-const MODES = ["learn", "stories", "sandbox", "troubleshoot"];
+const MODES = ["learn", "sandbox", "troubleshoot"];
 /** The texts that are needed before the wasm has loaded. `modes` is in the order of `MODES`. */
 const LABELS = {
-  en: { modes: ["Learn", "Stories", "Sandbox", "Troubleshoot"], loading: "Loading…", start: "Start" },
-  zh: { modes: ["课程", "故事", "沙盒", "故障排查"], loading: "正在加载…", start: "开始" },
+  en: { modes: ["Learn", "Sandbox", "Troubleshoot"], loading: "Loading…", start: "Start" },
+  zh: { modes: ["学习", "沙盒", "故障排查"], loading: "正在加载…", start: "开始" },
 };
 const OFF = /^(0|false|no|off)$/;
 const PANELS = /why|sequence|inspect|log|what/;

@@ -32,7 +32,7 @@ pub(crate) fn parse_own_format(document: &str) -> Result<Scenario, DocError> {
 }
 
 /// `None` if masking changes nothing.
-fn without_keys(document: &str) -> Option<String> {
+pub(crate) fn without_keys(document: &str) -> Option<String> {
     let masked = keys::mask(document.as_bytes());
     (masked != document.as_bytes()).then(|| String::from_utf8_lossy(&masked).into_owned())
 }

@@ -21,13 +21,14 @@ mod messages;
 pub(crate) mod observation;
 mod own_report;
 pub(crate) mod reader;
+pub(crate) mod source_errors;
 pub(crate) mod status;
 mod status_text;
 mod timeline;
 pub(crate) mod warnings;
 
-pub(crate) use document::parse_own_format;
 pub use document::{open, open_text, read, read_value};
+pub(crate) use document::{parse_own_format, without_keys};
 pub use logs::{Assumed, Instant, Window};
 pub use observation::Evidence;
 pub use reader::{Input, Progress, Reader};

@@ -17,6 +17,7 @@ mod model;
 mod neutral;
 mod overlays;
 mod rank_order;
+pub(crate) mod recovery;
 mod refused;
 mod remarks;
 pub mod settings;
@@ -43,8 +44,8 @@ pub const SAVED_MAX: usize = 32 << 20;
 /// The latest instant in it, in microseconds: a run goes on as long as people let it.
 const SAVED_TIME_MAX: u64 = 10_000 * limits::TIME_MAX;
 
-/// Parses a scenario in monscope's own text or JSON format.
-pub(crate) fn parse(document: &str) -> Result<Scenario, DocError> {
+/// Checks the size of a document. Returns its text without a byte order mark, or `None` if it is JSON.
+fn text_format(document: &str) -> Result<Option<&str>, DocError> {
     let is_saved = || ["\nengine ", "\"engine\""].iter().any(|word| document.contains(word));
     if document.len() > SAVED_MAX || document.len() > limits::DOCUMENT_MAX && !is_saved() {
         return Err(DocError::new(Place::NOWHERE, Phrase::DocTooLong));
@@ -53,10 +54,15 @@ pub(crate) fn parse(document: &str) -> Result<Scenario, DocError> {
     if first_statement(document).is_none() {
         return Err(DocError::new(Place::NOWHERE, Phrase::DocEmpty));
     }
-    if !document.trim_start().starts_with('{') {
-        return format::read::scenario(&format::text::parse(document)?).map_err(DocError::without_path);
+    Ok(Some(document).filter(|text| !text.trim_start().starts_with('{')))
+}
+
+/// Parses a scenario in monscope's own text or JSON format.
+pub(crate) fn parse(document: &str) -> Result<Scenario, DocError> {
+    if let Some(text) = text_format(document)? {
+        return format::read::scenario(&format::text::parse(text)?).map_err(DocError::without_path);
     }
-    let mut cursor = Cursor::new(document);
+    let mut cursor = Cursor::new(document.trim_start_matches('\u{feff}'));
     let value = syntax::json::parse_value(&mut cursor)?;
     cursor.skip_blanks();
     if cursor.peek().is_some() {

@@ -163,7 +163,7 @@ impl Every {
         rounds.saturating_mul(1 + self.then.len() as u64)
     }
 
-    fn expand_into(&self, script: &mut Vec<Scripted>) {
+    pub(crate) fn expand_into(&self, script: &mut Vec<Scripted>) {
         let mut round = self.from;
         while round <= self.to {
             let mut at = round;

@@ -255,6 +255,7 @@ phrases! {
     CallUndrawable = "this browser could not create the elements needed to draw the cluster; try another browser",
 
     @internal
+    DocTooManyErrors = "there are too many errors to list; fix these first",
     // Lines that do not begin with a keyword.
     DocNeedsTime = "an action needs a time; did you mean `{near}`?",
     DocNeedsExpect = "`{word}` is a condition, which needs `expect` and a time; did you mean `{near}`?",

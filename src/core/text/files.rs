@@ -12,8 +12,6 @@ phrases! {
     GalleryStrategies = "Strategies",
     GalleryRare = "Edge cases",
     PickSearch = "Search titles and notes",
-    PickSearchHint = "Search {n} stories: lease, split, restart …",
-    PickNone = "No stories match your search.",
     PickPaste = "go to Troubleshoot to paste output or open a file",
     PasteLabel = "Document",
     PasteFile = "Open a file …",

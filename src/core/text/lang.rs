@@ -9,9 +9,9 @@ use crate::compat::text::override_english;
 /// The sources of the catalogs in `locales/<tag>/`.
 macro_rules! catalogs {
     ($tag:literal) => {
-        catalogs!($tag: branches ceph cli clock comparison diagnosis document experiment experiment_forms figure files
-            findings gallery glossary lesson logs outcomes overlays page paste phases recorded run sequence settings
-            steps troubleshoot)
+        catalogs!($tag: branches ceph cli clock comparison diagnosis document editor experiment experiment_forms figure
+            files findings gallery glossary lesson logs outcomes overlays page paste phases recorded run sequence
+            settings steps troubleshoot)
     };
     ($tag:literal: $($file:ident)+) => {
         &[$(include_str!(concat!("locales/", $tag, "/", stringify!($file), ".txt"))),+]

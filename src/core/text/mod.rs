@@ -39,6 +39,7 @@ mod clock;
 mod comparison;
 mod diagnosis;
 mod document;
+mod editor;
 mod experiment;
 mod experiment_forms;
 mod figure;
@@ -98,6 +99,7 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("phases", phases::ALL),
     ("sequence", sequence::ALL),
     ("figure", figure::ALL),
+    ("editor", editor::ALL),
 ];
 
 /// A translatable template. `{name}` is a placeholder; a lone `}` is literal, a `{` never is.

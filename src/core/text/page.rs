@@ -42,7 +42,6 @@ phrases! {
     // The notes of a scenario as steps.
     NavLabel = "Modes",
     NavLearn = "Learn",
-    NavStories = "Stories",
     NavSandbox = "Sandbox",
     NavTroubleshoot = "Troubleshoot",
     NavSimulation = "Simulation",

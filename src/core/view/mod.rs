@@ -28,6 +28,7 @@ pub(crate) mod sequence;
 mod source;
 pub mod stage;
 pub mod still;
+pub(crate) mod thumbnail;
 pub mod timeline;
 pub mod verdict;
 pub mod why;

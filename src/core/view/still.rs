@@ -225,8 +225,12 @@ pub const SIGN: f32 = 48.0;
 
 /// That picture, for a page whose style sheet knows the colours: the moment that decides, as a ring without words.
 pub fn sign(entry: &Entry) -> String {
-    let mut player = Player::new(entry.scenario());
-    player.advance_to(entry.moment);
+    thumbnail(entry.scenario(), entry.moment)
+}
+
+pub(crate) fn thumbnail(scenario: Scenario, at: Time) -> String {
+    let mut player = Player::new(scenario);
+    player.advance_to(at);
     let mut scene = gather(&player);
     scene.monitors.retain(MonScene::exists);
     let count = scene.monitors.len();

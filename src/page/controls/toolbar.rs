@@ -52,7 +52,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let lang = page.lang;
     let undo = undoable(page);
     // A title may be longer than the row.
-    let shown = undo.as_ref().filter(|_| page.run.with_player(|player| player.last_by_user().is_some()));
+    let shown = undo.as_ref().filter(|_| page.last_action().is_some());
     let undo_words = |undo: Option<&String>| match undo {
         Some(what) => Phrase::ToolUndoWhat.with("what", what).text(lang),
         None => lang.owned(Phrase::ToolUndo),
@@ -126,12 +126,12 @@ fn experiment_button(page: &PageHandle, experiment: Experiment) -> Html {
 
 /// What undo would take back, in words.
 fn undoable(page: &PageHandle) -> Option<String> {
-    let Some(last) = page.run.with_player(|player| player.last_by_user().cloned()) else {
-        return page.run_before();
+    let Some(last) = page.last_action() else {
+        return page.run_before().filter(|_| !page.is_editing());
     };
     let scene = page.run.scene();
     let name = |id: &MonId| scene.mon(*id).map_or("?", |mon| mon.name.as_str());
-    Some(told(&last.action, &name, Telling::Command, page.lang))
+    Some(told(&last, &name, Telling::Command, page.lang))
 }
 
 /// What the tool in hand waits for.

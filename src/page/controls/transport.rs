@@ -194,7 +194,8 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
 #[hook]
 pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
     let (run, clock) = (run.clone(), clock.clone());
-    use_effect_with(is_there, move |_| {
+    // A recording has its own controls, and so its own element.
+    use_effect_with((is_there, run.is_recorded()), move |_| {
         let now = run.clone();
         let write = move || {
             if let Some(element) = clock.cast::<Element>() {

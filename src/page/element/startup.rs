@@ -23,7 +23,7 @@ use crate::page::dialogs::share;
 use crate::page::navigation::{EntryState, SANDBOX_START, SavedRun, example_change};
 use crate::page::stage::ring::Ring;
 use crate::page::state::case::CaseChange;
-use crate::page::state::{Change, Notice, Parts, RunHandle, Ui, View};
+use crate::page::state::{Change, EditorHandle, Notice, Parts, RunHandle, Ui, View};
 use crate::page::troubleshoot::{opened, opens_report};
 
 pub struct Page {
@@ -57,6 +57,7 @@ impl Page {
             view,
             theme: asked.options.theme,
             parts: Parts::of(&asked.options, asked.standalone),
+            editor: EditorHandle::new(asked.standalone, address.options.text.clone()),
             ..Ui::default()
         };
         let story = asked.story();
@@ -188,6 +189,7 @@ impl Page {
                     (at, notice) = opened(&mut scenario, lang);
                     run.show_recording(None);
                     run.load(scenario);
+                    self.opening.ui.editor.set_source(asked.options.text.clone());
                     run.set_src(self.host.get_attribute("src").map(Into::into));
                     self.dispatch(Change::Loaded);
                     self.dispatch(Change::Say(notice));

@@ -61,6 +61,7 @@ struct Entry {
     step: Option<Time>,
     presents: bool,
     shows_editor: Option<bool>,
+    is_private: bool,
 }
 
 impl Entry {
@@ -85,6 +86,7 @@ impl Entry {
             step,
             presents: page.presents,
             shows_editor: None,
+            is_private: false,
         };
         entry.update(page);
         entry.run.url = location().unwrap_or_default();
@@ -99,6 +101,7 @@ impl Entry {
             self.run.scenario = run.with_player(Player::as_made);
             self.run.changed = self.original.as_ref() != Some(&self.run.scenario);
         }
+        self.is_private = self.place.mode == Mode::Troubleshoot || page.editor.is_private();
         let (at, events) = run.target_moment();
         self.run.src = run.src().map(|src| src.to_string());
         self.run.simulation = page.case.simulation_label(run.revision().loads).map(str::to_owned);
@@ -164,7 +167,7 @@ impl Entry {
     fn leave(&self) {
         self.run.save_entry(self.index);
         // Data from a real cluster does not outlive the tab.
-        if self.run.changed && self.place.view == View::Run && self.place.mode != Mode::Troubleshoot {
+        if self.run.changed && self.place.view == View::Run && !self.is_private {
             self.run.save_last();
         }
     }
@@ -245,7 +248,11 @@ fn follow(page: &PageHandle, history: &History, current: &mut Option<Entry>, res
             entry.track_presenter(page, history);
         }
         // Editing the title does not lead to another page.
-        Some(entry) if page.is_editing() && (entry.place.view, entry.place.mode) == (page.view, Mode::of(page)) && page.view == View::Run => {
+        Some(entry)
+            if page.is_editing()
+                && (entry.place.view, entry.place.mode) == (page.view, Mode::of(page))
+                && page.view == View::Run =>
+        {
             entry.place = Place::of(page);
             entry.update(page);
             set_title(page);

@@ -142,9 +142,9 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
     } else {
         run.show_recording(None);
     }
-    let is_loaded =
-        run.with_player(Player::as_made) == saved.scenario && run.story().with_lesson(Lesson::bookmark) == lesson
- && run.story().pauses_at_notes() == (waits_at_notes == Some(true));
+    let is_loaded = run.with_player(Player::as_made) == saved.scenario
+        && run.story().with_lesson(Lesson::bookmark) == lesson
+        && run.story().pauses_at_notes() == (waits_at_notes == Some(true));
     if !is_loaded {
         run.story().set_pauses_at_notes((waits_at_notes == Some(true)).then_some(Time::ZERO));
         run.load(saved.scenario.clone());
@@ -162,7 +162,7 @@ pub fn restore(page: &PageHandle, saved: &SavedRun, lesson: &str) {
     }
     run.set_playing(autoplay == Some(true) && saved.view == View::Run && !prefers_less_motion());
     if saved.view == View::Run && names_editor(&Params::parse(&saved.url)) {
-        page.edit_run(true);
+        page.edit_run(saved.changed);
     }
 }
 

@@ -2,6 +2,7 @@
 //!
 //! A panel is a file with its entry; [`PANELS`] lists them. Tabs, keys, help and the address take it from there.
 
+mod editor;
 mod inspect;
 mod log;
 pub mod recorded_log;
@@ -34,7 +35,8 @@ pub struct PanelEntry {
     pub view: fn(&PageHandle) -> Html,
 }
 
-pub const PANELS: [&PanelEntry; 5] = [&why::PANEL, &sequence::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
+pub const PANELS: [&PanelEntry; 6] =
+    [&why::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
 
 /// The panel as the address names it.
 pub fn in_address(id: &str) -> Option<Panel> {
@@ -44,7 +46,8 @@ pub fn in_address(id: &str) -> Option<Panel> {
 
 /// The panels that are there.
 pub fn there(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
-    PANELS.into_iter().filter(|panel| in_address(panel.id).map_or(page.parts.all(), |part| page.parts.has(part)))
+    let panels = PANELS.into_iter().filter(|panel| panel.id != editor::PANEL.id || !page.run.story().is_shown());
+    panels.filter(|panel| in_address(panel.id).map_or(page.parts.all(), |part| page.parts.has(part)))
 }
 
 #[derive(PartialEq, Properties)]
@@ -87,7 +90,8 @@ pub fn Panels(props: &PanelsProps) -> Html {
             </aside>
         };
     }
-    let style = Style { quiet: props.quiet, narrow: room == Room::Narrow };
+    // The full row of tabs leaves no room for buttons beside it.
+    let style = Style { quiet: props.quiet, narrow: room == Room::Narrow || panels.len() == PANELS.len() };
     html! { <aside ref={node}>{ side(page, &panels, open.unwrap_or(first), style) }</aside> }
 }
 
@@ -155,7 +159,9 @@ fn side(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style: Sty
             </div>
             <div class="body" part="panel" role="tabpanel" id={["panel-", open.id].concat()}
                 aria-labelledby={["tab-", open.id].concat()}>
-                { inspected_run(page, style.quiet) }
+                if open.id != editor::PANEL.id {
+                    { inspected_run(page, style.quiet) }
+                }
                 { event_buttons.filter(|_| style.narrow).unwrap_or_default() }
                 if is_summary {
                     <why::Summary key={u32::from(page.run.is_second())} />

@@ -15,6 +15,9 @@ impl PageHandle {
     /// Does something to the cluster; says so when that can't be done.
     pub fn act(&self, action: Action) {
         self.forget_future();
+        if self.is_editing() {
+            self.prepare_new_line();
+        }
         // In a comparison, the first run applies the action to both, so the monitors must be translated.
         let (now, is_second) = (self.run.now(), self.run.is_second());
         let translated = self.run.comparison(|comparison| comparison.for_both(now, action.clone(), is_second));
@@ -26,11 +29,20 @@ impl PageHandle {
 
     /// Takes back the last thing a person did; when that was to open another run, it brings back the one before.
     pub fn take_back(&self) {
+        if self.is_editing() {
+            return self.undo_line();
+        }
         if self.run.with_player(|player| player.last_by_user().is_none()) && self.run.restore_previous() {
             return self.dispatch(Change::Loaded);
         }
         self.run.undo();
         self.forget_future();
+    }
+
+    /// The action that [`Self::take_back`] would undo.
+    pub fn last_action(&self) -> Option<Action> {
+        let written = self.with_draft(|draft| draft.last_action().cloned());
+        written.unwrap_or_else(|| self.run.with_player(|player| player.last_by_user().cloned())).map(|it| it.action)
     }
 
     /// What lies in the future goes when somebody acts: it can't stay selected.
@@ -145,12 +157,12 @@ impl PageHandle {
         })
     }
 
-    /// Opens a scenario that was fetched from `src`, such as a lesson, at its first step.
-    pub fn open_fetched(&self, scenario: Scenario, src: &str) {
+    /// Opens a scenario as a story or lesson, at its first step. `src` is the URL that it was fetched from.
+    pub fn open_story(&self, scenario: Scenario, src: Option<&str>) {
         self.run.show_recording(None);
         self.run.replace(scenario);
         self.run.story().set_pauses_at_notes(Some(Time::ZERO));
-        self.run.set_src(Some(src.into()));
+        self.run.set_src(src.map(Into::into));
         self.run.story().go_to_step(0);
         self.dispatch(Change::Loaded);
         self.dispatch(Change::Collapse);

@@ -2,8 +2,10 @@
 
 mod actions;
 pub mod case;
+mod editor;
 mod experiments;
 mod run;
+mod sandbox;
 mod ui_state;
 
 use std::ops::Deref;
@@ -13,8 +15,10 @@ use monscope_core::view::comparison;
 use monscope_core::view::wording::{Line, Phrase};
 use yew::prelude::*;
 
+pub use editor::{EDITOR_TAB, EditorHandle};
 pub use experiments::Experiment;
 pub use run::{Held, Pace, RunHandle, Subscription, use_run, use_run_at};
+pub use sandbox::{SANDBOX_START, sandbox_scenario};
 pub use ui_state::{Axis, Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
 
 /// What every part of the page works with: the run, and the state of the page around it.

@@ -215,7 +215,9 @@ pub enum Change {
     Case(CaseChange),
     Loaded,
     /// The editor has replaced the run.
-    Edited { has_same_monitors: bool },
+    Edited {
+        has_same_monitors: bool,
+    },
 }
 
 impl Reducible for Ui {

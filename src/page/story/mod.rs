@@ -8,6 +8,7 @@ mod footer;
 mod list;
 mod storage;
 
+use monscope_core::internal::Strings;
 use monscope_core::lesson::{Command, Lesson, Phase, answer_labels};
 use monscope_core::mon::MonId;
 use monscope_core::view::still::title;
@@ -52,12 +53,6 @@ impl Position {
     }
 }
 
-/// Whether the page shows a story or lesson, including one that the user has left by acting.
-pub fn is_there(page: &PageHandle) -> bool {
-    page.run.story().has_questions()
-        || page.run.story().pauses_at_notes() && page.run.with_player(|player| player.steps().len() > 1)
-}
-
 #[component]
 pub fn Story() -> Html {
     let page = &use_page();
@@ -92,6 +87,8 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
     };
     let (current, last_reachable) =
         (position.step.unwrap_or(0), page.run.story().with_lesson(|it, _| it.last_reachable()));
+    // Presenter mode has no dots to show what is being counted.
+    let place = if page.presents { Phrase::StoryStep } else { Phrase::StoryPlace };
     let dot = |step: usize| {
         let name = count(Phrase::StoryStep, step, position.step_count);
         html! {
@@ -102,6 +99,8 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
             </li>
         }
     };
+    let has_course = page.run.story().has_questions() && (placement.is_some() || course::built_in(lang).is_some());
+    let is_draft = placement.is_none() && page.is_trying_draft();
     let show_all = page.on(|page, _: MouseEvent| {
         page.run.set_playing(false);
         page.dispatch(Change::View(View::Lessons));
@@ -114,13 +113,21 @@ fn header(page: &PageHandle, position: &Position, placement: Option<&Placement>)
                     <span>{ count(Phrase::LessonPlace, placement.index, placement.count) }</span>
                 }
             </div>
-            if page.run.story().has_questions() && (placement.is_some() || course::built_in(lang).is_some()) {
-                <button type="button" class="text-button" onclick={show_all}>{ lang.say(Phrase::LessonAll) }</button>
-            }
+            <div class="story-links">
+                if is_draft || page.parts.all() && page.parts.bar() {
+                    <button type="button" class="text-button" title={lang.say(Strings::EditorOpen)}
+                        onclick={page.on(|page, _| page.edit_story())}>
+                        { lang.say(if is_draft { Strings::EditorReturn } else { Strings::EditorEdit }) }</button>
+                }
+                if has_course && !is_draft {
+                    <button type="button" class="text-button" onclick={show_all}>
+                        { lang.say(Phrase::LessonAll) }</button>
+                }
+            </div>
             if position.follows_script() {
                 <div class="steps-bar">
                     <ol>{ for (0..position.step_count).map(dot) }</ol>
-                    <span>{ count(Phrase::StoryPlace, current, position.step_count) }</span>
+                    <span>{ count(place, current, position.step_count) }</span>
                     if content::is_takeaway(page, position) {
                         <b>{ lang.say(Phrase::LessonTakeaway) }</b>
                     }

@@ -58,6 +58,7 @@ pub(super) fn text_file(name: &str, text: &str) -> Option<File> {
 /// A valid scenario does not have to wait for the worker.
 fn open_if_written(page: &PageHandle, text: &str) -> bool {
     let scenario = read(text).ok().filter(|scenario| scenario.origin == Origin::Written);
+    page.editor.set_source(scenario.is_some().then(|| text.to_owned()));
     scenario.map(|scenario| open_scenario(page, scenario, Vec::new())).is_some()
 }
 

@@ -45,7 +45,7 @@ export const STATES = [
   },
   {
     name: "the list of lessons",
-    part: ".course",
+    part: ".learn",
     search: `${LESSON}&t=12000`,
     async enter(page) {
       await lessonOf(page).button("in 0 to 2 s").click();

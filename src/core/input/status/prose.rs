@@ -67,6 +67,12 @@ impl<'a> Text<'a> {
 
 /// Parses the scenario in a text, and adds a remark that lists the lines of prose. `None` if there is no scenario.
 pub(in crate::input) fn parse_scenario(text: &str) -> Option<Result<Scenario, DocError>> {
+    let (document, skipped) = statements_in(text)?;
+    Some(scenario::parse(&document).map(|scenario| with_remark(scenario, &skipped)))
+}
+
+/// The normalized statements of a text, each on its original line, and the numbers of the lines of prose.
+pub(in crate::input) fn statements_in(text: &str) -> Option<(String, Vec<usize>)> {
     let text = Some(Text::new(text)).filter(Text::is_scenario)?;
     let read: Vec<_> = text.lines.iter().map(|line| text.read(line)).collect();
     // The first and the last statement of each block.
@@ -87,7 +93,7 @@ pub(in crate::input) fn parse_scenario(text: &str) -> Option<Result<Scenario, Do
         }
         document.push('\n');
     }
-    Some(scenario::parse(&document).map(|scenario| with_remark(scenario, &skipped)))
+    Some((document, skipped))
 }
 
 /// Checks the `text` around a scenario in the JSON format, and adds a remark that lists its lines.

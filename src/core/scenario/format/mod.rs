@@ -9,3 +9,4 @@ pub(crate) mod round_trip_test;
 #[cfg(test)]
 pub(crate) mod samples_test;
 pub(crate) mod text;
+pub(crate) mod usage;

@@ -182,7 +182,7 @@ fn losing_nothing(action: &mut Action) {
     }
 }
 
-fn action(count: usize) -> BoxedStrategy<Action> {
+pub(crate) fn action(count: usize) -> BoxedStrategy<Action> {
     let alone = prop_oneof![
         Just(Action::Boot(Vec::new())),
         mons(count).prop_map(Action::Boot),

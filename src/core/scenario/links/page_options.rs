@@ -27,6 +27,7 @@ pub enum Panel {
     Inspect,
     Log,
     Sequence,
+    Editor,
 }
 
 pub const PANELS: &[(&str, Panel)] = &[
@@ -37,6 +38,7 @@ pub const PANELS: &[(&str, Panel)] = &[
     ("inspect", Panel::Inspect),
     ("log", Panel::Log),
     ("sequence", Panel::Sequence),
+    ("editor", Panel::Editor),
 ];
 
 named! {
@@ -178,13 +180,15 @@ impl PageOptions {
 
     /// Takes the parts it knows, and complains about the first that it doesn't.
     fn set_show(&mut self, value: &str) -> Result<(), DocError> {
+        // The editor, which comes last, needs the whole page.
+        let parts = &PANELS[..PANELS.len() - 1];
         let mut named = [false; PANELS.len()];
         let mut result = Ok(());
         for word in value.split(',').map(str::trim).filter(|word| !word.is_empty()) {
-            if let Some(place) = PANELS.iter().position(|(name, _)| *name == word) {
+            if let Some(place) = parts.iter().position(|(name, _)| *name == word) {
                 named[place] = true;
             } else if result.is_ok() {
-                let known: Vec<&str> = PANELS.iter().map(|(name, _)| *name).collect();
+                let known: Vec<&str> = parts.iter().map(|(name, _)| *name).collect();
                 result = Err(unknown("show", Phrase::LinkPart, word, &known));
             }
         }

@@ -5,12 +5,12 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 use super::page_options::{Named, PANELS, PageOptions, Panel, Theme};
 use crate::scenario::Scenario;
+use crate::scenario::recovery::{Recovered, recover};
 use crate::scenario::syntax::{DocError, Number, Place};
 use crate::text::Phrase;
 
-/// So many lines that can't be read are left out of a link's document, and so many are named.
-const LEFT_OUT_MOST: usize = 40;
-const NAMED_MOST: usize = 3;
+/// How many of the invalid lines in a link are reported.
+const MAX_NAMED_LINES: usize = 3;
 
 const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
@@ -134,30 +134,12 @@ pub(in crate::scenario) fn whole_lines(mut bytes: Vec<u8>) -> String {
 /// Reads the document of a link. Lines that can't be read, as they came damaged or only newer versions know them, are
 /// left out and named; `None`: nothing is left.
 pub fn read_in_part(text: &str) -> (Option<Scenario>, Vec<DocError>) {
-    let mut lines: Vec<&str> = text.lines().collect();
-    let mut problems = Vec::new();
-    let say = |said: Phrase| DocError::new(Place::NOWHERE, said);
-    loop {
-        let error = match crate::scenario::parse(&lines.join("\n")) {
-            Ok(scenario) => {
-                if !problems.is_empty() {
-                    problems.truncate(NAMED_MOST);
-                    problems.push(say(Phrase::LinkPartShown));
-                }
-                return (Some(scenario), problems);
-            }
-            Err(error) => error,
-        };
-        let place = (error.line as usize).checked_sub(1);
-        problems.push(error);
-        let line = place.and_then(|place| lines.get_mut(place));
-        match line.filter(|line| !line.is_empty() && problems.len() <= LEFT_OUT_MOST) {
-            Some(line) => *line = "",
-            None => {
-                problems.truncate(1);
-                problems.push(say(Phrase::LinkNothingShown));
-                return (None, problems);
-            }
-        }
+    let Recovered { scenario, mut errors, .. } = recover(text);
+    if !errors.is_empty() {
+        let (named, outcome) =
+            if scenario.is_some() { (MAX_NAMED_LINES, Phrase::LinkPartShown) } else { (1, Phrase::LinkNothingShown) };
+        errors.truncate(named);
+        errors.push(DocError::new(Place::NOWHERE, outcome));
     }
+    (scenario, errors)
 }

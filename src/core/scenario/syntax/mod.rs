@@ -9,7 +9,6 @@ pub mod value;
 
 pub(crate) use cursor::Cursor;
 pub(crate) use error::{DocError, Place, nearest, quoted, shorten};
-pub(super) use number::duration;
-pub(crate) use number::parse_time;
+pub(crate) use number::{duration, parse_time};
 pub(crate) use typed_value::Node;
 pub(crate) use value::{Data, Field, Number, Value};

@@ -136,7 +136,7 @@ pub(crate) fn parse_time(text: &str) -> Option<u64> {
 }
 
 /// Microseconds in the unit that needs the fewest digits: `12s`, `1.5s`, `20ms`, `40us`.
-pub(in crate::scenario) fn duration(micros: u64) -> String {
+pub(crate) fn duration(micros: u64) -> String {
     if micros >= 1_000_000 || micros == 0 {
         format!("{}s", Number::millionths(micros))
     } else if micros.is_multiple_of(1_000) {

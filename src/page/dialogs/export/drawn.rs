@@ -6,7 +6,7 @@ use monscope_core::view::still::run_name;
 use wasm_bindgen::JsCast;
 use web_sys::{AbortController, Blob, BlobPropertyBag, Element, HtmlElement};
 
-use super::{file, scenario};
+use super::file;
 use crate::page::browser::scripts;
 use crate::page::stage::canvas::{text_scale, theme_of};
 use crate::page::state::{RunHandle, UiHandle};
@@ -15,7 +15,11 @@ use crate::page::state::{RunHandle, UiHandle};
 pub(super) async fn save(run: &RunHandle, ui: &UiHandle, moving: bool, page: &Element) -> Option<()> {
     let name = run.with_player(|player| run_name(player, ui.lang));
     let theme = theme_of(page)?;
-    let run = Drawing { scenario: scenario(run), text_scale: text_scale(&theme.font), font: theme.font };
+    let run = Drawing {
+        scenario: run.with_player(|player| player.document().to_text()),
+        text_scale: text_scale(&theme.font),
+        font: theme.font,
+    };
     let (job, extension, media_type) = if moving {
         (Job::Animation { run, light: colours(page, "light")?, dark: colours(page, "dark")? }, "svg", "image/svg+xml")
     } else {

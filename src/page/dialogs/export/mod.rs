@@ -5,7 +5,7 @@ mod file;
 mod print;
 mod trace;
 
-use monscope_core::internal::{SequenceLayout, SequenceOptions, Strings, phased_picture};
+use monscope_core::internal::{Draft, SequenceLayout, SequenceOptions, Strings, phased_picture};
 use monscope_core::view::draw::{Palette, svg};
 use monscope_core::view::still::{Picture, Still, Window, picture_of, run_name, title};
 use monscope_core::view::wording::Phrase;
@@ -16,7 +16,7 @@ use yew::prelude::*;
 use crate::page::browser::{prefers_less_motion, write_to_clipboard};
 use crate::page::sequence::current_sequence;
 use crate::page::stage::canvas::{painted, text_scale, theme_of};
-use crate::page::state::{Change, Notice, RunHandle, UiHandle};
+use crate::page::state::{Change, Notice, PageHandle, RunHandle, UiHandle};
 
 pub use print::Sheet;
 use trace::Made;
@@ -90,8 +90,10 @@ async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
             ui.dispatch(Change::Say(None));
             saved(is_saved)
         }
-        Deed::Scenario => saved(file::save(scenario(&run), "text/plain", &name("txt"))),
-        Deed::CopyScenario => saved(write_to_clipboard(&scenario(&run))).map(|_| Some(Phrase::ExportCopied)),
+        Deed::Scenario => saved(file::save(scenario(&PageHandle::new(&run, &ui)), "text/plain", &name("txt"))),
+        Deed::CopyScenario => {
+            saved(write_to_clipboard(&scenario(&PageHandle::new(&run, &ui)))).map(|_| Some(Phrase::ExportCopied))
+        }
         // One at a time.
         Deed::Trace | Deed::CopyTrace if run.export_progress().is_some() => Ok(None),
         Deed::Trace | Deed::CopyTrace => {
@@ -141,8 +143,8 @@ fn say(ui: &UiHandle, phrase: Phrase, bad: bool) {
     ui.dispatch(Change::Say(Some(Notice { bad, lines })));
 }
 
-fn scenario(run: &RunHandle) -> String {
-    run.with_player(|player| player.document().to_text())
+fn scenario(page: &PageHandle) -> String {
+    page.with_draft(Draft::valid_text).unwrap_or_else(|| page.run.with_player(|player| player.document().to_text()))
 }
 
 /// The picture's width where the page has none that is fit for one, in pixels.

@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
-use super::{ShareProps, folder, on_focus, use_copy, use_link, wishes};
+use super::{ShareProps, folder, has_questions, on_focus, use_copy, use_link, wishes};
 use crate::page::browser::{listen, use_element};
 use crate::page::state::{PageHandle, View, use_page};
 use crate::page::widgets::{Window, choice};
@@ -29,6 +29,8 @@ pub(super) fn asked(page: &PageHandle) -> PageOptions {
         autoplay: page.run.playing().then_some(true),
         // In a page with a text of its own, little is enough.
         show: wishes.show.or_else(|| Some(vec![Panel::Stage, Panel::Transport])),
+        // An author embeds the whole draft, wherever the playhead is.
+        at: wishes.at.filter(|_| !page.is_editing()),
         panel: None,
         mon: None,
         event: None,
@@ -85,7 +87,8 @@ pub fn EmbedView(props: &ShareProps) -> Html {
     let host = use_state(Host::default);
     let fits_figure = *host != Host::Frame
         && page.view == View::Run
-        && page.run.with_player(|player| player.scenario().asks.is_empty() && player.scenario().compare.is_empty());
+        && !has_questions(page)
+        && page.run.with_player(|player| player.scenario().compare.is_empty());
     let prefers_figure = use_state(|| true);
     let is_figure = fits_figure && *prefers_figure;
     let elements = [(true, lang.say(Strings::EmbedFigure)), (false, lang.say(Strings::EmbedApplication))];

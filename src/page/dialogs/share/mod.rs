@@ -5,6 +5,7 @@ mod embed;
 
 use std::num::NonZeroU32;
 
+use monscope_core::internal::Draft;
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
@@ -83,13 +84,21 @@ pub fn page_url(standalone: bool, fragment: &str) -> Option<String> {
     (standalone || has_page()).then(|| [&address(standalone), separator, fragment].concat())
 }
 
+fn has_questions(page: &PageHandle) -> bool {
+    let in_draft = page.with_draft(|draft| draft.analysis().scenario.iter().any(|it| !it.asks.is_empty()));
+    in_draft.unwrap_or_else(|| page.run.story().has_questions())
+}
+
 fn is_imported(page: &PageHandle) -> bool {
     page.run.with_player(|player| matches!(player.scenario().origin, Origin::Ceph { .. }))
 }
 
 /// What a link to this moment says: of a built-in scenario as it is, the name alone.
 fn wishes(page: &PageHandle) -> PageOptions {
-    let moment = page.run.link_options();
+    let mut moment = page.run.link_options();
+    if let Some(text) = page.with_draft(Draft::valid_text) {
+        (moment.text, moment.scenario, moment.seed) = (Some(text), None, None);
+    }
     page.run.with_player(|player| {
         let tells = player.steps().len() > 1 && player.by_hand() == 0;
         let mon = |mon| Named::Rank(player.starting_rank(mon).0);
@@ -130,20 +139,15 @@ pub fn point(options: &PageOptions, run: &RunHandle, ui: &mut Ui) {
     });
 }
 
-/// A file of the page.
-const BESIDE: &str = "monscope.sheet.txt";
-
 /// Does the standalone page lie beside the element? Tools that pack pages take only what the element needs, and give it
 /// other names.
 fn has_page() -> bool {
-    scripts::address(BESIDE).ends_with(BESIDE)
+    scripts::site_folder().is_some()
 }
 
 /// The address of the folder with the page's files.
 fn folder() -> String {
-    let mut address = scripts::address(BESIDE);
-    address.truncate(address.rfind('/').map_or(0, |end| end + 1));
-    address
+    scripts::site_folder().unwrap_or_default()
 }
 
 /// The address of the standalone page, without what it is asked for.
@@ -167,7 +171,7 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
             .with("src", &src)
             .text(),
         // The document would print the answers.
-        None if page.run.story().has_questions() => return None,
+        None if has_questions(page) => return None,
         None => format!("#{}", options.to_fragment(None)),
     };
     (standalone || has_page()).then(|| address(standalone) + &fragment)

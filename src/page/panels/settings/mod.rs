@@ -6,7 +6,8 @@ mod view;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use monscope_core::mon::{MonId, Time};
+use monscope_core::internal::opening_time;
+use monscope_core::mon::MonId;
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::settings::{Left, Setting, Settings};
 use monscope_core::view::verdict::{Telling, action as told};
@@ -144,7 +145,7 @@ impl Hands {
             return;
         };
         let present = self.page.run.with_player(|player| player.document());
-        self.page.show(before, Time::ZERO);
+        restart(&self.page, before);
         self.begun(present, by.and_then(|by| by.closest(".settings").ok()?));
     }
 
@@ -166,10 +167,19 @@ fn begin_again(page: &PageHandle, settings: &Settings, with_deeds: bool) -> bool
         return false;
     };
     let lines = left_out(page, &left);
-    let notice = (!lines.is_empty()).then_some(Notice { bad: false, lines });
-    page.show(scenario, Time::ZERO);
-    page.dispatch(Change::Say(notice));
+    // The editor keeps all lines, and marks those that are no longer valid.
+    let notice = (!lines.is_empty() && !page.is_editing()).then_some(Notice { bad: false, lines });
+    restart(page, scenario);
+    notice.into_iter().for_each(|notice| page.dispatch(Change::Say(Some(notice))));
     true
+}
+
+fn restart(page: &PageHandle, scenario: Scenario) {
+    if page.is_editing() {
+        return page.write_settings(&scenario);
+    }
+    let at = opening_time(&scenario);
+    page.show(scenario, at);
 }
 
 /// What had to be left out, in words.

@@ -324,11 +324,30 @@ impl RunHandle {
 
     /// Loads a scenario at its start.
     pub fn load(&self, scenario: Scenario) {
+        self.set_scenario(scenario);
+        self.0.after_load();
+    }
+
+    /// Loads a scenario at a later time, without drawing its start.
+    pub fn reload(&self, scenario: Scenario, at: Time) {
+        self.set_scenario(scenario);
+        if !seek::seek_blocking(&mut self.player_mut(), at) {
+            Inner::start_background_seek(&self.0, at, None);
+        }
+        self.0.after_load();
+        reschedule(&self.0);
+    }
+
+    /// Renders everything that depends on the run again.
+    pub fn refresh(&self) {
+        self.0.after_command();
+    }
+
+    fn set_scenario(&self, scenario: Scenario) {
         self.0.section.set(authored_section(&scenario));
         *self.player_mut() = new_player(scenario);
         self.0.src.take();
         self.0.story_loaded();
-        self.0.after_load();
     }
 }
 

@@ -52,6 +52,11 @@ impl StoryHandle<'_> {
         self.run.0.has_questions()
     }
 
+    /// Whether the page shows a story or lesson, including one that the user has left by acting.
+    pub fn is_shown(&self) -> bool {
+        self.run.first().0.has_story()
+    }
+
     /// Whether the story is being followed. It is not once the user has acted, as its notes may no longer be true.
     pub fn is_followed(&self) -> bool {
         self.run.first().0.is_story_followed()

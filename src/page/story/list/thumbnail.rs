@@ -3,9 +3,7 @@
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
-use monscope_core::internal::LearnEntry;
-use monscope_core::scenario::gallery::{Entry, GALLERY};
-use monscope_core::view::still::sign;
+use monscope_core::internal::{LearnEntry, entry_thumbnail};
 use yew::prelude::*;
 
 thread_local! {
@@ -26,7 +24,7 @@ pub(super) fn Thumbnail(ThumbnailProps { entry }: &ThumbnailProps) -> Html {
     use_effect_with(picture.is_none().then(|| entry.clone()), move |missing| {
         let timer = missing.clone().map(|entry| {
             Timeout::new(0, move || {
-                let Some(shapes) = draw(&entry) else { return };
+                let Some(shapes) = entry_thumbnail(&entry) else { return };
                 let svg = format!("<svg viewBox='0 0 48 48' aria-hidden=true>{shapes}</svg>");
                 CACHE.with_borrow_mut(|cache| cache.push((id, svg.into())));
                 redraw.force_update();
@@ -35,12 +33,4 @@ pub(super) fn Thumbnail(ThumbnailProps { entry }: &ThumbnailProps) -> Html {
         move || drop(timer)
     });
     html! { <i class="thumbnail">{ picture.map(Html::from_html_unchecked) }</i> }
-}
-
-fn draw(entry: &LearnEntry) -> Option<String> {
-    let text = match entry {
-        LearnEntry::Story(story) => story.text,
-        LearnEntry::Lesson(lesson) => lesson.scenario.as_ref()?.to_text().leak(),
-    };
-    Some(sign(&Entry { text, moment: entry.thumbnail_time(), ..GALLERY[0] }))
 }

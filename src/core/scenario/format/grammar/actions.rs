@@ -182,8 +182,13 @@ pub fn names() -> Vec<&'static str> {
     names
 }
 
+/// The name of each action, and the form of what follows it.
+pub fn forms() -> impl Iterator<Item = (&'static str, &'static str)> {
+    ROWS.iter().map(|row| (row.name, row.syntax.form))
+}
+
 /// An action as the text form names it: `quorum exit`.
-fn spoken(name: &str) -> String {
+pub fn spoken(name: &str) -> String {
     name.replace("quorum_", "quorum ")
 }
 
@@ -206,7 +211,7 @@ pub fn take(line: &mut Line) -> Result<Vec<Field>, DocError> {
     let mut fields = vec![Field::new("do", verb.value(Data::Text(name)))];
     fields.extend(row.syntax.take(line)?);
     // Whether it can be done in more than one way is for the reader of the JSON form to say.
-    if find(&fields, "how").is_none() && line.take("how") {
+    if find(&fields, "how").is_none() && line.skip("how") {
         let how = line.word(Phrase::DocHow)?.text_value();
         fields.push(Field::new("how", how));
     }

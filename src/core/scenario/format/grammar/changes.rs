@@ -29,14 +29,15 @@ const ROWS: &[(&str, Syntax)] = &[
     ("until", Syntax { form: "{until_ms}", terms: &[("until_ms", TIME)] }),
 ];
 
+pub fn names() -> Vec<&'static str> {
+    ROWS.iter().map(|(name, _)| *name).collect()
+}
+
 pub fn take(line: &mut Line) -> Result<Vec<Field>, DocError> {
     let word = line.word(Phrase::DocChangeSuch)?;
     match ROWS.iter().find(|(name, _)| *name == word.text) {
         Some((_, syntax)) => syntax.take(line),
-        None => {
-            let known: Vec<&str> = ROWS.iter().map(|(name, _)| *name).collect();
-            Err(DocError::unknown(word.at, Phrase::DocChange, &word.text, &known))
-        }
+        None => Err(DocError::unknown(word.at, Phrase::DocChange, &word.text, &names())),
     }
 }
 

@@ -103,6 +103,11 @@ impl Row<Condition> {
     }
 }
 
+/// The keyword of each condition, and the form of what follows it.
+pub fn forms() -> impl Iterator<Item = (&'static str, &'static str)> {
+    ROWS.iter().map(|row| (keyword(row.name), row.syntax.form))
+}
+
 pub fn fields() -> impl Iterator<Item = &'static str> {
     ROWS.iter().map(|row| row.field())
 }

@@ -16,6 +16,16 @@ impl Scenario {
         text::print(value::scenario(&Names { in_text: true, ..Names::of(self) }).fields(), self)
     }
 
+    /// Like [`Self::to_text`], but refers to monitors by name, as the page does.
+    pub(crate) fn to_named_text(&self) -> String {
+        text::print(value::scenario(&Names::by_name(self)).fields(), self)
+    }
+
+    /// Like [`Self::action_line`], but refers to monitors by name.
+    pub(crate) fn named_action_line(&self, at: Time, action: &Action) -> String {
+        text::say("at", &[vec![Field::new("at_ms", at)], actions::fields(action, &Names::by_name(self))].concat())
+    }
+
     /// An expectation of this scenario, as the line of the text form that says it.
     #[doc(hidden)]
     pub fn expect_line(&self, expect: &Expect) -> String {
@@ -69,6 +79,10 @@ impl<'a> Names<'a> {
             numbered: scenario.monitors.iter().enumerate().all(usual),
             in_text: false,
         }
+    }
+
+    fn by_name(scenario: &'a Scenario) -> Self {
+        Self { numbered: false, in_text: true, ..Self::of(scenario) }
     }
 
     fn is_numbered(&self, id: MonId) -> bool {

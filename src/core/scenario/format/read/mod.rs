@@ -99,7 +99,9 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     if expanded > limits::SCRIPT_MAX as u64
         && let Some(node) = doc.get("every").or_else(|| doc.get("script"))
     {
-        return Err(node.error(Phrase::DocLongScript.with("count", expanded).with("most", limits::SCRIPT_MAX as u64)));
+        let longest = node.items_or_one().zip(&scenario.every).max_by_key(|(_, every)| every.count());
+        let error = node.error(Phrase::DocLongScript.with("count", expanded).with("most", limits::SCRIPT_MAX as u64));
+        return Err(error.at(longest.map_or(node.value.at, |(item, _)| item.value.at)));
     }
     (scenario.notes, scenario.lesson.notes) = lesson::split(lesson::notes(&doc)?);
     scenario.expects = list(&doc, "expect", |node| expect(node, &mons))?;

@@ -16,16 +16,28 @@ pub enum Kind {
 #[derive(Clone, Debug)]
 pub struct Token {
     pub at: Place,
+    pub end_column: u32,
     pub kind: Kind,
     pub text: String,
 }
 
+/// What the parser asks for at a position in a line.
+#[derive(Clone, Copy)]
+pub(super) enum Request {
+    Literal(&'static str),
+    /// Any word of the kind that the phrase describes.
+    Word(Phrase),
+}
+
+#[derive(Default)]
 pub struct Line {
     tokens: Vec<Token>,
     next: usize,
     end: Place,
     /// Monitors that go by their names where a list would end at such a word.
     names: Vec<String>,
+    /// Each request with the index of its token, if requests are being recorded.
+    requests: Option<Vec<(usize, Request)>>,
 }
 
 const SIGNS: &[&str] = &["->", ">=", "<=", "==", "|", "*"];
@@ -54,9 +66,31 @@ impl Line {
                     None => bare(cursor),
                 },
             };
-            tokens.push(Token { at, kind, text });
+            tokens.push(Token { at, end_column: cursor.place.column, kind, text });
         }
-        Ok(Self { tokens, next: 0, end: cursor.place, names: Vec::new() })
+        Ok(Self { tokens, end: cursor.place, ..Self::default() })
+    }
+
+    pub(super) fn recording(self) -> Self {
+        Self { requests: Some(Vec::new()), ..self }
+    }
+
+    pub(super) fn tokens(&self) -> &[Token] {
+        &self.tokens
+    }
+
+    pub(super) fn requests_at(&self, index: usize) -> impl Iterator<Item = Request> {
+        let requests = self.requests.as_deref().unwrap_or_default();
+        requests[requests.partition_point(|(at, _)| *at < index)..]
+            .iter()
+            .take_while(move |(at, _)| *at == index)
+            .map(|(_, request)| *request)
+    }
+
+    fn record(&mut self, request: Request) {
+        if let Some(requests) = &mut self.requests {
+            requests.push((self.next, request));
+        }
     }
 
     /// Lets these words be names of monitors, whatever else they could be in a list.
@@ -81,6 +115,7 @@ impl Line {
     }
 
     pub fn word(&mut self, expected: Phrase) -> Result<Token, DocError> {
+        self.record(Request::Word(expected));
         self.advance().ok_or_else(|| self.expected(expected))
     }
 
@@ -91,13 +126,19 @@ impl Line {
     }
 
     /// Takes the next word if it is this one, and not in quotes.
-    pub fn take(&mut self, wanted: &str) -> bool {
+    pub fn take(&mut self, wanted: &'static str) -> bool {
+        self.record(Request::Literal(wanted));
+        self.skip(wanted)
+    }
+
+    /// Like [`Self::take`], but the word is not offered for completion.
+    pub fn skip(&mut self, wanted: &str) -> bool {
         let is = self.peek().is_some_and(|token| token.kind != Kind::Quoted && token.text == wanted);
         self.next += usize::from(is);
         is
     }
 
-    pub fn need(&mut self, wanted: &str) -> Result<(), DocError> {
+    pub fn need(&mut self, wanted: &'static str) -> Result<(), DocError> {
         if self.take(wanted) { Ok(()) } else { Err(self.expected(quoted_word(wanted))) }
     }
 

@@ -3,6 +3,7 @@
 
 mod below;
 mod line;
+pub(crate) mod outline;
 mod parts;
 mod print;
 mod recognize;
@@ -12,7 +13,9 @@ pub use line::{Kind, Line, quote};
 pub(super) use parts::OPTION;
 pub use print::{print, say};
 pub(crate) use recognize::{LineKind, Recognizer};
-pub(crate) use suggest::begins_with_action;
+pub(crate) use suggest::{begins_with_action, intended_keyword, parses};
+
+use std::collections::BTreeSet;
 
 use super::grammar::{Form, Syntax, actions, changes, conditions};
 use super::keywords::LATER_CONDITIONS;
@@ -135,27 +138,77 @@ pub fn fields() -> Vec<&'static str> {
     fields
 }
 
+/// Whether a statement extends the line above it, as a translation does.
+pub fn adds_to_line_above(word: &str) -> bool {
+    STATEMENTS.iter().any(|statement| statement.word == word && matches!(statement.to, To::Above))
+}
+
+/// Whether a statement configures the cluster, its network or its display.
+pub fn is_setting(word: &str) -> bool {
+    let configures = |to| matches!(to, To::Document | To::Object(_) | To::List("mon"));
+    !["title", "engine"].contains(&word) && STATEMENTS.iter().any(|it| it.word == word && configures(it.to))
+}
+
+/// Stops at the first error.
 pub fn parse(text: &str) -> Result<Value, DocError> {
-    let mut cursor = Cursor::new(text);
-    let mut document = Vec::new();
-    let mut above = None;
-    loop {
-        cursor.skip_blanks();
-        if cursor.peek().is_none() {
-            return Ok(object(Place { line: 1, column: 1 }, document));
+    let mut parser = Parser::default();
+    (1..).zip(text.split('\n')).try_for_each(|(number, line)| parser.add_line(number, line))?;
+    Ok(parser.finish())
+}
+
+/// Ignores the `skipped` lines, and continues after an error. Invalid lines are added to `skipped`, and so are the
+/// lines that extend them, which would otherwise extend an earlier line.
+pub fn parse_lines(text: &str, skipped: &mut BTreeSet<u32>, max_errors: usize) -> (Value, Vec<DocError>) {
+    let (mut parser, mut errors) = (Parser::default(), Vec::new());
+    let (mut is_text_skipped, mut is_question_skipped) = (false, false);
+    for (number, line) in (1..).zip(text.split('\n')) {
+        let Some(word) = line.split_whitespace().next().filter(|word| !word.starts_with('#')) else { continue };
+        let is_orphan = if word == "in" { is_text_skipped } else { is_question_skipped && adds_to_line_above(word) };
+        let is_skipped = is_orphan
+            || skipped.contains(&number)
+            || parser.add_line(number, line).map_err(|error| errors.push(error)).is_err();
+        if is_skipped {
+            skipped.insert(number);
         }
+        if word != "in" {
+            is_text_skipped = is_skipped;
+        }
+        if word == "ask" || is_skipped && intended_keyword(line) == Some("ask") {
+            is_question_skipped = is_skipped;
+        }
+        if errors.len() > max_errors {
+            break;
+        }
+    }
+    (parser.finish(), errors)
+}
+
+#[derive(Default)]
+struct Parser {
+    document: Vec<Field>,
+    above: Option<Translatable>,
+}
+
+impl Parser {
+    /// An invalid line changes nothing.
+    fn add_line(&mut self, number: u32, text: &str) -> Result<(), DocError> {
+        let mut cursor = Cursor { rest: text, place: Place { line: number, column: 1 } };
+        cursor.skip_blanks();
         let at = cursor.place;
         let title = title(&mut cursor)?;
         let mut line = Line::split(&mut cursor)?;
-        match title {
-            Some(title) => {
-                put_at(&mut document, "title", at, title);
-                above = Some(Translatable::Title);
-            }
-            None if line.at_end() => {}
-            None => above = statement(&mut line, &mut document, above)?,
+        if let Some(title) = title {
+            line.finish()?;
+            put_at(&mut self.document, "title", at, title);
+            self.above = Some(Translatable::Title);
+        } else if !line.at_end() {
+            self.above = statement(&mut line, &mut self.document, self.above)?;
         }
-        line.finish()?;
+        Ok(())
+    }
+
+    fn finish(self) -> Value {
+        object(Place { line: 1, column: 1 }, self.document)
     }
 }
 
@@ -203,7 +256,8 @@ fn statement(
     if word.text == "expect" {
         line.know(named_like_conditions(document));
     }
-    let mut fields = statement.syntax.take(line)?;
+    let mut fields = statement.syntax.take(line).map_err(|error| suggest::misplaced_keyword(line).unwrap_or(error))?;
+    line.finish()?;
     // Who says one of these twice is shown the line; an option's name has its own place.
     if !matches!(statement.to, To::List(_)) && !["option", "on", "require"].contains(&statement.word) {
         fields.iter_mut().for_each(|field| field.at = word.at);

@@ -4,7 +4,7 @@
 //! parser then reads it or reports the mistake. The first word alone decides nothing: many keywords begin sentences.
 
 use super::suggest::{is_action, is_time, parses, similar_action};
-use super::{Kind, Line, STATEMENTS, To, statements};
+use super::{Kind, Line, STATEMENTS, adds_to_line_above, statements};
 use crate::mon::Kind as MessageKind;
 use crate::mon::release::feature::RELEASES;
 use crate::mon::release::options::OPTIONS;
@@ -147,7 +147,7 @@ impl Recognizer {
 
     /// Whether it is a keyword such as `on`, `only` or `because`, in a text without the questions that they add to.
     fn is_lesson_word(&self, word: &str) -> bool {
-        !self.has_question && STATEMENTS.iter().any(|it| it.word == word && matches!(it.to, To::Above))
+        !self.has_question && adds_to_line_above(word)
     }
 
     fn features(&self, typed: &str, normalized: &str) -> Option<Features> {

@@ -7,15 +7,42 @@ use crate::mon::release::options::OPTIONS;
 use crate::scenario::format::grammar::actions;
 use crate::scenario::format::grammar::conditions::CONDITIONS;
 use crate::scenario::syntax::{Cursor, DocError, nearest, parse_time, shorten};
-use crate::text::{Phrase, Strings};
+use crate::text::{Phrase, Said, Strings};
 
-/// The error for a line whose `first` word is not a keyword. `rest` is the remainder of the line.
-pub(super) fn unknown_statement(first: &Token, rest: &mut Line) -> DocError {
-    let spelled = |token: Token| if token.kind == Kind::Quoted { quote(&token.text) } else { token.text };
-    let words: Vec<String> =
-        [first.clone()].into_iter().chain(std::iter::from_fn(|| rest.advance())).map(spelled).collect();
-    let said = match suggestion(&words) {
-        Some((phrase, statement)) => phrase.with("near", shorten(&statement)),
+fn words(line: &Line) -> Vec<String> {
+    let spell = |token: &Token| if token.kind == Kind::Quoted { quote(&token.text) } else { token.text.clone() };
+    line.tokens().iter().map(spell).collect()
+}
+
+/// `near` is shortened for the message. `statement` is the complete replacement for the line, if there is one.
+fn suggest(phrase: Phrase, replacement: String) -> Said {
+    let said = phrase.with("near", shorten(&replacement));
+    if replacement.contains(' ') { said.with("statement", replacement) } else { said }
+}
+
+/// The keyword that a line begins with, even if it is misspelled.
+pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
+    nearest(line.split_whitespace().next().filter(|word| !word.starts_with('#'))?, &statements())
+}
+
+/// The error for a line such as `at 12s note "…"`.
+pub(super) fn misplaced_keyword(line: &Line) -> Option<DocError> {
+    let words = words(line);
+    let [at, time, keyword, rest @ ..] = &words[..] else { return None };
+    let start = match (at.as_str(), keyword.as_str()) {
+        ("at", "note" | "ask") => keyword,
+        ("at", "expect") => "expect at",
+        _ => return None,
+    };
+    let said = suggest(Phrase::DocUnknownNear, [start, time, &rest.join(" ")].join(" "));
+    is_time(time)
+        .then(|| DocError::new(line.tokens()[2].at, said.with("word", keyword).with("kind", Phrase::DocAction)))
+}
+
+/// The error for a line whose `first` word is not a keyword.
+pub(super) fn unknown_statement(first: &Token, line: &Line) -> DocError {
+    let said = match suggestion(&words(line)) {
+        Some((phrase, replacement)) => suggest(phrase, replacement),
         None => Strings::DocNoStatement.into(),
     };
     DocError::new(first.at, said.with("word", shorten(&first.text)).with("kind", Phrase::DocStatement))
@@ -89,7 +116,7 @@ pub(super) fn similar_action(word: &str) -> Option<&'static str> {
 }
 
 /// Whether a line has the syntax of a statement. Its values may still be invalid.
-pub(super) fn parses(line: &str) -> bool {
+pub(crate) fn parses(line: &str) -> bool {
     let Ok(mut line) = Line::split(&mut Cursor::new(line)) else { return false };
     let statement = STATEMENTS.iter().find(|statement| line.take(statement.word));
     statement.is_some_and(|statement| statement.syntax.take(&mut line).is_ok() && line.at_end())

@@ -1,0 +1,88 @@
+//! What is known about each line of a text. Lines are identified by their index, from 0.
+
+use std::collections::BTreeSet;
+
+use super::problems::{self, EditorProblem};
+use crate::input::without_keys;
+use crate::mon::Time;
+use crate::player::Player;
+use crate::scenario::recovery::recover;
+use crate::scenario::syntax::{Node, Value};
+use crate::scenario::{Origin, Scenario};
+use crate::text::Said;
+
+#[derive(Default)]
+pub struct Analysis {
+    /// The scenario without the skipped lines. `None` if the text cannot run at all.
+    pub scenario: Option<Scenario>,
+    pub problems: Vec<EditorProblem>,
+    /// Remarks on a scenario that is valid, but may not do what its author intends.
+    pub warnings: Vec<Said>,
+    pub skipped: BTreeSet<usize>,
+    /// Whether the text contains a key, or was imported from a real cluster.
+    pub is_sensitive: bool,
+    /// The line of each of the scenario's expectations.
+    pub(super) expectations: Vec<usize>,
+    /// When each action, note and question takes effect, in order of time.
+    effects: Vec<(Time, usize)>,
+}
+
+impl Analysis {
+    pub(super) fn of(text: &str) -> Self {
+        let (recovered, masked) = (recover(text), without_keys(text));
+        let mut analysis = Self {
+            problems: problems::list(text, &recovered, masked.as_deref()),
+            skipped: recovered.skipped.iter().filter_map(|number| (*number as usize).checked_sub(1)).collect(),
+            is_sensitive: masked.is_some(),
+            ..Self::default()
+        };
+        if let Some((scenario, tree)) = recovered.scenario.zip(recovered.tree) {
+            analysis.expectations = by_time(timed(&tree, "expect")).into_iter().map(|(_, line)| line).collect();
+            analysis.effects = effects(&scenario, &tree);
+            analysis.warnings = scenario.remarks();
+            analysis.is_sensitive |= scenario.origin != Origin::Written;
+            analysis.scenario = Some(scenario);
+        }
+        analysis
+    }
+
+    /// The line that took effect last.
+    pub fn current_line(&self, player: &Player) -> Option<usize> {
+        let pending = player.script().get(player.actions_done()).map(|entry| entry.at);
+        let count = self.effects.partition_point(|(at, _)| *at <= player.now() && Some(*at) != pending);
+        self.effects[..count].last().map(|(_, line)| *line)
+    }
+}
+
+/// Of an action and a note at the same time, the action comes last.
+fn effects(scenario: &Scenario, tree: &Value) -> Vec<(Time, usize)> {
+    let mut effects = ["notes", "ask", "script"].map(|list| timed(tree, list)).concat();
+    for (every, item) in scenario.every.iter().zip(items(tree, "every")) {
+        let mut script = Vec::new();
+        every.expand_into(&mut script);
+        effects.extend(script.iter().map(|entry| (entry.at, line_of(item))));
+    }
+    for question in items(tree, "ask") {
+        let correct = items(question, "answers").iter().find(|answer| Node::root(answer).get("right").is_some());
+        effects.extend(correct.into_iter().flat_map(|answer| timed(answer, "script")));
+    }
+    by_time(effects)
+}
+
+fn by_time(mut lines: Vec<(Time, usize)>) -> Vec<(Time, usize)> {
+    lines.sort_by_cached_key(|(at, _)| at.0);
+    lines
+}
+
+fn timed(owner: &Value, list: &str) -> Vec<(Time, usize)> {
+    let time = |node: Node<'_>| node.get("at_ms").or_else(|| node.get("by_ms"))?.as_number()?.scaled(1_000);
+    items(owner, list).iter().filter_map(|item| Some((Time(time(Node::root(item))?), line_of(item)))).collect()
+}
+
+fn items<'a>(owner: &'a Value, list: &str) -> &'a [Value] {
+    owner.fields().iter().find(|field| field.name == list).map_or(&[], |field| field.value.items())
+}
+
+const fn line_of(item: &Value) -> usize {
+    item.at.line as usize - 1
+}

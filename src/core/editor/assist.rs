@@ -1,0 +1,85 @@
+//! Help with typing: highlighting, completion, and the edits that they lead to.
+
+use std::ops::Range;
+
+use super::lines;
+use crate::mon::Time;
+use crate::scenario::Scenario;
+use crate::scenario::format::text::outline::{TokenRole, next_words, tokens};
+
+/// Longer lines get no highlighting or completion.
+const MAX_LINE_BYTES: usize = 8_000;
+
+/// Replaces a range of bytes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TextEdit {
+    pub range: Range<usize>,
+    pub text: String,
+    /// The bytes to select in the result.
+    pub selection: Range<usize>,
+}
+
+impl TextEdit {
+    /// Leaves the caret after the new text.
+    pub fn new(range: Range<usize>, text: String) -> Self {
+        let end = range.start + text.len();
+        Self { range, text, selection: end..end }
+    }
+
+    /// The smallest single edit that turns `old` into `new`.
+    pub fn between(old: &str, new: &str) -> Self {
+        let common = |(a, b): (char, char)| (a == b).then_some(a.len_utf8());
+        let prefix: usize = old.chars().zip(new.chars()).map_while(common).sum();
+        let suffix: usize = old[prefix..].chars().rev().zip(new[prefix..].chars().rev()).map_while(common).sum();
+        Self::new(prefix..old.len() - suffix, new[prefix..new.len() - suffix].to_owned())
+    }
+
+    pub fn apply(&self, text: &str) -> String {
+        [&text[..self.range.start], &self.text, &text[self.range.end..]].concat()
+    }
+}
+
+/// Divides a whole line into ranges of bytes. The spaces between words are plain values.
+pub fn highlight(line: &str) -> Vec<(Range<usize>, TokenRole)> {
+    let (mut parts, mut end) = (Vec::new(), 0);
+    for (range, role) in if line.len() > MAX_LINE_BYTES { Vec::new() } else { tokens(line) } {
+        parts.push((std::mem::replace(&mut end, range.end)..range.start, TokenRole::Value));
+        parts.push((range, role));
+    }
+    parts.push((end..line.len(), TokenRole::Value));
+    parts.retain(|(range, _)| !range.is_empty());
+    parts
+}
+
+/// The words that can replace the one being typed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Completion {
+    /// The index of the line.
+    pub line: usize,
+    /// The bytes of the text that were typed so far.
+    pub range: Range<usize>,
+    pub words: Vec<String>,
+}
+
+impl Completion {
+    /// `None` if there is nothing to offer, or if the word is already complete.
+    pub fn at(text: &str, caret: usize, scenario: &Scenario) -> Option<Self> {
+        let (before, after) = text.split_at_checked(caret)?;
+        let line = before.rsplit('\n').next().filter(|line| line.len() <= MAX_LINE_BYTES)?;
+        let is_in_word = |c: char| !c.is_whitespace() && !"|>".contains(c);
+        let (start, typed) = line.split_at(line.trim_end_matches(is_in_word).len());
+        let mut words = next_words(start, scenario);
+        let is_complete = after.starts_with(is_in_word) || words.iter().any(|word| word == typed);
+        // `lease` finds `mon_lease`.
+        let part = format!("_{typed}");
+        words.retain(|word| word.starts_with(typed) || typed.len() > 1 && word.contains(&part));
+        words.sort_by_cached_key(|word| u64::from(!word.starts_with(typed)));
+        let (line, range) = (before.matches('\n').count(), caret - typed.len()..caret);
+        (!is_complete && !words.is_empty()).then_some(Self { line, range, words })
+    }
+}
+
+/// The time in the line that contains the caret.
+pub fn time_at_caret(text: &str, caret: usize) -> Option<Time> {
+    lines::time_of(lines::with_offsets(text).find(|(offset, line)| caret <= offset + line.len())?.1)
+}

@@ -1,0 +1,44 @@
+//! Checks the expectations of a draft, independently of the time that is shown.
+
+use super::Draft;
+use crate::mon::Time;
+use crate::player::{Met, Player};
+
+/// The check gives up after this many steps of the simulation.
+const MAX_STEPS: usize = 2_000_000;
+
+/// Runs in slices, so that a long scenario does not block the caller.
+pub struct ExpectationCheck {
+    player: Player,
+    end: Time,
+    steps: usize,
+}
+
+impl ExpectationCheck {
+    pub fn new(draft: &Draft) -> Self {
+        let end = draft.run.expects.last().map_or(Time::ZERO, |expect| expect.when.time());
+        Self { player: Player::new(draft.run.clone()), end, steps: 0 }
+    }
+
+    /// Simulates at most `steps` steps. Returns whether the check is over.
+    pub fn advance(&mut self, steps: usize) -> bool {
+        for _ in 0..steps {
+            if self.player.is_full() {
+                return true;
+            }
+            if self.player.next_at().is_none_or(|next| next > self.end) {
+                // An expectation is decided once its time has passed.
+                self.player.advance_to(Time(self.end.0 + 1));
+                return true;
+            }
+            self.player.go_on();
+        }
+        self.steps += steps;
+        self.steps >= MAX_STEPS || self.player.score().rows().iter().all(|(_, met)| *met != Met::Open)
+    }
+
+    /// The line and the result of each expectation. `draft` must still have the same run, but its lines may have moved.
+    pub fn results(&self, draft: &Draft) -> Vec<(usize, Met)> {
+        draft.analysis.expectations.iter().copied().zip(self.player.score().rows().iter().map(|row| row.1)).collect()
+    }
+}

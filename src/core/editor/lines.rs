@@ -1,0 +1,102 @@
+//! Adds, removes and replaces whole lines, and leaves the rest of the text as the author wrote it.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use super::assist::TextEdit;
+use crate::mon::Time;
+use crate::scenario::Scenario;
+use crate::scenario::format::text::outline::{TokenRole, tokens};
+use crate::scenario::format::text::{adds_to_line_above, is_setting};
+use crate::scenario::syntax::parse_time;
+
+/// Each line with its byte offset.
+pub(super) fn with_offsets(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    text.split('\n').scan(0, |next, line| Some((std::mem::replace(next, *next + line.len() + 1), line)))
+}
+
+/// The first word of a line, unless the line is blank or a comment.
+pub(super) fn keyword(line: &str) -> Option<&str> {
+    line.split_whitespace().next().filter(|word| !word.starts_with('#'))
+}
+
+/// The time of an action, a note, a question or an expectation.
+pub(super) fn time_of(line: &str) -> Option<Time> {
+    let position = match keyword(line)? {
+        "at" | "note" | "ask" => 1,
+        "expect" => 2,
+        _ => return None,
+    };
+    parse_time(line.split('"').next()?.split_whitespace().nth(position)?).map(Time)
+}
+
+/// The bytes of a line between its indentation and its comment.
+pub(super) fn code_range(line: &str) -> Range<usize> {
+    let comment = tokens(line).pop().filter(|(_, role)| *role == TokenRole::Comment);
+    let code = line[..comment.map_or(line.len(), |(range, _)| range.start)].trim_end();
+    code.len() - code.trim_start().len()..code.len()
+}
+
+/// Inserts a line after all lines up to its time, so that it also runs after them.
+pub(super) fn insert(text: &str, at: Time, new: &str) -> TextEdit {
+    let statements: Vec<_> = with_offsets(text).filter(|(_, line)| keyword(line).is_some()).collect();
+    let earlier = statements.iter().rposition(|(_, line)| time_of(line).is_some_and(|time| time <= at));
+    let first_timed = || statements.iter().position(|(_, line)| time_of(line).is_some());
+    let start = earlier.map(|index| index + 1).or_else(first_timed).unwrap_or(statements.len());
+    // A translation must stay directly below its text.
+    let attached = statements[start..].iter().take_while(|(_, line)| keyword(line).is_some_and(adds_to_line_above));
+    match statements[..start + attached.count()].last().map(|(offset, line)| offset + line.len()) {
+        Some(end) => TextEdit::new(end..end, format!("\n{new}")),
+        None => TextEdit::new(0..0, format!("{new}\n")),
+    }
+}
+
+pub(super) fn count(text: &str, wanted: &str) -> usize {
+    text.split('\n').filter(|line| *line == wanted).count()
+}
+
+pub(super) fn remove_last(text: &str, wanted: &str) -> String {
+    let mut lines: Vec<&str> = text.split('\n').collect();
+    if let Some(index) = lines.iter().rposition(|line| *line == wanted) {
+        lines.remove(index);
+    }
+    lines.join("\n")
+}
+
+/// Rewrites the settings that differ between two scenarios. A replaced line keeps its comment.
+pub(super) fn with_settings(text: &str, old: &Scenario, new: &Scenario) -> String {
+    let (old, mut new) = (settings(old), settings(new));
+    let changed: Vec<String> =
+        old.keys().chain(new.keys()).filter(|it| old.get(*it) != new.get(*it)).cloned().collect();
+    let (mut lines, mut after_settings) = (Vec::new(), 0);
+    for line in text.split('\n') {
+        let name = setting_name(line);
+        if let Some(name) = name.as_ref().filter(|name| changed.contains(name)) {
+            let replaced = TextEdit::new(code_range(line), new.remove(name).unwrap_or_default().join("\n")).apply(line);
+            lines.extend((!replaced.trim().is_empty()).then_some(replaced));
+        } else {
+            lines.push(line.to_owned());
+        }
+        if name.is_some() {
+            after_settings = lines.len();
+        }
+    }
+    lines.splice(after_settings..after_settings, changed.iter().filter_map(|name| new.remove(name)).flatten());
+    lines.join("\n")
+}
+
+/// The printed lines of each setting.
+fn settings(scenario: &Scenario) -> BTreeMap<String, Vec<String>> {
+    let mut settings = BTreeMap::<_, Vec<_>>::new();
+    for line in scenario.to_named_text().lines() {
+        if let Some(name) = setting_name(line) {
+            settings.entry(name).or_default().push(line.to_owned());
+        }
+    }
+    settings
+}
+
+fn setting_name(line: &str) -> Option<String> {
+    let keyword = keyword(line).filter(|word| is_setting(word))?;
+    Some(if keyword == "option" { line.split_whitespace().nth(1)? } else { keyword }.to_owned())
+}

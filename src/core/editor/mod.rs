@@ -1,0 +1,166 @@
+//! The model of the scenario editor. The text is the only source of the run: an action becomes a line, and the run is
+//! then made from the text again.
+
+pub(crate) mod analysis;
+pub(crate) mod assist;
+pub(crate) mod expectations;
+mod lines;
+pub(crate) mod problems;
+#[cfg(test)]
+mod tests;
+
+use crate::input::without_keys;
+use crate::mon::Time;
+use crate::player::Player;
+use crate::scenario::recovery::recover;
+use crate::scenario::syntax::duration;
+use crate::scenario::{Action, By, Scenario, Scripted};
+use analysis::Analysis;
+use assist::TextEdit;
+
+/// A scenario's text, and the run that it describes.
+pub struct Draft {
+    text: String,
+    analysis: Analysis,
+    /// What is played. If the text cannot run at all, this is from the last text that could.
+    run: Scenario,
+    /// The actions that were written into the text, oldest first.
+    insertions: Vec<Insertion>,
+}
+
+struct Insertion {
+    action: Scripted,
+    /// Each line, and how often the text contained it afterward. With fewer copies, the author has removed it.
+    lines: Vec<(String, usize)>,
+}
+
+impl Draft {
+    /// `fallback` is played until the text can run.
+    pub fn new(text: &str, fallback: &Scenario) -> Self {
+        let mut draft = Self {
+            text: String::new(),
+            analysis: Analysis::default(),
+            run: playable(fallback),
+            insertions: Vec::new(),
+        };
+        draft.set_text(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', " "));
+        draft
+    }
+
+    /// Opens a run. If `source` is the text that it was loaded from, its comments and layout are kept.
+    pub fn of_run(player: &Player, source: Option<&str>) -> Self {
+        let scenario = player.begun_anew(false);
+        let Scenario { seed, overlays, .. } = scenario;
+        let describes_run = |text: &&str| {
+            let recovered = recover(text);
+            let own = recovered.scenario.filter(|_| recovered.tree.is_some());
+            own.is_some_and(|own| Scenario { seed, overlays, ..own } == scenario)
+        };
+        let built_in = Player::new(scenario.clone()).built_in().map(|entry| entry.text);
+        let text = source.filter(describes_run).or(built_in).map_or_else(|| scenario.to_named_text(), str::to_owned);
+        let mut draft = Self::new(&text, &scenario);
+        draft.absorb(player);
+        draft
+    }
+
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    pub const fn analysis(&self) -> &Analysis {
+        &self.analysis
+    }
+
+    /// The scenario to play while editing.
+    pub const fn run(&self) -> &Scenario {
+        &self.run
+    }
+
+    pub fn set_text(&mut self, text: String) {
+        self.analysis = Analysis::of(&text);
+        self.text = text;
+        if let Some(scenario) = &self.analysis.scenario {
+            self.run = playable(scenario);
+        }
+    }
+
+    /// The text without the skipped lines and without keys, for links, embeds and exports.
+    pub fn valid_text(&self) -> String {
+        if self.analysis.scenario.is_none() {
+            return self.run.to_named_text();
+        }
+        let lines = self.text.lines().enumerate().filter(|(index, _)| !self.analysis.skipped.contains(index));
+        let text: String = lines.flat_map(|(_, line)| [line, "\n"]).collect();
+        let text = without_keys(&text).unwrap_or(text);
+        [text.trim_start_matches('\n').trim_end(), "\n"].concat()
+    }
+
+    /// Writes the changes that were made in a player of [`Self::run`] into the text: actions and overlays.
+    pub fn absorb(&mut self, player: &Player) {
+        if self.analysis.scenario.is_none() {
+            return;
+        }
+        let mut text = lines::with_settings(&self.text, &self.run, player.scenario());
+        for entry in player.script().iter().filter(|entry| entry.by == By::User) {
+            let mut added = vec![(entry.at, entry.action.clone())];
+            // Any `boot` line turns off the implicit boot of all monitors.
+            let boot = Scripted { at: Time::ZERO, action: Action::Boot(Vec::new()), by: By::Author };
+            let is_boot_implicit = player.script().first() == Some(&boot) && !self.run.script.contains(&boot);
+            if matches!(entry.action, Action::Boot(_)) && is_boot_implicit {
+                added.insert(0, (boot.at, boot.action));
+            }
+            let mut insertion = Insertion { action: entry.clone(), lines: Vec::new() };
+            for (at, action) in added {
+                let line = self.run.named_action_line(at, &action);
+                text = lines::insert(&text, at, &line).apply(&text);
+                insertion.lines.push((line.clone(), lines::count(&text, &line)));
+            }
+            self.insertions.push(insertion);
+        }
+        self.set_text(text);
+    }
+
+    /// Rewrites the lines that describe the cluster to match `scenario`. All other lines stay as they are.
+    pub fn set_settings(&mut self, scenario: &Scenario) {
+        self.set_text(lines::with_settings(&self.text, &self.run, scenario));
+    }
+
+    /// The action that [`Self::undo`] would remove.
+    pub fn last_action(&self) -> Option<&Scripted> {
+        self.last_insertion().map(|index| &self.insertions[index].action)
+    }
+
+    /// Removes the line of the last action, and returns the action's time. Lines that the author has changed stay.
+    pub fn undo(&mut self) -> Option<Time> {
+        let Insertion { action, lines } = self.insertions.remove(self.last_insertion()?);
+        self.set_text(lines.iter().fold(self.text.clone(), |text, (line, _)| lines::remove_last(&text, line)));
+        Some(action.at)
+    }
+
+    fn last_insertion(&self) -> Option<usize> {
+        let is_intact = |(line, copies): &(String, usize)| lines::count(&self.text, line) >= *copies;
+        self.insertions.iter().rposition(|insertion| insertion.lines.iter().all(is_intact))
+    }
+
+    /// Inserts a note, and selects its `placeholder` text.
+    pub fn add_note(&self, at: Time, placeholder: &str) -> TextEdit {
+        let mut edit = lines::insert(&self.text, at, &format!("note {} \"{placeholder}\"", duration(at.0)));
+        let end = edit.range.start + edit.text.rfind('"').unwrap_or_default();
+        edit.selection = end - placeholder.len()..end;
+        edit
+    }
+}
+
+/// The scenario as the editor plays it. A question would hide the rest of the run, so the correct answers' actions
+/// take the place of the questions.
+pub fn playable(scenario: &Scenario) -> Scenario {
+    let mut run = Scenario { script: scenario.plain().script, asks: Vec::new(), ..scenario.clone() };
+    run.lesson.questions.clear();
+    run
+}
+
+/// The time for a new line: the present, rounded up as far as is possible without passing an event.
+pub fn rounded_now(player: &Player) -> Time {
+    let candidates = [100_000, 10_000, 1_000].map(|micros| Time(player.now().0.next_multiple_of(micros)));
+    candidates.into_iter().find(|at| player.next_at().is_none_or(|next| *at < next)).unwrap_or(player.now())
+}

@@ -1,0 +1,105 @@
+//! Errors as the editor shows them: what to underline, and how to fix it.
+
+use std::ops::Range;
+
+use super::assist::TextEdit;
+use super::lines::{code_range, keyword, with_offsets};
+use crate::scenario::DocError;
+use crate::scenario::format::text::outline::{TokenRole, tokens};
+use crate::scenario::format::text::{parses, quote};
+use crate::scenario::recovery::{Recovered, recover};
+use crate::text::{Arg, Phrase, Said, Strings};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EditorProblem {
+    /// The index of the line. `None` if the error is about the whole text.
+    pub line: Option<usize>,
+    /// The bytes of the text to underline.
+    pub range: Range<usize>,
+    pub message: Said,
+    pub fix: Option<TextEdit>,
+}
+
+/// `masked` is the text without its keys, if it contains any. Messages must not quote a key.
+pub(super) fn list(text: &str, recovered: &Recovered, masked: Option<&str>) -> Vec<EditorProblem> {
+    if let Some(scenario) = recovered.scenario.as_ref().filter(|_| recovered.tree.is_none()) {
+        return vec![general(Strings::EditorJson.into(), Some(TextEdit::new(0..text.len(), scenario.to_named_text())))];
+    }
+    let lines: Vec<_> = with_offsets(text).collect();
+    let masked_errors = masked.map(|masked| recover(masked).errors);
+    let problem = |error: &DocError| {
+        let mut problem = describe(error, text, &lines);
+        if masked_errors.as_ref().is_some_and(|errors| !errors.contains(error)) {
+            (problem.message, problem.fix) = (Strings::EditorSecret.into(), None);
+        }
+        problem
+    };
+    recovered.errors.iter().map(problem).collect()
+}
+
+const fn general(message: Said, fix: Option<TextEdit>) -> EditorProblem {
+    EditorProblem { line: None, range: 0..0, message, fix }
+}
+
+fn describe(error: &DocError, text: &str, lines: &[(usize, &str)]) -> EditorProblem {
+    let message = error.said.clone();
+    let index = (error.line as usize).checked_sub(1).filter(|index| *index < lines.len());
+    let Some((offset, line)) = index.map(|index| lines[index]) else {
+        if [Phrase::DocEmpty.into(), Phrase::DocMissing.with("name", "monitors")].contains(&message) {
+            return general(Strings::EditorNoMonitors.into(), Some(add_setting(text, "monitors 3")));
+        }
+        return general(message, None);
+    };
+    let word = word_at(line, error.column);
+    let in_text = |range: Range<usize>| offset + range.start..offset + range.end;
+    let fix = if message == Phrase::DocNeedsModern.into() {
+        Some(add_setting(text, "edition modern"))
+    } else {
+        replacement(&message, line, word.clone()).map(|(range, new)| TextEdit::new(in_text(range), new))
+    };
+    EditorProblem { line: index, range: in_text(word), message, fix }
+}
+
+/// The word at a column, or the last word if the line ends too early.
+fn word_at(line: &str, column: u32) -> Range<usize> {
+    let start = line.char_indices().nth(column.saturating_sub(1) as usize).map_or(line.len(), |(offset, _)| offset);
+    let word = tokens(line).into_iter().rfind(|(range, role)| range.start <= start && *role != TokenRole::Comment);
+    word.map_or(0..line.len(), |(range, _)| range)
+}
+
+/// The parser's suggestion, or else a common correction that makes the line parse.
+fn replacement(message: &Said, line: &str, word: Range<usize>) -> Option<(Range<usize>, String)> {
+    let value = |name| if let Arg::Text(text) = message.value(name)? { Some(text.clone()) } else { None };
+    let code = code_range(line);
+    if let Some(statement) = value("statement") {
+        return Some((code, statement));
+    }
+    if let Some((wrong, near)) = value("word").zip(value("near")) {
+        let start = word.start + line[word].rfind(&wrong)?;
+        return Some((start..start + wrong.len(), near));
+    }
+    // In a note, `#1` is more likely text than a comment.
+    let end = if line[code.end..].trim_start().starts_with("# ") { code.end } else { line.trim_end().len() };
+    let (typed, rest) = (&line[word.clone()], word.start..end);
+    let correction = if typed.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
+        (word, format!("{typed}s"))
+    } else if keyword(line) == Some("note") {
+        (rest.clone(), quote(line.get(rest)?.trim_matches(['"', '\'', '“', '”'])))
+    } else {
+        return None;
+    };
+    let corrected = TextEdit::new(correction.0.clone(), correction.1.clone()).apply(line);
+    (!parses(line) && parses(&corrected)).then_some(correction)
+}
+
+/// Replaces the line with the same keyword, or adds the line below the title.
+fn add_setting(text: &str, new: &str) -> TextEdit {
+    if let Some((offset, line)) = with_offsets(text).find(|(_, line)| keyword(line) == keyword(new)) {
+        let code = code_range(line);
+        return TextEdit::new(offset + code.start..offset + code.end, new.to_owned());
+    }
+    let is_body = |line| keyword(line).is_some_and(|word| !["title", "in"].contains(&word));
+    let at = with_offsets(text).find(|(_, line)| is_body(*line)).map_or(text.len(), |(offset, _)| offset);
+    let line_break = if at == 0 || text[..at].ends_with('\n') { "" } else { "\n" };
+    TextEdit::new(at..at, format!("{line_break}{new}\n"))
+}

@@ -1,0 +1,269 @@
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use proptest::test_runner::RngSeed;
+
+use super::assist::{Completion, highlight};
+use super::expectations::ExpectationCheck;
+use super::*;
+use crate::mon::MonId;
+use crate::player::Met;
+use crate::scenario::format::round_trip_test;
+use crate::scenario::format::text::outline::TokenRole;
+use crate::scenario::format::usage::action_usages;
+use crate::scenario::gallery::GALLERY;
+use crate::scenario::{Overlay, parse};
+use crate::text::Lang;
+
+fn draft(text: &str) -> Draft {
+    Draft::new(text, &Scenario::of(5))
+}
+
+fn played(scenario: &Scenario, at: Time) -> Player {
+    let mut player = Player::new(scenario.clone());
+    player.seek(at);
+    player
+}
+
+fn underlined(draft: &Draft) -> Vec<&str> {
+    draft.analysis.problems.iter().map(|problem| &draft.text[problem.range.clone()]).collect()
+}
+
+fn completions(text: &str) -> String {
+    Completion::at(text, text.len(), &Scenario::of(3)).map(|it| it.words.join(",")).unwrap_or_default()
+}
+
+#[test]
+fn all_errors_are_reported_and_their_lines_are_skipped() {
+    let text = "monitors 3\nat 5s kill f\nnote 6s \"中文\nat 7s restrat a # why\nat 8s kill b\nat 9s kill # who\n";
+    let draft = draft(text);
+    assert_eq!(underlined(&draft), ["f", "\"中文", "restrat", "kill"]);
+    assert_eq!(draft.valid_text(), "monitors 3\nat 8s kill b\n");
+    assert!(parse(text).is_err());
+}
+
+#[test]
+fn lines_below_a_skipped_line_do_not_attach_to_an_earlier_one() {
+    let valid = "monitors 3\nask 5s \"Who?\" a* b\n";
+    for question in ["ask 9 \"Now?\" a b*", "aks 9s \"Now?\" a b*", "ask 9s kind what \"Now?\" a b*"] {
+        let draft = draft(&format!("{valid}{question}\nin zh \"谁\"\nbecause a \"No.\"\n"));
+        assert_eq!((draft.valid_text().as_str(), draft.analysis.problems.len()), (valid, 1), "{question}");
+    }
+}
+
+#[test]
+fn a_fix_makes_its_line_valid() {
+    for (wrong, fixed) in [
+        ("  at 7s restrat a # why", "  at 7s restart a # why"),
+        ("kill a # why", "at 10s kill a # why"),
+        ("sede 4", "seed 4"),
+        ("option mon_leas 2s", "option mon_lease 2s"),
+        ("at 10 kill a", "at 10s kill a"),
+        ("at 12s note \"Look.\"", "note 12s \"Look.\""),
+        ("note 5s “看 这里”", "note 5s \"看 这里\""),
+        ("note 5s \"Look here", "note 5s \"Look here\""),
+        ("note 5s see ack #1", "note 5s \"see ack #1\""),
+        ("strategy connectivity", "edition modern\nstrategy connectivity"),
+    ] {
+        let draft = draft(&format!("{wrong}\nmonitors 3"));
+        let text = draft.analysis.problems[0].fix.as_ref().expect(wrong).apply(&draft.text);
+        assert_eq!(text, format!("{fixed}\nmonitors 3"));
+        assert!(parse(&text).is_ok());
+    }
+    for text in ["", r#"{"monscope": 1, "monitors": 3}"#] {
+        assert_eq!(draft(text).analysis.problems[0].fix.as_ref().expect("a fix").apply(text), "monitors 3\n");
+    }
+}
+
+#[test]
+fn messages_do_not_quote_keys() {
+    let key = "AQBvaBFZAAAAABAA9VHgwCg3rWn8fMaX8KL01A==";
+    let draft = draft(&format!("monitors 3\n{key}\nat 1s kill {key}\n# {key}"));
+    assert!(!draft.valid_text().contains(key));
+    assert!(draft.analysis.is_sensitive);
+    assert_eq!(draft.analysis.problems.len(), 2);
+    assert!(draft.analysis.problems.iter().all(|it| !it.message.text(Lang::En).contains(&key[..12])));
+}
+
+#[test]
+fn only_the_repetition_that_is_too_long_is_skipped() {
+    let draft = draft("monitors 3\nevery 9s from 9s to 20s heal\nevery 1ms from 0s to 900s kill a");
+    assert_eq!(draft.analysis.skipped, [2].into());
+}
+
+#[test]
+fn completion_follows_the_grammar() {
+    assert_eq!(completions("moni"), "monitors");
+    assert_eq!(completions("at 5s par"), "partition");
+    assert_eq!(completions("at 5s partition a | "), "a,b,c");
+    assert_eq!(completions("at 5s quorum "), "exit,enter");
+    assert_eq!(completions("expect by 5s state a p"), "probing,peon");
+    assert!(completions("option lease").split(',').any(|name| name == "mon_lease"));
+    for text in ["at 5s kill", "# at 5s ", "note 5s \"ki", "title mon", "at "] {
+        assert_eq!(completions(text), "", "{text}");
+    }
+    let actions = completions("at 5s ");
+    assert_eq!(actions.split(',').count(), action_usages().len());
+    for action in actions.split(',') {
+        assert_eq!(highlight(&format!("at 5s {action}")).last().map(|part| part.1), Some(TokenRole::Name));
+    }
+}
+
+#[test]
+fn settings_change_only_their_own_lines() {
+    let mut draft = draft("# Demo\nmonitors  5 # odd\nseed 7\nlatency 0.02s\n\nat 5s kill 0\n");
+    draft.set_settings(&parse("monitors 3\nlatency 20ms\noption mon_lease 2s").expect("valid"));
+    assert_eq!(draft.text, "# Demo\nmonitors 3 # odd\nlatency 0.02s\noption mon_lease 2s\n\nat 5s kill 0\n");
+}
+
+#[test]
+fn lines_are_marked_by_time_and_by_result() {
+    let draft = draft("monitors 3\nexpect at 40s leader a\nat 10s kill a\nnote 30s \"x\"\nexpect by 9s leader a");
+    let current = |ms| draft.analysis.current_line(&played(draft.run(), Time::from_ms(ms)));
+    assert_eq!([9_999, 10_000, 30_000].map(current), [None, Some(2), Some(3)]);
+    let mut check = ExpectationCheck::new(&draft);
+    while !check.advance(10) {}
+    assert_eq!(check.results(&draft), [(4, Met::Yes), (1, Met::No)]);
+}
+
+#[test]
+fn every_story_opens_as_written_and_its_expectations_hold() {
+    for entry in GALLERY {
+        let draft = Draft::of_run(&Player::new(entry.scenario()), None);
+        assert_eq!((draft.text(), underlined(&draft)), (entry.text, vec![]));
+        let mut check = ExpectationCheck::new(&draft);
+        while !check.advance(1_000) {}
+        assert!(check.results(&draft).iter().all(|(_, met)| *met == Met::Yes), "{}", entry.slug);
+    }
+}
+
+const START: &str = "# A comment\ntitle Test\nin zh \"测试\"\nmonitors 5  # five\n\n  at 12s   kill 0\n\
+    note 12s \"Down.\"\n# between\nin zh \"宕机\"\nat 3s heal";
+
+const LINES: &[&str] = &[
+    "",
+    "# comment",
+    "at 20s restart a",
+    "at 9s kill b",
+    "at 9s kil b",
+    "at 9s kill z",
+    "at 4s pause c by user",
+    "every 7.0001s from 1.00001s to 30s heal",
+    "expect by 30s leader b",
+    "ask 6s \"Who?\" a* b",
+    "on a at 7.00001s kill c",
+    "in zh \"中文\"",
+    "note 5s \"open",
+    "monitors 3",
+    "edition modern",
+    "session lossy",
+];
+
+#[derive(Clone, Debug)]
+enum Step {
+    AddLine(Index, &'static str),
+    DeleteLine(Index),
+    /// Replaces one character.
+    Type(Index, &'static str),
+    Fix,
+    Seek(u64),
+    Act(Action),
+    Overlay,
+    Note,
+    Undo,
+}
+
+fn step() -> impl Strategy<Value = Step> {
+    prop_oneof![
+        3 => (any::<Index>(), select(LINES)).prop_map(|(at, line)| Step::AddLine(at, line)),
+        1 => any::<Index>().prop_map(Step::DeleteLine),
+        2 => (any::<Index>(), select(&["", " ", "\n", "\"", "#", "2", "中"][..])).prop_map(|(at, it)| Step::Type(at, it)),
+        2 => prop_oneof![0..40_000_000_u64, Just(12_000_000)].prop_map(Step::Seek),
+        4 => prop_oneof![round_trip_test::action(3), Just(Action::Kill(vec![MonId(1)]))].prop_map(Step::Act),
+        4 => select(vec![Step::Fix, Step::Overlay, Step::Note, Step::Undo, Step::Undo]),
+    ]
+}
+
+/// Applies an action as the page does, and compares the result with a player that was given the action directly.
+fn check_action(draft: &mut Draft, now: Time, action: Action) {
+    let (before, problems) = (draft.text.clone(), draft.analysis.problems.len());
+    let mut direct = played(draft.run(), now);
+    if direct.apply(action).is_err() || draft.analysis.scenario.is_none() {
+        return;
+    }
+    draft.absorb(&direct);
+    assert_eq!(draft.undo(), Some(now));
+    assert_eq!(draft.text, before);
+    draft.absorb(&direct);
+    let mut lines = draft.text.lines();
+    assert!(before.lines().all(|line| lines.any(|kept| kept == line)), "the author's lines stay, in order");
+    // The page does not offer the actions that the edition lacks.
+    if draft.analysis.problems.iter().any(|problem| problem.message == crate::text::Phrase::DocNeedsModern.into()) {
+        return;
+    }
+    assert_eq!(draft.analysis.problems.len(), problems, "{}", draft.text);
+    let later = Time(now.0 + 20_000_000);
+    direct.seek(later);
+    assert!(played(draft.run(), later).events() == direct.events(), "{}", draft.text);
+}
+
+fn perform(step: Step, draft: &mut Draft, now: &mut Time) {
+    let text = draft.text.clone();
+    let mut lines: Vec<&str> = text.split('\n').collect();
+    match step {
+        Step::AddLine(at, line) => {
+            lines.insert(at.index(lines.len() + 1), line);
+            draft.set_text(lines.join("\n"));
+        }
+        Step::DeleteLine(at) => {
+            lines.remove(at.index(lines.len()));
+            draft.set_text(lines.join("\n"));
+        }
+        Step::Type(at, typed) => {
+            let (start, old) = text.char_indices().nth(at.index(text.chars().count().max(1))).unwrap_or((0, ' '));
+            draft.set_text(TextEdit::new(start..text.len().min(start + old.len_utf8()), typed.into()).apply(&text));
+        }
+        Step::Fix => {
+            if let Some(fix) = draft.analysis.problems.iter().find_map(|problem| problem.fix.clone()) {
+                draft.set_text(fix.apply(&text));
+            }
+        }
+        Step::Seek(micros) => *now = rounded_now(&played(draft.run(), Time(micros))),
+        Step::Act(action) => check_action(draft, *now, action),
+        Step::Overlay => {
+            let mut player = Player::new(draft.run().clone());
+            player.toggle_overlay(Overlay::ALL[0]);
+            draft.absorb(&player);
+            assert!(draft.analysis.scenario.is_none() || draft.run.overlays == player.scenario().overlays);
+        }
+        Step::Note => {
+            draft.set_text(draft.add_note(*now, "Here.").apply(&text));
+            assert!(draft.analysis.scenario.iter().all(|it| it.notes.iter().any(|note| note.at == *now)));
+        }
+        Step::Undo => *now = draft.undo().unwrap_or(*now),
+    }
+    assert_eq!(TextEdit::between(&text, &draft.text).apply(&text), draft.text);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(48), ..ProptestConfig::default() })]
+
+    #[test]
+    fn the_text_and_the_run_agree_after_any_edits_actions_and_undos(steps in prop::collection::vec(step(), 1..25)) {
+        let (mut draft, mut now) = (draft(START), Time::from_ms(9_000));
+        for step in steps {
+            perform(step, &mut draft, &mut now);
+            prop_assert_eq!(parse(&draft.text).is_ok(), draft.analysis.problems.is_empty(), "{}", draft.text);
+            // The strict parser is the one that the CLI and the elements use.
+            let shared = parse(&draft.valid_text()).expect("the shared text is valid");
+            prop_assert_eq!(&playable(&shared), draft.run());
+            prop_assert!(played(&shared, now).events() == played(draft.run(), now).events(), "{}", draft.text);
+        }
+    }
+
+    #[test]
+    fn highlighting_keeps_every_character(line in r#"(title|at 1s|note 1s|ask|option)?[ \t"\\#a1|>.中😀\u{3000}-]{0,12}"#) {
+        prop_assert_eq!(&highlight(&line).into_iter().map(|(range, _)| &line[range]).collect::<String>(), &line);
+        completions(&line);
+        prop_assert!(underlined(&draft(&["monitors 3\n", &line].concat())).iter().all(|word| line.contains(word)));
+    }
+}

@@ -1,0 +1,35 @@
+//! All errors of a scenario file, each with its source line.
+
+use super::decode::{encoding, signs, strip_colours};
+use super::document::without_keys;
+use super::status::prose;
+use crate::scenario::recovery::recover;
+use crate::scenario::{self, DocError};
+
+pub struct SourceError {
+    pub error: DocError,
+    /// The line that the error's column refers to, with any keys masked.
+    pub line: Option<String>,
+}
+
+/// Lists the errors of a file that [`open`](super::open) has refused with `first`.
+pub fn source_errors(bytes: &[u8], first: DocError) -> Vec<SourceError> {
+    let text = encoding::decode(bytes).map(|text| without_keys(&text).unwrap_or_else(|| text.to_string()));
+    let text = text.unwrap_or_default();
+    let with_line = |error: DocError, text: &str| {
+        let line = (error.line as usize).checked_sub(1).and_then(|index| text.lines().nth(index));
+        SourceError { line: line.map(str::to_owned), error }
+    };
+    let is_cause = |text: &str| scenario::parse(text).err().as_ref() == Some(&first);
+    let statements = prose::statements_in(&strip_colours(&signs::plain(&text))).map(|(statements, _)| statements);
+    let Some(statements) = statements.filter(|statements| is_cause(statements)) else {
+        return vec![with_line(first.clone(), if is_cause(&text) { &text } else { "" })];
+    };
+    // The statements are normalized. Where the file has the same error, it is quoted as it was typed.
+    let as_typed = recover(&text).errors;
+    let quote = |error: DocError| match as_typed.iter().find(|it| it.line == error.line && it.said == error.said) {
+        Some(typed) => with_line(typed.clone(), &text),
+        None => with_line(error, &statements),
+    };
+    recover(&statements).errors.into_iter().map(quote).collect()
+}

@@ -1,0 +1,132 @@
+//! What the grammar says about one line: the role of each word, and the words that can follow.
+//!
+//! The parser runs on the line and records what it asks for at each word, so nothing here knows a particular action.
+
+use std::ops::Range;
+
+use super::line::Request;
+use super::{Kind, Line, STATEMENTS, statements, title};
+use crate::mon::release::feature::RELEASES;
+use crate::mon::release::options::OPTIONS;
+use crate::mon::{Kind as MessageKind, LeaseState};
+use crate::scenario::format::grammar::conditions::CONDITIONS;
+use crate::scenario::format::grammar::{actions, changes};
+use crate::scenario::format::keywords::{MON_FIELDS, bare, whole};
+use crate::scenario::lesson_spec::QuestionKind;
+use crate::scenario::syntax::Cursor;
+use crate::scenario::{Edition, Overlay, RankOrder, Scenario, Session, Starts, StateName, Strategy};
+use crate::text::Phrase;
+
+/// Statements that monscope writes into saved runs. They are not offered to authors.
+const GENERATED: [&str; 4] = ["imported", "engine", "as_now", "monscope"];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TokenRole {
+    Keyword,
+    /// The name of an action, a condition or an option.
+    Name,
+    Monitor,
+    Text,
+    Comment,
+    Value,
+}
+
+/// The byte range and the role of each word of a line, even if the line is invalid.
+pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
+    let mut cursor = Cursor::new(text);
+    cursor.skip_blanks();
+    let indent = text.len() - cursor.rest.len();
+    let mut tokens = Vec::new();
+    if !matches!(title(&mut cursor), Ok(None)) {
+        let after_keyword = indent + "title".len();
+        tokens.push((indent..after_keyword, TokenRole::Keyword));
+        tokens.push((after_keyword..text.len() - cursor.rest.len(), TokenRole::Text));
+    } else {
+        let line = record(text);
+        let offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
+        for (index, token) in line.tokens().iter().enumerate() {
+            let role = match line.requests_at(index).last() {
+                _ if token.kind == Kind::Quoted => TokenRole::Text,
+                Some(Request::Literal(word)) if word == token.text => TokenRole::Keyword,
+                Some(Request::Word(Phrase::DocStatement)) => TokenRole::Keyword,
+                Some(Request::Word(Phrase::DocMonSuch)) => TokenRole::Monitor,
+                Some(Request::Word(what)) if !names(what).is_empty() => TokenRole::Name,
+                _ => TokenRole::Value,
+            };
+            tokens.push((offsets[token.at.column as usize - 1]..offsets[token.end_column as usize - 1], role));
+        }
+    }
+    let rest = text[tokens.last().map_or(0, |(range, _)| range.end)..].trim_start();
+    let role = if rest.starts_with('#') { TokenRole::Comment } else { TokenRole::Text };
+    tokens.extend((!rest.is_empty()).then_some((text.len() - rest.len()..text.len(), role)));
+    tokens
+}
+
+/// The words that can follow the start of a line.
+pub(crate) fn next_words(start: &str, scenario: &Scenario) -> Vec<String> {
+    // A list asks for another item only if there is one, and for what follows it only if there is none.
+    let (ended, continued) = (record(start), record(&format!("{start} x")));
+    let index = ended.tokens().len();
+    if continued.tokens().len() == index {
+        // The position is in a comment or between quotes.
+        return Vec::new();
+    }
+    let previous = ended.tokens().last().map_or("", |token| &token.text);
+    let mut words = Vec::new();
+    for request in continued.requests_at(index).chain(ended.requests_at(index)) {
+        let options: Vec<String> = match request {
+            Request::Literal(word) => vec![word.to_owned()],
+            Request::Word(Phrase::DocMonSuch) => scenario.monitors.iter().map(|mon| bare(&whole(&mon.name))).collect(),
+            Request::Word(Phrase::DocActionSuch) => actions::names().into_iter().map(actions::spoken).collect(),
+            Request::Word(what) => names(what).iter().chain(values(what, previous)).map(|it| (*it).into()).collect(),
+        };
+        for word in options {
+            if !words.contains(&word) {
+                words.push(word);
+            }
+        }
+    }
+    words
+}
+
+fn record(text: &str) -> Line {
+    let split = |text| Line::split(&mut Cursor::new(text));
+    let before_quote = text.split('"').next().unwrap_or_default();
+    let mut line = split(text).or_else(|_| split(before_quote)).unwrap_or_default().recording();
+    let keyword = line.word(Phrase::DocStatement).map(|word| word.text).unwrap_or_default();
+    if let Some(statement) = STATEMENTS.iter().find(|statement| statement.word == keyword) {
+        // The requests up to an error are still valid.
+        let _ = statement.syntax.take(&mut line);
+    }
+    line
+}
+
+fn names(what: Phrase) -> Vec<&'static str> {
+    match what {
+        Phrase::DocStatement => statements().into_iter().filter(|word| !GENERATED.contains(word)).collect(),
+        Phrase::DocAction | Phrase::DocActionSuch => actions::names(),
+        Phrase::DocExitOrEnter => actions::names().iter().filter_map(|name| name.strip_prefix("quorum_")).collect(),
+        Phrase::DocConditionSuch => CONDITIONS.to_vec(),
+        Phrase::DocOptionSuch => OPTIONS.iter().map(|option| option.name).collect(),
+        Phrase::DocMonFieldSuch => MON_FIELDS.to_vec(),
+        Phrase::DocChangeSuch => changes::names(),
+        _ => Vec::new(),
+    }
+}
+
+fn values(what: Phrase, previous: &str) -> &'static [&'static str] {
+    match (what, previous) {
+        (Phrase::DocStateSuch, _) => &StateName::NAMES,
+        (Phrase::DocKindSuch, _) => &MessageKind::NAMES,
+        (Phrase::DocLeaseStateSuch, _) => &LeaseState::NAMES,
+        (Phrase::DocOverlay, _) => &Overlay::NAMES,
+        (Phrase::DocQuestionKind, _) => &QuestionKind::NAMES,
+        (Phrase::DocStrategy, _) | (_, "strategy") => &Strategy::NAMES,
+        (_, "edition") => &Edition::NAMES,
+        (_, "ranks") => &RankOrder::NAMES,
+        (_, "session") => &Session::NAMES,
+        (_, "starts") => &Starts::NAMES,
+        (_, "release" | "min_mon_release") => RELEASES,
+        _ => &[],
+    }
+}

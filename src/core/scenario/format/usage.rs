@@ -1,0 +1,24 @@
+//! The syntax of each action and condition, for the editor's help.
+
+use super::grammar::{actions, conditions};
+
+/// Such as `kill MON [how HOW]`.
+pub fn action_usages() -> Vec<String> {
+    let mut usages: Vec<String> = actions::forms().map(|(name, form)| usage(&actions::spoken(name), form)).collect();
+    usages.dedup();
+    usages
+}
+
+/// Such as `state MON STATE`.
+pub fn condition_usages() -> Vec<String> {
+    conditions::forms().map(|(name, form)| usage(name, form)).collect()
+}
+
+fn usage(name: &str, form: &str) -> String {
+    let words = form.split_whitespace().map(|word| match word.strip_prefix('{') {
+        Some(field) if field.contains("_ms") => "TIME".to_owned(),
+        Some(field) => field.replace('}', "").to_ascii_uppercase(),
+        None => word.to_owned(),
+    });
+    [name.to_owned()].into_iter().chain(words).collect::<Vec<_>>().join(" ")
+}

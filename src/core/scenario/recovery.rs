@@ -1,0 +1,67 @@
+//! Parses as much of a scenario as is valid, and collects all of its errors.
+
+use std::collections::BTreeSet;
+
+use super::syntax::Value;
+use super::{DocError, Place, Scenario, format, text_format};
+use crate::text::{Phrase, Strings};
+
+/// The parser gives up after this many errors.
+const MAX_ERRORS: usize = 100;
+
+/// Each invalid value costs another pass over the text. This limits the bytes of all passes together.
+const MAX_REPARSED_BYTES: usize = 2 << 20;
+
+#[derive(Default)]
+pub(crate) struct Recovered {
+    /// The scenario without the skipped lines. `None` if skipping lines cannot make the text valid.
+    pub scenario: Option<Scenario>,
+    /// The syntax tree of that scenario, if it is in the text format.
+    pub tree: Option<Value>,
+    /// At most one for each line, in the order of the lines. Errors without a position come last.
+    pub errors: Vec<DocError>,
+    /// The numbers of the invalid lines, and of the lines that add to them.
+    pub skipped: BTreeSet<u32>,
+}
+
+pub(crate) fn recover(document: &str) -> Recovered {
+    let mut result = Recovered::default();
+    let outcome = match text_format(document) {
+        Ok(Some(text)) => result.read_text(text),
+        _ => super::parse(document).map(|scenario| result.scenario = Some(scenario)),
+    };
+    result.errors.sort_by_cached_key(|error| u64::from(error.line));
+    result.errors.truncate(MAX_ERRORS);
+    result.errors.extend(outcome.err());
+    result
+}
+
+impl Recovered {
+    /// Fails with an error that belongs to no line.
+    fn read_text(&mut self, text: &str) -> Result<(), DocError> {
+        for _ in 0..(MAX_REPARSED_BYTES / text.len()).clamp(2, MAX_ERRORS) {
+            let (tree, errors) = format::text::parse_lines(text, &mut self.skipped, MAX_ERRORS);
+            self.errors.extend(errors);
+            if self.errors.len() > MAX_ERRORS {
+                break;
+            }
+            let error = match format::read::scenario(&tree) {
+                Ok(scenario) => {
+                    (self.scenario, self.tree) = (Some(scenario), Some(tree));
+                    return Ok(());
+                }
+                Err(error) => error,
+            };
+            if error.said == Phrase::DocMissing.with("name", "monitors") {
+                // An invalid `monitors` line already has its own error.
+                let has_line = text.lines().any(|line| format::text::intended_keyword(line) == Some("monitors"));
+                return if has_line { Ok(()) } else { Err(DocError::new(Place::NOWHERE, error.said.clone())) };
+            }
+            if error.path == "script" || !self.skipped.insert(error.line) {
+                return Err(DocError::new(Place::NOWHERE, error.said.clone()));
+            }
+            self.errors.push(error.without_path());
+        }
+        Err(DocError::new(Place::NOWHERE, Strings::DocTooManyErrors))
+    }
+}

@@ -1,0 +1,13 @@
+//! The pictures in the list under Learn.
+
+use super::still::thumbnail;
+use crate::lesson::outline::LearnEntry;
+
+/// The SVG shapes of an entry's picture. `None` for a lesson that is not loaded.
+pub fn entry_thumbnail(entry: &LearnEntry) -> Option<String> {
+    let scenario = match entry {
+        LearnEntry::Story(story) => story.scenario(),
+        LearnEntry::Lesson(lesson) => lesson.scenario.as_deref()?.clone(),
+    };
+    Some(thumbnail(scenario, entry.thumbnail_time()))
+}

@@ -1,0 +1,42 @@
+//! Checks the draft's expectations in the background.
+
+use std::cell::RefCell;
+
+use gloo_timers::callback::Timeout;
+use monscope_core::internal::ExpectationCheck;
+use monscope_core::player::Met;
+use yew::prelude::*;
+
+use crate::page::browser::now_ms;
+use crate::page::state::PageHandle;
+
+const SLICE_MS: f64 = 15.0;
+const STEPS_PER_CHECK: usize = 100;
+
+#[derive(Default)]
+pub(super) struct Checks {
+    /// The line and the result of each expectation.
+    pub results: Vec<(usize, Met)>,
+    pub is_running: bool,
+}
+
+/// Each render advances the check by one slice, and requests another render until the check is over.
+#[hook]
+pub(super) fn use_checks(page: &PageHandle) -> Checks {
+    let check = use_memo((page.run.revision().loads, page.is_editing()), |_| {
+        RefCell::new(page.with_draft(|draft| (ExpectationCheck::new(draft), true)))
+    });
+    let checks = check.borrow_mut().as_mut().map_or_else(Checks::default, |(check, is_running)| {
+        let deadline = now_ms() + SLICE_MS;
+        while *is_running && now_ms() < deadline {
+            *is_running = !check.advance(STEPS_PER_CHECK);
+        }
+        Checks { results: page.with_draft(|draft| check.results(draft)).unwrap_or_default(), is_running: *is_running }
+    });
+    let (update, is_running) = (use_force_update(), checks.is_running);
+    use_effect(move || {
+        let timer = is_running.then(|| Timeout::new(0, move || update.force_update()));
+        move || drop(timer)
+    });
+    checks
+}

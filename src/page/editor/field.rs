@@ -1,0 +1,97 @@
+//! Changes the `textarea` in a way that keeps the browser's undo history.
+
+use std::cell::Cell;
+use std::ops::Range;
+
+use monscope_core::internal::TextEdit;
+use wasm_bindgen::JsCast;
+use web_sys::{FocusOptions, HtmlDocument, HtmlElement, HtmlTextAreaElement, ShadowRoot};
+use yew::NodeRef;
+
+use crate::page::browser::has_coarse_pointer;
+use crate::page::state::PageHandle;
+
+/// Browsers are slow to insert long texts as if they were typed.
+const MAX_TYPED_BYTES: usize = 2_000;
+
+#[derive(Default, PartialEq)]
+pub(super) struct Field {
+    pub node: NodeRef,
+    /// Set while the page itself causes `input` and `blur` events.
+    pub is_writing: Cell<bool>,
+}
+
+impl Field {
+    fn area(&self) -> Option<HtmlTextAreaElement> {
+        self.node.cast()
+    }
+
+    pub fn text(&self) -> String {
+        self.area().map(|area| area.value()).unwrap_or_default()
+    }
+
+    /// The byte offset of the caret in `text`.
+    pub fn caret(&self, text: &str) -> usize {
+        let mut units = self.area().and_then(|area| area.selection_end().ok()?).unwrap_or_default() as usize;
+        text.find(|c: char| units.checked_sub(c.len_utf16()).map(|rest| units = rest).is_none()).unwrap_or(text.len())
+    }
+
+    /// Focuses the text box, and selects a range of bytes.
+    pub fn select(&self, range: &Range<usize>) {
+        let (Some(area), text) = (self.area(), self.text()) else { return };
+        let units = |offset| text.get(..offset).unwrap_or(&text).encode_utf16().count() as u32;
+        focus_in_place(&area);
+        let _ = area.set_selection_range(units(range.start), units(range.end));
+    }
+
+    /// Makes an edit as if the user had typed it.
+    pub fn edit(&self, page: &PageHandle, edit: &TextEdit) {
+        self.write(edit);
+        self.select(&edit.selection);
+        page.type_text(&self.text());
+        page.finish_typing();
+    }
+
+    /// Shows a text that was changed elsewhere. The focus stays where it is.
+    pub fn show(&self, text: &str, is_undoable: bool) {
+        let Some(area) = self.area().filter(|area| area.value() != text || !is_undoable) else { return };
+        let focused = area.get_root_node().dyn_into::<ShadowRoot>().ok().and_then(|root| root.active_element());
+        // Taking the focus could open the on-screen keyboard, or take it from the host page.
+        match focused.filter(|_| is_undoable && !has_coarse_pointer()) {
+            Some(focused) => {
+                self.write(&TextEdit::between(&area.value(), text));
+                // SVG elements have the same method.
+                focus_in_place(focused.unchecked_ref());
+            }
+            None => {
+                area.set_value(text);
+                let _ = area.set_selection_range(0, 0);
+            }
+        }
+    }
+
+    fn write(&self, edit: &TextEdit) {
+        let Some(area) = self.area().filter(|area| area.value().get(edit.range.clone()).is_some()) else { return };
+        let expected = edit.apply(&area.value());
+        self.is_writing.set(true);
+        self.select(&edit.range);
+        // `execCommand` is deprecated, but nothing else adds to the undo history. It acts on the focused element.
+        if edit.text.len() <= MAX_TYPED_BYTES
+            && area.matches(":focus").unwrap_or_default()
+            && let Some(document) = area.owner_document().map(JsCast::unchecked_into::<HtmlDocument>)
+        {
+            let command = if edit.text.is_empty() { "delete" } else { "insertText" };
+            let _ = document.exec_command_with_show_ui_and_value(command, false, &edit.text);
+        }
+        if area.value() != expected {
+            area.set_value(&expected);
+        }
+        self.is_writing.set(false);
+    }
+}
+
+fn focus_in_place(element: &HtmlElement) {
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    let _ = element.focus_with_options(&options);
+}

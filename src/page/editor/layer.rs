@@ -1,0 +1,99 @@
+//! The highlighted lines behind the text box. They wrap exactly as its text does.
+
+use std::ops::Range;
+
+use monscope_core::internal::{Draft, Strings, TokenRole, highlight};
+use monscope_core::player::Met;
+use monscope_core::text::Lang;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::checks::Checks;
+
+/// A longer text is shown in a plain text box.
+const MAX_LINES: usize = 500;
+const MAX_BYTES: usize = 64_000;
+
+#[derive(Clone, Default, PartialEq, Properties)]
+pub(super) struct LineProps {
+    pub text: AttrValue,
+    /// The bytes to underline.
+    pub error: Range<usize>,
+    /// The class and the label of the mark beside the line.
+    pub mark: Option<(&'static str, &'static str)>,
+    pub is_current: bool,
+    /// The suggestions below the line.
+    pub list: Option<Html>,
+}
+
+/// `text` may be ahead of the draft. Lines that have changed since then get no marks.
+pub(super) fn lines(
+    text: &str,
+    draft: &Draft,
+    current: Option<usize>,
+    checks: &Checks,
+    lang: Lang,
+) -> Option<Vec<LineProps>> {
+    if text.len() > MAX_BYTES || text.lines().count() > MAX_LINES {
+        return None;
+    }
+    let (analysis, mut parsed, mut next_offset) = (draft.analysis(), draft.text().split('\n'), 0);
+    let line = |(index, text): (usize, &str)| {
+        let (plain, offset) = (LineProps { text: text.to_owned().into(), ..LineProps::default() }, next_offset);
+        if parsed.next().inspect(|line| next_offset += line.len() + 1) != Some(text) {
+            return plain;
+        }
+        let problem = analysis.problems.iter().find(|problem| problem.line == Some(index));
+        let mark = match checks.results.iter().find(|(line, _)| *line == index) {
+            Some((_, Met::Yes)) => Some(("holds", Strings::EditorHolds)),
+            Some((_, Met::No)) => Some(("fails", Strings::EditorFails)),
+            _ => analysis.skipped.contains(&index).then_some(("skipped", Strings::EditorSkipped)),
+        };
+        LineProps {
+            error: problem.map_or(0..0, |problem| problem.range.start - offset..problem.range.end - offset),
+            mark: mark.map(|(class, label)| (class, lang.say(label))),
+            is_current: current == Some(index),
+            ..plain
+        }
+    };
+    Some(text.split('\n').enumerate().map(line).collect())
+}
+
+#[component]
+pub(super) fn CodeLine(props: &LineProps) -> Html {
+    let LineProps { text, error, mark, is_current, list } = props;
+    let part = |(range, role): (Range<usize>, TokenRole)| {
+        let class = match role {
+            _ if error.contains(&range.start) => "t-error",
+            TokenRole::Keyword => "t-keyword",
+            TokenRole::Name => "t-name",
+            TokenRole::Monitor => "t-monitor",
+            TokenRole::Text => "t-text",
+            TokenRole::Comment => "t-comment",
+            TokenRole::Value => return text[range].into(),
+        };
+        html! { <span {class}>{ &text[range] }</span> }
+    };
+    let class = classes!(mark.map(|it| it.0), is_current.then_some("latest"), list.is_some().then_some("completing"));
+    html! {
+        <div {class}>
+            // Screen readers read the text box, and the messages below it.
+            <p aria-hidden="true" data-mark={mark.map(|it| it.1)}>{ for highlight(text).into_iter().map(part) }</p>
+            { list.clone() }
+        </div>
+    }
+}
+
+pub(super) fn reveal_line(area: &Element, index: usize) -> Option<()> {
+    reveal(area, &format!(".code-lines > :nth-child({})", index + 1))
+}
+
+/// Scrolls the text, but not the page, as little as it takes to show an element.
+pub(super) fn reveal(area: &Element, selector: &str) -> Option<()> {
+    let scroller = area.closest(".code").ok()??;
+    let target = scroller.query_selector(selector).ok()??.get_bounding_client_rect();
+    let view = scroller.get_bounding_client_rect();
+    let (top, bottom) = (target.top() - view.top(), target.bottom() - view.bottom());
+    scroller.scroll_by_with_x_and_y(0.0, top.min(bottom).max(0.0) + top.max(bottom).min(0.0));
+    Some(())
+}

@@ -1,0 +1,136 @@
+//! The Scenario panel. The logic is in `state/editor` and in the core's `editor`.
+
+mod checks;
+mod field;
+mod help;
+mod layer;
+mod messages;
+mod text_box;
+
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use monscope_core::internal::{Strings, time_at_caret};
+use monscope_core::mon::Time;
+use monscope_core::view::wording::{Phrase, thousandths};
+use web_sys::{HtmlSelectElement, window};
+use yew::prelude::*;
+
+use crate::page::browser::scripts::site_folder;
+use crate::page::state::{Change, Dialog, Pace, PageHandle, use_page, use_run, use_run_at};
+use field::Field;
+use text_box::TextBox;
+
+/// Keeps the draft in step with the run, also while its panel is closed. It must come before the history's hook,
+/// which saves the run.
+#[hook]
+pub fn use_editor(page: &PageHandle) {
+    let (rendered, unloading) = (page.clone(), page.clone());
+    use_effect(move || rendered.sync_editor());
+    use_effect_with((), move |()| {
+        let listener =
+            window().map(|window| EventListener::new(&window, "pagehide", move |_| unloading.finish_typing()));
+        move || drop(listener)
+    });
+}
+
+#[component]
+pub fn EditorPanel() -> Html {
+    let inspected = use_page();
+    let page = &PageHandle::new(&inspected.run.first(), &inspected.ui);
+    use_run(&page.run, |run| run.revision().commands);
+    let watched = page.clone();
+    let current = use_run_at(Pace::Picture, &page.run, move |run| {
+        watched.with_draft(|draft| run.with_player(|player| draft.analysis().current_line(player))).flatten()
+    });
+    let checks = checks::use_checks(page);
+    let field = use_memo((), |()| Field::default());
+    let (caret, shows_help) = (use_state(|| None), use_state(|| false));
+    let Some(parsed) = page.with_draft(|draft| Rc::<str>::from(draft.text())) else { return Html::default() };
+    let text = page.editor.pending_text().unwrap_or(parsed);
+    let lines = page.with_draft(|draft| layer::lines(&text, draft, current, &checks, page.lang)).flatten();
+    let time = caret.and_then(|caret| time_at_caret(&text, caret));
+    let on_caret = Callback::from(move |at| caret.set(Some(at)));
+    let is_help_open = *shows_help;
+    html! {
+        <div class="editor">
+            <div class="editor-bar">
+                { drafts(page, &text) }
+                <button type="button" class="unfold" aria-expanded={is_help_open.to_string()}
+                    onclick={move |_| shows_help.set(!is_help_open)}>{ page.lang.say(Strings::EditorSyntax) }</button>
+                <>{ time.map(|at| go_to_button(page, at)) }</>
+            </div>
+            if is_help_open {
+                <help::SyntaxHelp lang={page.lang} />
+            }
+            <TextBox page={page.clone()} field={field.clone()} {text} {lines} {current} {on_caret} />
+            { messages::view(page, &field, &checks, current) }
+            { buttons(page, &field) }
+        </div>
+    }
+}
+
+fn go_to_button(page: &PageHandle, at: Time) -> Html {
+    let time = thousandths(at.0);
+    let label = Strings::EditorGoTo.with("time", time.trim_end_matches('0').trim_end_matches('.')).text(page.lang);
+    html! { <button type="button" class="end" onclick={page.on(move |page, _| page.run.go_to(at))}>{ label }</button> }
+}
+
+/// Opens an empty draft or a saved one.
+fn drafts(page: &PageHandle, open_text: &str) -> Html {
+    let (lang, drafts) = (page.lang, page.editor.drafts());
+    let others = drafts.iter().enumerate().filter(|(_, draft)| !draft.text.is_empty() && draft.text != open_text);
+    let options: Vec<Html> = others
+        .map(|(index, draft)| {
+            let name = Strings::EditorDraftName.with("title", &draft.title);
+            let name = name.with("count", draft.text.lines().count() as u64).text(lang);
+            html! { <option value={index.to_string()}>{ name }</option> }
+        })
+        .collect();
+    let onchange = page.on(move |page, event: Event| {
+        let select: HtmlSelectElement = event.target_unchecked_into();
+        let chosen = select.value().parse().ok().and_then(|index: usize| drafts.get(index));
+        select.set_selected_index(0);
+        chosen.into_iter().for_each(|draft| page.open_draft(Some(draft)));
+    });
+    html! {
+        <>
+            <button type="button" onclick={page.on(|page, _| page.open_draft(None))}>
+                { lang.say(Strings::EditorNew) }</button>
+            if !options.is_empty() {
+                <select aria-label={lang.say(Strings::EditorDrafts)} {onchange}>
+                    <option selected=true>{ lang.say(Strings::EditorDrafts) }</option>
+                    <>{ for options }</>
+                </select>
+            }
+        </>
+    }
+}
+
+fn buttons(page: &PageHandle, field: &Rc<Field>) -> Html {
+    let has_steps = page.with_draft(|draft| {
+        draft.analysis().scenario.as_ref().map(|scenario| scenario.notes.len() > 1 || !scenario.asks.is_empty())
+    });
+    let (can_run, has_steps) = (has_steps.flatten().is_some(), has_steps.flatten() == Some(true));
+    let field = field.clone();
+    let add_note = page.on(move |page, _| {
+        page.run.set_playing(false);
+        let at = page.prepare_new_line();
+        let edit = page.with_draft(|draft| draft.add_note(at, page.lang.say(Strings::EditorNoteText)));
+        edit.iter().for_each(|edit| field.edit(page, edit));
+    });
+    let button = |class: &'static str, label: Phrase, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" {class} disabled={!can_run} {onclick}>{ page.lang.say(label) }</button> }
+    };
+    html! {
+        <div class="editor-bar">
+            { button("line", Strings::EditorAddNote, add_note) }
+            if has_steps {
+                { button("line", Strings::EditorTry, page.on(|page, _| page.try_draft())) }
+            }
+            if site_folder().is_some() {
+                { button("solid end", Strings::EditorCopyEmbed, page.press(Change::Dialog(Dialog::Embed))) }
+            }
+        </div>
+    }
+}

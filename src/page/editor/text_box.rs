@@ -1,0 +1,192 @@
+//! A transparent `textarea` over the highlighted lines, and the list of suggestions.
+
+use std::rc::Rc;
+
+use monscope_core::internal::{Completion, Strings, TextEdit};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::field::Field;
+use super::layer::{CodeLine, LineProps, reveal, reveal_line};
+use crate::page::browser::{has_coarse_pointer, use_element};
+use crate::page::state::PageHandle;
+
+const EXAMPLE: &str = "monitors 3\nat 10s kill a\nnote 10s \"…\"";
+
+#[derive(PartialEq, Properties)]
+pub(super) struct TextBoxProps {
+    pub page: PageHandle,
+    pub field: Rc<Field>,
+    pub text: Rc<str>,
+    /// `None` if the text is too long to highlight.
+    pub lines: Option<Vec<LineProps>>,
+    pub current: Option<usize>,
+    pub on_caret: Callback<usize>,
+}
+
+#[derive(Clone, PartialEq)]
+struct Suggestions {
+    completion: Completion,
+    /// The word that was chosen with the arrow keys.
+    chosen: Option<usize>,
+}
+
+impl Suggestions {
+    /// The word that Tab accepts. Until something is typed or chosen, Tab moves the focus as usual.
+    fn selected(&self) -> Option<usize> {
+        self.chosen.or((!self.completion.range.is_empty()).then_some(0))
+    }
+}
+
+#[derive(Clone)]
+struct Controller {
+    page: PageHandle,
+    field: Rc<Field>,
+    suggestions: UseStateHandle<Option<Suggestions>>,
+    on_caret: Callback<usize>,
+    can_suggest: bool,
+}
+
+impl Controller {
+    fn on<E>(&self, handle: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let controller = self.clone();
+        Callback::from(move |event| handle(&controller, event))
+    }
+
+    fn input(&self, event: InputEvent) {
+        if self.field.is_writing.get() {
+            return;
+        }
+        self.page.type_text(&self.field.text());
+        self.report_caret();
+        let is_typing = match event.input_type().as_str() {
+            "insertText" => event.data().is_some_and(|data| data.len() == 1 && data != "\n"),
+            // Android keyboards compose every word.
+            "insertCompositionText" => has_coarse_pointer(),
+            "deleteContentBackward" => self.suggestions.is_some(),
+            _ => false,
+        };
+        self.suggest(is_typing);
+    }
+
+    fn report_caret(&self) {
+        self.on_caret.emit(self.field.caret(&self.field.text()));
+    }
+
+    fn suggest(&self, is_wanted: bool) {
+        let completion = (is_wanted && self.can_suggest).then(|| self.field.text()).and_then(|text| {
+            self.page.with_draft(|draft| Completion::at(&text, self.field.caret(&text), draft.run()))?
+        });
+        self.suggestions.set(completion.map(|completion| Suggestions { completion, chosen: None }));
+    }
+
+    fn accept(&self, index: usize) {
+        let Some(Suggestions { completion, .. }) = (*self.suggestions).clone() else { return };
+        self.suggestions.set(None);
+        if let Some(word) = completion.words.get(index) {
+            self.field.edit(&self.page, &TextEdit::new(completion.range, word.clone()));
+        }
+    }
+
+    fn key_down(&self, event: KeyboardEvent) {
+        // These keys belong to the input method.
+        if event.is_composing() {
+            return event.stop_propagation();
+        }
+        let is_plain = !(event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key());
+        match (event.key().as_str(), (*self.suggestions).clone().filter(|_| is_plain)) {
+            (" ", _) if event.ctrl_key() => self.suggest(true),
+            (key @ ("ArrowDown" | "ArrowUp"), Some(open)) => {
+                let count = open.completion.words.len();
+                let step = if key == "ArrowDown" { 1 } else { count - 1 };
+                let chosen = Some(open.selected().map_or(0, |index| (index + step) % count));
+                self.suggestions.set(Some(Suggestions { chosen, ..open }));
+            }
+            ("Tab", Some(open)) if open.selected().is_some() => self.accept(open.selected().unwrap_or_default()),
+            ("Enter", Some(Suggestions { chosen: Some(index), .. })) => self.accept(index),
+            ("Escape", Some(_)) => self.suggest(false),
+            ("Backspace", _) => return,
+            _ => return self.suggest(false),
+        }
+        event.prevent_default();
+    }
+
+    fn list(&self, open: &Suggestions) -> Html {
+        let option = |(index, word): (usize, &String)| {
+            html! {
+                <li role="option" id={option_id(index)} aria-selected={(open.selected() == Some(index)).to_string()}
+                    onclick={self.on(move |it, _| it.accept(index))}>{ word }</li>
+            }
+        };
+        html! {
+            // The text box keeps the focus.
+            <ul role="listbox" id="suggestions" aria-label={self.page.lang.say(Strings::EditorSuggestions)}
+                onmousedown={|event: MouseEvent| event.prevent_default()}>
+                { for open.completion.words.iter().enumerate().map(option) }
+            </ul>
+        }
+    }
+}
+
+fn option_id(index: usize) -> String {
+    format!("suggestion-{index}")
+}
+
+#[component]
+pub(super) fn TextBox(props: &TextBoxProps) -> Html {
+    let TextBoxProps { page, field, text, lines, current, on_caret } = props;
+    let controller = Controller {
+        page: page.clone(),
+        field: field.clone(),
+        suggestions: use_state_eq(|| None),
+        on_caret: on_caret.clone(),
+        can_suggest: lines.is_some(),
+    };
+    let open = (*controller.suggestions).clone();
+    let (shown_draft, shown_field) = (use_mut_ref(|| None), field.clone());
+    use_effect_with((text.clone(), page.editor.draft_id()), move |(text, id)| {
+        // Undo must not bring back the text of another draft.
+        shown_field.show(text, shown_draft.replace(Some(*id)) == Some(*id));
+    });
+    let line = *current;
+    use_element(&field.node, line, move |area: Element| {
+        line.filter(|_| area.matches(":focus") == Ok(false)).map(|line| reveal_line(&area, line))
+    });
+    let (typed, typed_field) = (text.clone(), field.clone());
+    // A new message takes its room from the text, and could cover the line that is being typed.
+    use_element(&field.node, (text.clone(), page.editor.pending_text().is_some()), move |area: Element| {
+        let line = typed[..typed_field.caret(&typed)].matches('\n').count();
+        (area.matches(":focus") == Ok(true)).then(|| reveal_line(&area, line))
+    });
+    use_element(&field.node, open.clone(), |area: Element| {
+        // The line that is being typed matters more than the end of a long list.
+        ["[role=listbox]", ".completing", "[aria-selected=true]"].map(|selector| reveal(&area, selector))
+    });
+    let line = |(index, line): (usize, &LineProps)| {
+        let list = open.as_ref().filter(|open| open.completion.line == index).map(|open| controller.list(open));
+        html! { <CodeLine key={index} {list} ..line.clone() /> }
+    };
+    let has_errors = page.with_draft(|draft| !draft.analysis().problems.is_empty()) == Some(true);
+    let onblur = controller.on(|it, _| {
+        it.suggest(false);
+        it.page.finish_typing();
+    });
+    let onclick = controller.on(|it, _| {
+        it.suggest(false);
+        it.report_caret();
+    });
+    html! {
+        <div class={classes!("code", lines.is_some().then_some("highlighted"))}>
+            <div>
+                <textarea ref={field.node.clone()} aria-label={page.lang.say(Strings::EditorTitle)} placeholder={EXAMPLE}
+                    spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off"
+                    aria-describedby="editor-status editor-current" aria-invalid={has_errors.then_some("true")}
+                    aria-autocomplete="list" aria-controls={open.as_ref().map(|_| "suggestions")}
+                    aria-activedescendant={open.as_ref().and_then(Suggestions::selected).map(option_id)}
+                    oninput={controller.on(Controller::input)} onkeydown={controller.on(Controller::key_down)}
+                    onkeyup={controller.on(|it, _| it.report_caret())} {onclick} {onblur} />
+                <div class="code-lines" translate="no">{ for lines.iter().flatten().enumerate().map(line) }</div>
+            </div>
+        </div>
+    }
+}

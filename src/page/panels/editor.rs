@@ -1,0 +1,11 @@
+//! The entry of the scenario editor.
+
+use monscope_core::internal::Strings;
+use yew::prelude::*;
+
+use super::PanelEntry;
+use crate::page::editor::EditorPanel;
+use crate::page::state::EDITOR_TAB;
+
+pub const PANEL: PanelEntry =
+    PanelEntry { id: EDITOR_TAB, title: Strings::EditorTitle, key: "6", view: |_| html! { <EditorPanel /> } };

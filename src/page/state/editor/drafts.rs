@@ -1,0 +1,106 @@
+//! The user's drafts, in memory and in the browser's storage.
+
+use std::rc::Rc;
+
+use js_sys::JSON;
+use monscope_core::scenario::Scenario;
+use serde::{Deserialize, Serialize};
+use web_sys::{Storage, window};
+
+use crate::page::browser::to_js;
+
+const KEY: &str = "monscope-drafts";
+/// In session storage: identifies the draft that this tab saved last.
+const TAB_KEY: &str = "monscope-tab-draft";
+const VERSION: u32 = 1;
+const MAX_DRAFTS: usize = 20;
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct SavedDraft {
+    pub title: String,
+    pub text: String,
+    /// The [`fingerprint`] of its run, by which a restored run finds its text.
+    pub(super) run: u32,
+    /// Data from a real cluster must not outlive the tab.
+    pub(super) is_private: bool,
+}
+
+impl SavedDraft {
+    fn marker(&self) -> String {
+        format!("{VERSION} {}", hash(&self.text))
+    }
+
+    pub(super) fn is_from_this_tab(&self) -> bool {
+        storage(true).and_then(|storage| storage.get_item(TAB_KEY).ok()?) == Some(self.marker())
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+struct Stored {
+    version: u32,
+    drafts: Vec<SavedDraft>,
+}
+
+/// The most recently edited draft comes first.
+#[derive(Default)]
+pub(super) struct Drafts {
+    pub list: Rc<Vec<SavedDraft>>,
+    /// An element does not use its host page's storage.
+    is_persistent: bool,
+}
+
+impl Drafts {
+    pub fn stored() -> Self {
+        let lists = [true, false].into_iter().filter_map(|is_private| read(&storage(is_private)?));
+        let mut list: Vec<SavedDraft> = lists.flatten().collect();
+        if let Some(own) = list.iter().position(SavedDraft::is_from_this_tab) {
+            list[..=own].rotate_right(1);
+        }
+        Self { list: Rc::new(list), is_persistent: true }
+    }
+
+    /// Saves a draft in place of its `previous` text. Returns `false` if the browser refuses.
+    pub fn save(&mut self, draft: &SavedDraft, previous: Option<&str>) -> bool {
+        let update = |list: &mut Vec<SavedDraft>| {
+            // Another draft can have the same text by chance, so only one is replaced.
+            if let Some(index) = list.iter().position(|it| it.text == previous.unwrap_or(&draft.text)) {
+                list.remove(index);
+            }
+            list.retain(|it| !it.text.is_empty());
+            list.insert(0, draft.clone());
+            list.truncate(MAX_DRAFTS + usize::from(draft.text.is_empty()));
+        };
+        update(Rc::make_mut(&mut self.list));
+        let write = || {
+            storage(true)?.set_item(TAB_KEY, &draft.marker()).ok()?;
+            let storage = storage(draft.is_private)?;
+            // Another tab may have saved its own drafts in the meantime.
+            let mut drafts = read(&storage)?;
+            update(&mut drafts);
+            let json = JSON::stringify(&to_js(&Stored { version: VERSION, drafts })).ok()?;
+            storage.set_item(KEY, &String::from(json)).ok()
+        };
+        !self.is_persistent || write().is_some()
+    }
+}
+
+pub(super) fn fingerprint(run: &Scenario) -> u32 {
+    hash(&run.to_text())
+}
+
+/// FNV-1a. The standard library's hashes may change between releases.
+fn hash(text: &str) -> u32 {
+    text.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
+}
+
+fn storage(is_private: bool) -> Option<Storage> {
+    if is_private { window()?.session_storage() } else { window()?.local_storage() }.ok()?
+}
+
+/// `None` if the drafts have an unknown format, and must not be overwritten.
+fn read(storage: &Storage) -> Option<Vec<SavedDraft>> {
+    let Some(json) = storage.get_item(KEY).ok()?.and_then(|text| JSON::parse(&text).ok()) else {
+        return Some(Vec::new());
+    };
+    serde_wasm_bindgen::from_value::<Stored>(json).ok().filter(|it| it.version == VERSION).map(|it| it.drafts)
+}

@@ -1,0 +1,219 @@
+//! The draft that is being edited, and the changes that keep its text and the run the same.
+
+mod drafts;
+mod opening;
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use monscope_core::internal::{Draft, Strings, rounded_now};
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
+use monscope_core::view::still::title;
+
+use super::{Change, PageHandle};
+use crate::page::browser::now_ms;
+use drafts::{Drafts, SavedDraft, fingerprint};
+
+/// The id of the editor's panel.
+pub const EDITOR_TAB: &str = "editor";
+
+/// Beyond any of these limits, the run is updated only after a pause in typing.
+const MAX_IMMEDIATE_MS: f64 = 60.0;
+const MAX_IMMEDIATE_BYTES: usize = 32_000;
+const MAX_IMMEDIATE_EVENTS: u32 = 20_000;
+const TYPING_PAUSE_MS: u32 = 400;
+
+#[derive(Clone, Default)]
+pub struct EditorHandle(Rc<EditorState>);
+
+impl PartialEq for EditorHandle {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+#[derive(Default)]
+struct EditorState {
+    session: RefCell<Option<Session>>,
+    drafts: RefCell<Drafts>,
+    /// The text that a run was last loaded from.
+    source: RefCell<Option<String>>,
+    /// Text that was typed but not parsed yet.
+    pending: RefCell<Option<(Rc<str>, Timeout)>>,
+    /// How long the last two updates took. One slow update alone may be chance.
+    update_ms: Cell<[f64; 2]>,
+    is_unsaved: Cell<bool>,
+    draft_id: Cell<u32>,
+    /// The run's `loads` when a draft for it was last looked for.
+    searched: Cell<Option<u32>>,
+}
+
+/// An open draft. It stays open while a story or a report replaces its run.
+struct Session {
+    draft: Draft,
+    /// The run's `loads` while it plays this draft.
+    loads: u32,
+    at: Time,
+    saved_text: Option<String>,
+    is_private: bool,
+}
+
+impl EditorHandle {
+    pub fn new(uses_storage: bool, source: Option<String>) -> Self {
+        let drafts = if uses_storage { Drafts::stored() } else { Drafts::default() };
+        Self(Rc::new(EditorState { drafts: drafts.into(), source: source.into(), ..EditorState::default() }))
+    }
+
+    /// Provides the text that the run was loaded from, so that the editor can show its comments.
+    pub fn set_source(&self, text: Option<String>) {
+        self.0.source.replace(text);
+    }
+
+    pub fn drafts(&self) -> Rc<Vec<SavedDraft>> {
+        self.0.drafts.borrow().list.clone()
+    }
+
+    pub fn pending_text(&self) -> Option<Rc<str>> {
+        self.0.pending.borrow().as_ref().map(|(text, _)| text.clone())
+    }
+
+    /// Changes when another draft is opened.
+    pub fn draft_id(&self) -> u32 {
+        self.0.draft_id.get()
+    }
+
+    /// Whether the browser has refused to store the draft.
+    pub fn is_unsaved(&self) -> bool {
+        self.0.is_unsaved.get()
+    }
+
+    /// Whether the open draft must not outlive the tab.
+    pub fn is_private(&self) -> bool {
+        self.0.session.borrow().as_ref().is_some_and(|session| session.is_private)
+    }
+
+    fn start_session(&self, session: Session) {
+        self.0.session.replace(Some(session));
+        self.0.draft_id.set(self.draft_id() + 1);
+        self.0.update_ms.take();
+    }
+
+    fn with_session<T>(&self, change: impl FnOnce(&mut Session) -> T) -> Option<T> {
+        self.0.session.borrow_mut().as_mut().map(change)
+    }
+}
+
+impl PageHandle {
+    /// Reads the draft, if the run is playing it.
+    pub fn with_draft<T>(&self, read: impl FnOnce(&Draft) -> T) -> Option<T> {
+        let (session, loads) = (self.editor.0.session.borrow(), self.run.first().revision().loads);
+        session.as_ref().filter(|session| session.loads == loads).map(|session| read(&session.draft))
+    }
+
+    pub fn is_editing(&self) -> bool {
+        self.with_draft(|_| ()).is_some()
+    }
+
+    /// The user has changed the text.
+    pub fn type_text(&self, text: &str) {
+        let (page, run) = (self.clone(), self.run.first());
+        let timer = Timeout::new(TYPING_PAUSE_MS, move || page.finish_typing());
+        self.editor.0.pending.replace(Some((text.into(), timer)));
+        let is_expensive = text.len() > MAX_IMMEDIATE_BYTES
+            || run.with_player(|player| player.world().last_event()) > MAX_IMMEDIATE_EVENTS
+            || self.editor.0.update_ms.get().iter().all(|ms| *ms > MAX_IMMEDIATE_MS);
+        if !is_expensive {
+            self.finish_typing();
+        }
+    }
+
+    /// Brings the draft and the run up to date with what was typed.
+    pub fn finish_typing(&self) {
+        let Some((text, _)) = self.editor.0.pending.take() else { return };
+        self.editor.with_session(|session| session.draft.set_text(text.to_string()));
+        self.commit_draft(None);
+    }
+
+    /// Moves to a round time, which reads better in a new line, and returns it.
+    pub fn prepare_new_line(&self) -> Time {
+        self.finish_typing();
+        let run = self.run.first();
+        run.go_to(run.with_player(rounded_now));
+        run.now()
+    }
+
+    /// Writes the settings of `scenario` into the text.
+    pub fn write_settings(&self, scenario: &Scenario) {
+        self.finish_typing();
+        if self.check_runnable() {
+            self.editor.with_session(|session| session.draft.set_settings(scenario));
+            self.commit_draft(None);
+        }
+    }
+
+    /// Nothing can be written into a text that cannot run. In that case, this tells the user.
+    fn check_runnable(&self) -> bool {
+        let is_runnable = self.with_draft(|draft| draft.analysis().scenario.is_some()) == Some(true);
+        if !is_runnable {
+            self.notify(true, self.lang.plain(Strings::EditorRefused));
+        }
+        is_runnable
+    }
+
+    pub(super) fn undo_line(&self) {
+        self.finish_typing();
+        if let Some(at) = self.editor.with_session(|session| session.draft.undo()).flatten() {
+            self.commit_draft(Some(at));
+        }
+    }
+
+    /// Writes any actions and overlays into the text, whether they came from the user or from the JavaScript API.
+    fn absorb_changes(&self) {
+        let run = self.run.first();
+        self.editor.with_session(|session| session.at = run.target_moment().0);
+        let has_changes = |draft: &Draft| {
+            run.with_player(|player| player.by_hand() > 0 || player.scenario().overlays != draft.run().overlays)
+        };
+        if self.with_draft(has_changes) != Some(true) {
+            return;
+        }
+        if self.check_runnable() {
+            self.editor.with_session(|session| run.with_player(|player| session.draft.absorb(player)));
+        }
+        self.commit_draft(None);
+    }
+
+    /// Saves the draft, and makes the run follow it. By default, the run stays at the same time.
+    fn commit_draft(&self, at: Option<Time>) {
+        self.save_draft();
+        let (run, start) = (self.run.first(), now_ms());
+        let Some(scenario) = self.with_draft(|draft| draft.run().clone()) else { return };
+        let is_current = |player: &Player| player.by_hand() == 0 && *player.scenario() == scenario;
+        if run.with_player(is_current) {
+            return run.refresh();
+        }
+        let has_same_monitors = run.with_player(|player| player.scenario().monitors == scenario.monitors);
+        self.dispatch(Change::Edited { has_same_monitors });
+        run.reload(scenario, at.unwrap_or(run.target_moment().0));
+        self.editor.with_session(|session| session.loads = run.revision().loads);
+        self.editor.0.update_ms.set([now_ms() - start, self.editor.0.update_ms.get()[0]]);
+    }
+
+    fn save_draft(&self) {
+        let state = &self.editor.0;
+        self.editor.with_session(|Session { draft, saved_text, is_private, .. }| {
+            *is_private |= draft.analysis().is_sensitive;
+            let saved = SavedDraft {
+                title: title(draft.run(), self.lang).to_owned(),
+                text: draft.text().to_owned(),
+                run: fingerprint(draft.run()),
+                is_private: *is_private,
+            };
+            state.is_unsaved.set(!state.drafts.borrow_mut().save(&saved, saved_text.as_deref()));
+            *saved_text = Some(saved.text);
+        });
+    }
+}

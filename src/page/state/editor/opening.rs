@@ -1,0 +1,168 @@
+//! Decides which draft belongs to the run, and moves between the editor and a story.
+
+use monscope_core::internal::{Draft, Strings, playable};
+use monscope_core::mon::Time;
+use monscope_core::player::Player;
+use monscope_core::scenario::Scenario;
+use monscope_core::view::case::cluster_key;
+use wasm_bindgen_futures::spawn_local;
+
+use super::drafts::fingerprint;
+use super::{EDITOR_TAB, SavedDraft, Session};
+use crate::page::browser::fetch_text;
+use crate::page::state::{Change, PageHandle, SANDBOX_START, View, sandbox_scenario};
+
+impl Session {
+    fn new(draft: Draft) -> Self {
+        Self { draft, loads: u32::MAX, at: SANDBOX_START, saved_text: None, is_private: false }
+    }
+
+    fn from_saved(saved: &SavedDraft, fallback: &Scenario) -> Self {
+        let session = Self::new(Draft::new(&saved.text, fallback));
+        Self { saved_text: Some(saved.text.clone()), is_private: saved.is_private, ..session }
+    }
+
+    fn describes(&self, scenario: &Scenario) -> bool {
+        self.draft.run() == scenario || self.draft.analysis().scenario.as_ref() == Some(scenario)
+    }
+}
+
+impl PageHandle {
+    /// Keeps the editor in step with the run. It is called after each render of the page.
+    pub fn sync_editor(&self) {
+        let loads = Some(self.run.revision().loads);
+        if self.view != View::Run || !self.parts.all() {
+            return;
+        }
+        if self.is_editing() {
+            self.absorb_changes();
+        } else if self.tab == EDITOR_TAB {
+            self.edit_run(false);
+        } else if self.editor.0.searched.replace(loads) != loads && !self.run.story().is_shown() {
+            self.reconnect();
+        }
+    }
+
+    /// Opens the run in the editor. If the run has no draft, `prefers_draft` opens the latest draft instead.
+    pub fn edit_run(&self, prefers_draft: bool) {
+        let (run, state) = (self.run.first(), &self.editor.0);
+        let (at, prefers_draft) = (run.target_moment().0, prefers_draft || self.is_default_sandbox());
+        if self.find_draft() {
+            // What a learner did while trying the draft is not part of it.
+            if !run.story().is_shown() {
+                self.editor.with_session(|session| run.with_player(|player| session.draft.absorb(player)));
+            }
+        } else if prefers_draft && self.resume_editor() {
+            return;
+        } else if let Some(latest) = self.editor.drafts().first().filter(|_| prefers_draft) {
+            return self.open_draft(Some(latest));
+        } else {
+            let draft = run.with_player(|player| Draft::of_run(player, state.source.borrow().as_deref()));
+            let is_private = self.case.derived_keys.contains(&cluster_key(draft.run()));
+            self.editor.start_session(Session { is_private, ..Session::new(draft) });
+        }
+        // The editor's run has no questions, so only the draft can restore them after a reload.
+        if run.story().has_questions() || run.with_player(Player::by_hand) > 0 {
+            self.save_draft();
+        }
+        self.show_draft(at);
+    }
+
+    /// Opens a saved draft, or else an empty one.
+    pub fn open_draft(&self, saved: Option<&SavedDraft>) {
+        self.finish_typing();
+        let fallback = sandbox_scenario(self.lang);
+        let empty = || Session::new(Draft::new("", &fallback));
+        self.editor.start_session(saved.map_or_else(empty, |saved| Session::from_saved(saved, &fallback)));
+        self.save_draft();
+        self.show_draft(SANDBOX_START);
+    }
+
+    /// Returns to the open draft, if there is one.
+    pub fn resume_editor(&self) -> bool {
+        self.editor.with_session(|session| session.at).map(|at| self.show_draft(at)).is_some()
+    }
+
+    /// Opens the story or lesson in the editor.
+    pub fn edit_story(&self) {
+        let (page, loads) = (self.clone(), self.run.revision().loads);
+        spawn_local(async move {
+            if let Some(src) = page.run.src() {
+                // Without the file, the editor shows the same lesson without its comments.
+                page.editor.set_source(fetch_text(&src).await.ok());
+            }
+            if page.run.revision().loads == loads {
+                page.edit_run(false);
+            }
+        });
+    }
+
+    /// Shows the draft as a learner would see it.
+    pub fn try_draft(&self) {
+        self.finish_typing();
+        if let Some(scenario) = self.with_draft(|draft| draft.analysis().scenario.clone()).flatten() {
+            self.open_story(scenario, None);
+        }
+    }
+
+    /// Whether the story that is shown is the open draft.
+    pub fn is_trying_draft(&self) -> bool {
+        let session = self.editor.0.session.borrow();
+        session.as_ref().is_some_and(|session| self.run.with_player(|player| session.describes(player.scenario())))
+    }
+
+    /// Connects a restored run to its draft. Any other run of the sandbox closes the open draft.
+    fn reconnect(&self) {
+        // Built-in runs must behave the same whatever drafts there are.
+        let is_built_in = self.is_default_sandbox() || self.run.with_player(Player::built_in).is_some();
+        if !is_built_in && self.find_draft() {
+            self.editor.with_session(|session| session.loads = self.run.revision().loads);
+            self.run.refresh();
+        } else if self.case.simulation_label(self.run.revision().loads).is_none() {
+            let was_edited = self.editor.0.session.take().is_some_and(|session| session.saved_text.is_some());
+            if was_edited && self.notice.is_none() {
+                self.notify(false, self.lang.plain(Strings::EditorLeft));
+            }
+        }
+    }
+
+    /// Opens the draft that describes the run, if there is one.
+    fn find_draft(&self) -> bool {
+        self.finish_typing();
+        let scenario = self.run.first().with_player(|player| player.begun_anew(false));
+        if self.editor.with_session(|session| session.describes(&scenario)) == Some(true) {
+            return true;
+        }
+        let (drafts, key) = (self.editor.drafts(), fingerprint(&playable(&scenario)));
+        // An older draft of the default cluster must not hide the latest one.
+        let candidates = drafts.iter().take(if self.is_default_sandbox() { 1 } else { drafts.len() });
+        // A link can have the same run as a draft, but other comments or questions.
+        let is_overridden = |saved: &SavedDraft| {
+            let source = self.editor.0.source.borrow().as_deref().map(|text| Draft::new(text, &scenario));
+            source.is_some_and(|source| fingerprint(source.run()) == key) && !saved.is_from_this_tab()
+        };
+        let mut sessions =
+            candidates.filter(|it| it.run == key && !is_overridden(it)).map(|it| Session::from_saved(it, &scenario));
+        sessions.find(|it| it.describes(&scenario)).map(|it| self.editor.start_session(it)).is_some()
+    }
+
+    fn is_default_sandbox(&self) -> bool {
+        self.run.with_player(|player| player.by_hand() == 0 && *player.scenario() == sandbox_scenario(self.lang))
+    }
+
+    fn show_draft(&self, at: Time) {
+        let run = self.run.first();
+        let Some(scenario) = self.editor.with_session(|session| session.draft.run().clone()) else { return };
+        run.show_recording(None);
+        run.set_playing(false);
+        run.story().set_pauses_at_notes(None);
+        run.set_src(None);
+        if !run.with_player(|player| player.by_hand() == 0 && *player.scenario() == scenario) {
+            self.dispatch(Change::Edited { has_same_monitors: false });
+            run.reload(scenario, at);
+        }
+        self.editor.with_session(|session| session.loads = run.revision().loads);
+        self.dispatch(Change::Tab(EDITOR_TAB));
+        run.refresh();
+    }
+}
