@@ -9,7 +9,7 @@ const WORKLOADS = [
 ];
 
 /**
- * @param {import("playwright-core").Browser} browser
+ * @param {Awaited<ReturnType<typeof import("../tests/e2e/browser.mjs").launch>>} browser
  * @param {string} origin
  * @param {number} keystrokes
  */
@@ -42,10 +42,11 @@ async function typeDigits(box, { text, keystrokes }) {
     const start = performance.now();
     document.execCommand("insertText", false, "7");
     const scenario = () => JSON.stringify(document.querySelector("mon-scope")["cluster"].scenario());
+    const isShown = () => text || scenario().includes(`"${"7".repeat(count)}`);
     do {
       await new Promise(requestAnimationFrame);
       await pause(0);
-    } while (!text && !scenario().includes(`"${"7".repeat(count)}`));
+    } while (!isShown());
     times.push(Math.round(performance.now() - start));
     await pause(150);
   }

@@ -113,7 +113,7 @@ for (const text of ['title Mine\nmonitors 3 # c\nat 5s kil a\nnote 1s "a"\nnote 
 
 test("a lesson opens as written and can be tried, and the earlier draft is kept", () =>
   inEditor("title Earlier\nmonitors 1", async (page, box) => {
-    const lesson = await read("www/course/03-the-leader-dies/lesson.txt");
+    const lesson = await read("dist/course/03-the-leader-dies/lesson.en.txt");
     await page.open("?src=course/03-the-leader-dies/lesson.en.txt");
     await page.button("Edit").click();
     await expectText(page, lesson);

@@ -176,7 +176,8 @@ fn step() -> impl Strategy<Value = Step> {
     prop_oneof![
         3 => (any::<Index>(), select(LINES)).prop_map(|(at, line)| Step::AddLine(at, line)),
         1 => any::<Index>().prop_map(Step::DeleteLine),
-        2 => (any::<Index>(), select(&["", " ", "\n", "\"", "#", "2", "中"][..])).prop_map(|(at, it)| Step::Type(at, it)),
+        2 => (any::<Index>(), select(&["", " ", "\n", "\"", "#", "2", "中"][..]))
+            .prop_map(|(at, it)| Step::Type(at, it)),
         2 => prop_oneof![0..40_000_000_u64, Just(12_000_000)].prop_map(Step::Seek),
         4 => prop_oneof![round_trip_test::action(3), Just(Action::Kill(vec![MonId(1)]))].prop_map(Step::Act),
         4 => select(vec![Step::Fix, Step::Overlay, Step::Note, Step::Undo, Step::Undo]),
@@ -261,7 +262,9 @@ proptest! {
     }
 
     #[test]
-    fn highlighting_keeps_every_character(line in r#"(title|at 1s|note 1s|ask|option)?[ \t"\\#a1|>.中😀\u{3000}-]{0,12}"#) {
+    fn highlighting_keeps_every_character(
+        line in r#"(title|at 1s|note 1s|ask|option)?[ \t"\\#a1|>.中😀\u{3000}-]{0,12}"#
+    ) {
         prop_assert_eq!(&highlight(&line).into_iter().map(|(range, _)| &line[range]).collect::<String>(), &line);
         completions(&line);
         prop_assert!(underlined(&draft(&["monitors 3\n", &line].concat())).iter().all(|word| line.contains(word)));

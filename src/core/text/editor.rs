@@ -43,8 +43,8 @@ phrases! {
     EditorRefused = "The change was not applied. Fix the errors in the Scenario tab first.",
     EditorLeft = "This is a new run. To return to your text, open the Scenario tab and choose it under Drafts.",
     EditorSyntax = "Syntax",
-    EditorHelpIntro = "Write one statement per line, or use the buttons below the cluster. Tab accepts a suggestion, and \
-        `#` starts a comment.",
+    EditorHelpIntro = "Write one statement per line, or use the buttons below the cluster. Tab accepts a suggestion, \
+        and `#` starts a comment.",
     EditorHelpMonitors = "three monitors: a, b and c",
     EditorHelpAction = "an action and its time",
     EditorHelpPartition = "splits the network",

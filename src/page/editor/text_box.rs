@@ -178,8 +178,8 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
     html! {
         <div class={classes!("code", lines.is_some().then_some("highlighted"))}>
             <div>
-                <textarea ref={field.node.clone()} aria-label={page.lang.say(Strings::EditorTitle)} placeholder={EXAMPLE}
-                    spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off"
+                <textarea ref={field.node.clone()} aria-label={page.lang.say(Strings::EditorTitle)}
+                    placeholder={EXAMPLE} spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off"
                     aria-describedby="editor-status editor-current" aria-invalid={has_errors.then_some("true")}
                     aria-autocomplete="list" aria-controls={open.as_ref().map(|_| "suggestions")}
                     aria-activedescendant={open.as_ref().and_then(Suggestions::selected).map(option_id)}
