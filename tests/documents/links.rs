@@ -162,7 +162,7 @@ fn a_link_from_a_newer_version_shows_what_this_one_knows() {
     assert_eq!((scenario.monitors.len(), scenario.script.len()), (3, 1));
     let said: Vec<String> = problems.iter().map(ToString::to_string).collect();
     assert_eq!(said.len(), 4, "{said:?}");
-    assert!(said[0].contains("`weather`") && said[2].contains("version 1"), "{said:?}");
+    assert!(said[0].contains("version 1") && said[1].contains("`weather`"), "{said:?}");
     assert!(said[3].contains("newer version"), "{said:?}");
     assert_eq!(read_in_part("gibberish\nand more").0, None);
 }
