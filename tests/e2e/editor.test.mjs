@@ -118,7 +118,7 @@ test("a lesson opens as written and can be tried, and the earlier draft is kept"
     await page.button("Edit").click();
     await expectText(page, lesson);
     await expectStatus(page, /^No errors\. Expectations that hold: (\d+) of \1\.$/);
-    const changed = `${lesson}ask 5s "Who is first?" a* b\nnonsense`;
+    const changed = `${lesson}ask 10s "Who is first?" a* b\nnonsense`;
     await box.fill(changed);
     await page.button("Try as a learner").click();
     await page.region.getByText("Who is first?").waitFor();
