@@ -155,7 +155,7 @@ test("the log is read by keyboard: up, Enter, and Why says it", () =>
   withPage({}, async (page) => {
     await page.open(LEADER_DIES);
     await tab(page, "Why").focus();
-    for (let i = 0; i < 3; i += 1) await page.page.keyboard.press("ArrowRight");
+    for (let i = 0; i < 4; i += 1) await page.page.keyboard.press("ArrowRight");
     const list = panel(page, "Log").getByRole("listbox", { name: "Log" });
     await list.focus();
     const before = await clock(page).textContent();
