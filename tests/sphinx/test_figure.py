@@ -118,6 +118,13 @@ class Figures(FigureDocumentation):
             ("other.rst:3", "this page has no figure for this link"),
         ]))
 
+    def test_each_error_in_a_scenario_gets_its_own_warning(self) -> None:
+        self.write("index", ".. mon-figure::\n\n   monitors 3\n   at 1s kill z\n   at 2s kil a\n")
+        self.html(
+            "index.rst:4: WARNING: monscope: `z` is not a monitor",
+            "index.rst:5: WARNING: monscope: `kil` is not an action",
+        )
+
     def test_links_reach_their_figures_when_ids_are_normalized_or_collide(self) -> None:
         self.write("index", f"Vote\n====\n\n:mon:`a`\n{BUILT_IN}   :name: 选举\n\n:mon:`选举: a`\n\n"
                             ".. toctree::\n\n   other\n")

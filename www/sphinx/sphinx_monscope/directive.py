@@ -27,8 +27,8 @@ COMMON = ("class", "name", "image", "picture")
 #: Listed here because a figures-only folder lacks the text of the built-in scenarios.
 BUILT_IN_COMPARISONS = ("classic-vs-connectivity", "exit-vs-kill", "three-vs-four")
 
-#: How the CLI begins an error in a scenario.
-ERROR_POSITION = re.compile(r"^error: standard input: line (\d+)(?:, column \d+)?: ")
+#: An error of the CLI: its line in the scenario, and its message with any advice.
+CLI_ERROR = re.compile(r"^error: (?:standard input: line (\d+)(?:, column \d+)?: )?(.*(?:\nhelp: .*)*)", re.MULTILINE)
 
 UNCHECKED = (
     "cannot check this scenario, because the `monscope` CLI is not on PATH; install it, "
@@ -216,9 +216,8 @@ class MonFigure(ScenarioDirective):
                         return files.draw(self.env, [source, *options], self.scenario)
                 return files.draw(self.env, [source, *self.picture_options(is_sequence=False)], self.scenario)
         except files.CommandError as error:
-            position = ERROR_POSITION.match(str(error))
-            location = self.scenario_location(int(position[1])) if position else self.get_location()
-            warn("scenario", ERROR_POSITION.sub("", str(error)).removeprefix("error: "), location)
+            for line, message in split_errors(error):
+                warn("scenario", message, self.scenario_location(line) if line else self.get_location())
         return self.still
 
     def page_link(self) -> str:
@@ -283,10 +282,15 @@ def check_actions(text: str, actions: str, location: str | nodes.Node) -> None:
     try:
         check_scenario(text + "".join(f"\nat 3600s {action}" for action in actions.split("; ")))
     except files.CommandError as error:
-        position = ERROR_POSITION.match(str(error))
-        # An error in the scenario itself has already been reported.
-        if position and int(position[1]) > text.count("\n") + 1:
-            warn("action", str(error)[position.end():], location)
+        for line, message in split_errors(error):
+            # An error in the scenario itself has already been reported.
+            if line > text.count("\n") + 1:
+                warn("action", message, location)
+
+
+def split_errors(error: files.CommandError) -> list[tuple[int, str]]:
+    """The line number (0 if there is none) and the message of each error, without the quoted source lines."""
+    return [(int(line or 0), message) for line, message in CLI_ERROR.findall(str(error))] or [(0, str(error))]
 
 
 def is_json(text: str) -> bool:
