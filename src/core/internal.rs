@@ -1,6 +1,9 @@
 //! Exports for monscope's own page and CLI. They are outside the compatibility promise, and can change in any release.
 
-pub use crate::diagnosis::report::checks_made;
+mod report;
+mod status;
+mod views;
+
 pub use crate::editor::analysis::Analysis;
 pub use crate::editor::assist::{Completion, TextEdit, highlight, time_at_caret};
 pub use crate::editor::expectations::ExpectationCheck;
@@ -31,6 +34,7 @@ pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
 pub use crate::scenario::format::text::outline::TokenRole;
 pub use crate::scenario::format::usage::{action_usages, condition_usages};
 pub use crate::scenario::links::snippets::{figure_attributes, figure_snippet};
+pub use crate::shell::collect::collection_script;
 pub use crate::text::lang::{install_catalog, install_embedded_catalogs};
 pub use crate::text::strings::Strings;
 pub use crate::view::case::private::{masked_files, real_names};
@@ -47,3 +51,4 @@ pub use crate::view::stage::partition::{PartitionControls, SideControl};
 pub use crate::view::stage::partition_layout::separated_sides;
 pub use crate::view::thumbnail::entry_thumbnail;
 pub use crate::view::why::milestones::milestones;
+pub use {report::*, status::*, views::*};

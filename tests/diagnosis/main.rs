@@ -2,15 +2,23 @@
 //! oracle.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod agreement;
 mod cases;
 mod causes;
+mod collect;
+mod errors;
 mod faults;
+mod history;
 mod links;
+mod marks;
 mod mixed;
+mod model;
 mod oracle;
 mod page;
+mod peers;
 mod safety;
 mod secrets;
+mod sources;
 mod tolerance;
 mod tools;
 

@@ -31,10 +31,13 @@ pub mod paste;
 // The modules that these items belonged to still exist, and re-export them.
 mod experiment;
 pub(crate) mod mon;
+pub(crate) mod report;
 mod retired;
 pub(crate) mod scenario;
 pub(crate) mod sim;
+pub(crate) mod status;
 pub(crate) mod text;
+pub(crate) mod views;
 
 pub use experiment::{trial, what_if};
 

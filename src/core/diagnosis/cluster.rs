@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_cleared, latest};
 use super::quorum::{self, Claim, Inputs, QuorumState, Verdict};
+use crate::input::cluster::{choose_monmap, is_unrelated};
 use crate::input::logs::Instant;
-use crate::input::observation::{Fact, Member, Message, Monmap, Observation, unnamed_rank};
+use crate::input::observation::{Fact, Message, Monmap, Observation, unnamed_rank};
 
 /// Damaged input can name any number of monitors.
 const MAX_MONITORS: usize = 64;
@@ -114,19 +115,6 @@ impl<'a> Cluster<'a> {
     }
 }
 
-/// Whether this is the `mon_status` of a monitor in another cluster, rather than of one created with the wrong fsid.
-/// The latter's monmap has only itself, or members of ours, or the `noname-` placeholders made from `mon_host`.
-fn is_unrelated(observation: &Observation, ours: Option<&Monmap>) -> bool {
-    let (Fact::Answer(answer), Some(ours)) = (&observation.fact, ours) else { return false };
-    let theirs = &answer.monmap;
-    let is_shared = |member: &Member| {
-        ours.members.iter().any(|it| it.name == member.name || it.address.is_some() && it.address == member.address)
-    };
-    theirs.fsid.as_ref().zip(ours.fsid.as_ref()).is_some_and(|(theirs, ours)| theirs != ours)
-        && theirs.members.len() > 1
-        && !theirs.members.iter().any(|member| is_shared(member) || member.name.starts_with("noname-"))
-}
-
 /// The input does not say which of two clusters its owner is asking about.
 fn other_cluster<'a>(all: &'a [Observation], ours: Option<&'a Monmap>) -> Option<Conflict<'a>> {
     let own = all.iter().find(|it| it.monmap().zip(ours).is_some_and(|(its, ours)| std::ptr::eq(its, ours)))?;
@@ -151,36 +139,4 @@ fn own_membership(monitor: &Monitor<'_>, all: &[Observation]) -> Option<bool> {
         Some((seen, state)) if state.in_quorum() && mark.is_none_or(|mark| !mark.is_after(seen)) => Some(true),
         _ => mark.filter(|mark| !is_over(mark)).map(|mark| mark.is(Message::BackInQuorum)),
     }
-}
-
-/// The monmap of the cluster that most outputs belong to: the newest, and of those the most detailed.
-fn choose_monmap(all: &[Observation]) -> Option<&Monmap> {
-    let monmaps = || all.iter().filter_map(|it| Some((it, it.monmap().filter(|monmap| !monmap.members.is_empty())?)));
-    let support = |monmap: &Monmap| {
-        let same =
-            monmaps().filter(|(_, other)| other.fsid.is_none() || monmap.fsid.is_none() || other.fsid == monmap.fsid);
-        let weight = |(observation, other): (&Observation, &Monmap)| match observation.fact {
-            Fact::Quorum(_) => 2 * observation.monitors.len(),
-            _ => usize::from(other.epoch != Some(0)),
-        };
-        same.map(weight).sum::<usize>()
-    };
-    let with_fsid = monmaps().filter(|(_, monmap)| monmap.fsid.is_some() && !quorum::is_own_cluster(monmap, all));
-    let fsid = with_fsid.rev().max_by_key(|(_, monmap)| support(monmap)).and_then(|(_, monmap)| monmap.fsid.as_ref());
-    let candidates = || {
-        monmaps().filter(|(_, it)| (it.fsid.is_none() || it.fsid.as_ref() == fsid) && !quorum::is_own_cluster(it, all))
-    };
-    let newest = candidates().max_by_key(|(observation, monmap)| {
-        (monmap.epoch, observation.period.is_none(), matches!(observation.fact, Fact::Quorum(_)), monmap.is_ranked)
-    })?;
-    // `ceph status` prints no epoch, but is newer than a monmap in the logs or of a monitor that is out of quorum.
-    let has_other_members = |monmap: &Monmap| {
-        monmap.members.len() != newest.1.members.len()
-            || monmap.members.iter().any(|it| newest.1.member(&it.name).is_none())
-    };
-    let is_live =
-        |observation: &Observation| matches!(observation.fact, Fact::Quorum(_)) && observation.period.is_none();
-    let mut live = candidates().filter(|(observation, monmap)| is_live(observation) && monmap.epoch.is_none());
-    let live = live.rfind(|(_, monmap)| !is_live(newest.0) && has_other_members(monmap));
-    Some(live.unwrap_or(newest).1)
 }

@@ -4,11 +4,12 @@ use std::mem::discriminant;
 
 use serde::{Deserialize, Serialize};
 
+use super::Cause;
 use super::cluster::Cluster;
 use super::report::Options;
 use super::rules::{Applies, Confidence, Detection, Match, Role, Scope, Severity, Step};
 use super::wording::{duration, names};
-use crate::input::logs::When;
+use crate::input::logs::{Kind, When};
 use crate::input::observation::{Fact, Message, Observation, Period};
 use crate::shell::Target;
 use crate::text::{Lang, Phrase, Said};
@@ -38,6 +39,11 @@ pub struct Finding {
     /// Whether it explains why its monitors are out of quorum.
     #[serde(skip)]
     pub(crate) is_explanation: bool,
+    #[serde(skip)]
+    pub(crate) kind: Cause,
+    /// The incidents in the timeline that it accounts for.
+    #[serde(skip)]
+    pub(crate) explains: &'static [Kind],
 }
 
 impl Finding {
@@ -141,7 +147,9 @@ impl Writer<'_> {
                 .text(self.options.lang)
         };
         Finding {
-            cause: rule.cause,
+            cause: rule.cause.id(),
+            kind: rule.cause,
+            explains: rule.explains,
             severity: rule.severity,
             confidence: detection.confidence,
             monitors: detection

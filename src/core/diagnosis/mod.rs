@@ -3,6 +3,7 @@
 //! `cluster` combines the observations, `rules` finds causes in them, and `report` puts the result into words. The
 //! simulator is used only in `prediction`, and nothing else depends on what it says.
 
+mod cause;
 mod cluster;
 mod conflict;
 mod finding;
@@ -19,6 +20,7 @@ mod untested;
 mod verdict;
 pub(crate) mod wording;
 
+pub(crate) use cause::Cause;
 pub use finding::{Finding, LearnMore, NextStep, Occurrence, Quote};
 pub use prediction::Prediction;
 pub use quorum::QuorumState;

@@ -4,8 +4,10 @@ use serde::Serialize;
 
 use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_cleared, latest};
+pub(super) use crate::input::cluster::Claim;
+use crate::input::cluster::{StatusClaims, is_own_cluster};
 use crate::input::logs::Instant;
-use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Quorum};
+use crate::input::observation::{Election, Fact, Message, Monmap, Observation};
 use crate::mon::State;
 
 const SECOND_US: i64 = 1_000_000;
@@ -29,45 +31,6 @@ pub enum QuorumState {
     /// Too many monitors are known to be stopped or out of quorum.
     Lost,
     Unknown,
-}
-
-/// A quorum that was reported at some time.
-#[derive(Clone)]
-pub(super) struct Claim<'a> {
-    pub observation: &'a Observation,
-    /// Empty if the output only proves that a quorum exists.
-    pub members: &'a [String],
-    pub leader: Option<&'a str>,
-    pub size: Option<usize>,
-    pub epoch: Option<u64>,
-    pub age_secs: Option<u64>,
-}
-
-impl<'a> Claim<'a> {
-    pub fn of(observation: &'a Observation) -> Option<Self> {
-        let (leader, size, epoch, age_secs) = match &observation.fact {
-            Fact::Quorum(quorum) => (&quorum.leader, quorum.size, quorum.epoch, quorum.age_secs),
-            Fact::Election(Election { leader: leader @ Some(_), epoch, .. }) => (leader, None, *epoch, None),
-            _ => return None,
-        };
-        Some(Self { observation, members: &observation.monitors, leader: leader.as_deref(), size, epoch, age_secs })
-    }
-
-    pub fn contains(&self, name: &str) -> bool {
-        self.members.iter().any(|member| member == name)
-    }
-
-    pub fn has_same_members(&self, other: &Self) -> bool {
-        self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
-    }
-
-    fn is_from_health(&self) -> bool {
-        matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
-    }
-
-    pub fn is_logged(&self) -> bool {
-        self.observation.period.is_some()
-    }
 }
 
 pub(super) struct Verdict<'a> {
@@ -99,7 +62,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     let is_outdated = |status: &Claim<'_>| {
         logged.as_ref().is_some_and(|logged| logged.epoch.zip(status.epoch).is_some_and(|(log, status)| log > status))
     };
-    let status = inputs.status_claim().filter(|status| !is_outdated(status));
+    let status = inputs.status().newest().filter(|status| !is_outdated(status));
     let mut storm = inputs.storm();
     if let Some(stable) = status.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
         // Without an epoch, the quorum may as well be the one before the storm.
@@ -109,12 +72,12 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     }
     // Outputs differ during a storm because the quorum keeps changing.
     if let Some(status) = status.as_ref().filter(|_| storm.is_empty()) {
-        let claims: Vec<Claim<'a>> = inputs.status_claims().collect();
+        let claims: Vec<Claim<'a>> = inputs.status().iter().collect();
         conflicts.extend(conflict::of_quorum(status, &claims, inputs.monitors, inputs.all));
     }
     let mut last = status.filter(|status| !status.members.is_empty() || logged.is_none() || !storm.is_empty());
-    let has_status = inputs.status_claim().is_some_and(|status| inputs.holds(&status));
-    last = last.or(logged).map(|claim| inputs.complete(claim));
+    let has_status = inputs.status().newest().is_some_and(|status| inputs.holds(&status));
+    last = last.or(logged).map(|claim| inputs.status().complete(claim));
     let size = last.as_ref().and_then(|claim| claim.size).or(inputs.monmap.map(|monmap| monmap.members.len()));
 
     let is_current = conflicts.is_empty() && last.as_ref().is_some_and(|claim| inputs.holds(claim));
@@ -150,22 +113,6 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     Verdict { state, last: last.map(|claim| Claim { size, ..claim }), is_current, storm, lost, conflicts }
 }
 
-/// Whether this is the one-member monmap of a monitor that belongs to a larger cluster.
-pub(super) fn is_own_cluster(monmap: &Monmap, all: &[Observation]) -> bool {
-    let [only] = &monmap.members[..] else { return false };
-    all.iter().any(|other| {
-        let Some(larger) = other.monmap().filter(|it| it.members.len() > 1 && it.member(&only.name).is_some()) else {
-            return false;
-        };
-        // A monmap that was cut down to one survivor has a higher epoch than the one it replaces.
-        let is_replaced = larger.epoch.is_some()
-            && larger.epoch < monmap.epoch
-            && all.iter().any(|own| own.monmap() == Some(monmap) && !other.is_after(own));
-        let is_live = matches!(other.fact, Fact::Quorum(_)) && other.period.is_none();
-        larger.epoch >= monmap.epoch || is_live && !is_replaced
-    })
-}
-
 /// The output or log line in which this monitor leads its own one-member cluster.
 pub(super) fn own_cluster_evidence<'a>(name: &str, all: &'a [Observation]) -> Vec<&'a Observation> {
     let is_evidence = |observation: &&Observation| {
@@ -186,22 +133,8 @@ pub(super) fn own_cluster_evidence<'a>(name: &str, all: &'a [Observation]) -> Ve
 }
 
 impl<'a> Inputs<'a, '_> {
-    fn status_claims(&self) -> impl Iterator<Item = Claim<'a>> {
-        let fsid = self.monmap.and_then(|monmap| monmap.fsid.as_ref());
-        let is_foreign = move |monmap: &Monmap| {
-            monmap.fsid.as_ref().zip(fsid).is_some_and(|(own, ours)| own != ours) || is_own_cluster(monmap, self.all)
-        };
-        self.all
-            .iter()
-            .filter(move |it| it.period.is_none() && !it.monmap().is_some_and(is_foreign))
-            .filter_map(Claim::of)
-    }
-
-    fn status_claim(&self) -> Option<Claim<'a>> {
-        self.status_claims().max_by_key(|claim| {
-            let source = &claim.observation.source;
-            (!claim.members.is_empty(), !claim.is_from_health(), claim.epoch, source.file, source.line)
-        })
+    fn status(&self) -> StatusClaims<'a> {
+        StatusClaims { all: self.all, monmap: self.monmap }
     }
 
     fn elections(&self) -> impl DoubleEndedIterator<Item = &'a Observation> {
@@ -224,21 +157,6 @@ impl<'a> Inputs<'a, '_> {
             }
             (election, health) => election.or(health),
         }
-    }
-
-    /// Adds what other outputs say about the same quorum.
-    fn complete(&self, mut claim: Claim<'a>) -> Claim<'a> {
-        for other in self.status_claims() {
-            if other.has_same_members(&claim) && (other.epoch.is_none() || other.epoch == claim.epoch) {
-                claim.leader = claim.leader.or(other.leader);
-                claim.size = claim.size.or(other.size);
-                claim.age_secs = claim.age_secs.or(other.age_secs);
-            }
-        }
-        if claim.observation.monmap().is_some_and(|monmap| monmap.is_classic) {
-            claim.leader = claim.leader.or(claim.members.first().map(String::as_str));
-        }
-        claim
     }
 
     /// Whether nothing newer contradicts the claim.

@@ -157,7 +157,7 @@ pub fn collection_steps(options: &Options) -> Vec<NextStep> {
 
 /// The identifier of every cause that a finding can have.
 pub fn causes() -> impl Iterator<Item = &'static str> {
-    rules::all().map(|rule| rule.cause)
+    rules::all().map(|rule| rule.cause.id())
 }
 
 fn status(monitor: &Monitor<'_>, writer: &Writer<'_>) -> MonitorStatus {

@@ -4,6 +4,7 @@ use super::cluster::Cluster;
 use super::quorum::Claim;
 use super::rules::Match;
 use super::wording::{join, name, names};
+use crate::diagnosis::Cause;
 use crate::input::observation::Fact;
 use crate::text::{Phrase, Said, Strings};
 
@@ -30,7 +31,7 @@ impl Tolerance {
         let spare = quorum.members.len().saturating_sub(needed);
         let eligible = cluster.eligible_leaders(quorum);
         let is_split = |(rule, it): &&Match<'_>| {
-            rule.cause == "broken_link" || it.evidence.iter().any(|evidence| evidence.is_netsplit())
+            rule.cause == Cause::BrokenLink || it.evidence.iter().any(|evidence| evidence.is_netsplit())
         };
         let splits = || found.iter().filter(is_split).map(|(_, detection)| &detection.monitors[..]);
         let pings = cluster.all.iter().filter(|it| matches!(it.fact, Fact::Ping { is_alive: false, .. }));

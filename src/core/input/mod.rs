@@ -10,8 +10,11 @@
 //! should become a scenario needs only the status reader: see [`read`].
 
 pub(crate) mod anonymize;
+pub(crate) mod cluster;
 mod clusters;
+mod collector;
 mod decode;
+pub(crate) mod detail;
 mod document;
 mod file_names;
 mod install;
@@ -24,7 +27,7 @@ pub(crate) mod reader;
 pub(crate) mod source_errors;
 pub(crate) mod status;
 mod status_text;
-mod timeline;
+pub(crate) mod timeline;
 pub(crate) mod warnings;
 
 pub use document::{open, open_text, read, read_value};

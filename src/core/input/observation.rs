@@ -1,6 +1,8 @@
 //! What the input states: who reported what, when, and on which line of which file.
 
+use super::detail::Detail;
 use super::logs::{Instant, Kind};
+use super::timeline::Change;
 use crate::mon::State;
 use crate::shell::Install;
 
@@ -47,6 +49,7 @@ pub(crate) struct Observation {
     /// `None` for status output and for log lines without a timestamp.
     pub period: Option<Period>,
     pub count: u32,
+    pub detail: Option<Box<Detail>>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -107,6 +110,8 @@ pub(crate) enum Fact {
     Election(Election),
     /// Something that the timeline of the logs shows.
     Incident(Kind),
+    /// A change of the quorum or the monmap that the timeline shows.
+    Change(Change),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -174,6 +179,12 @@ pub(crate) enum Message {
     ServiceStarted,
     Terminated,
     Crashed,
+    /// A line of a crash report that only adds a detail, such as a stack frame.
+    CrashDetail,
+    /// A failed system call that has no more specific meaning.
+    SystemError,
+    /// The container runtime could not start the monitor.
+    ContainerFailed,
     OutOfMemory,
     RestartLoop,
     Exited,
@@ -227,13 +238,17 @@ pub(crate) enum Message {
     // The `ceph` command.
     ClientTimeout,
     ClientDenied,
+    ClientNoKeyring,
+    ClientNoConfig,
+    /// Any other error of a client.
+    ClientError,
     /// An error that is not in the table.
     Unrecognized,
 }
 
 impl Observation {
     pub fn new(fact: Fact, monitors: Vec<String>, source: Source) -> Self {
-        Self { fact, monitors, reporter: None, source, period: None, count: 1 }
+        Self { fact, monitors, reporter: None, source, period: None, count: 1, detail: None }
     }
 
     pub fn at(&self) -> Option<Instant> {

@@ -7,6 +7,9 @@ use super::observation::{Election, Fact, Observation, Period, Source, unnamed};
 /// The state of a cluster depends only on its last elections.
 const MAX_ELECTIONS: usize = 200;
 
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Change {}
+
 pub(super) fn observe(run: &Run) -> Vec<Observation> {
     let recent = &run.elections[run.elections.len().saturating_sub(MAX_ELECTIONS)..];
     let elections = recent.iter().map(|election| {

@@ -40,18 +40,21 @@ mod comparison;
 mod diagnosis;
 mod document;
 mod editor;
+mod errors;
 mod experiment;
 mod experiment_forms;
 mod figure;
 mod files;
 mod findings;
 pub mod glossary;
+mod history;
 pub(crate) mod lang;
 mod lesson;
 mod logs;
 mod overlays;
 mod page;
 mod paste;
+mod peers;
 mod phases;
 mod recorded;
 mod run;
@@ -100,6 +103,9 @@ pub(crate) const PHRASES: &[(&str, &[Phrase])] = &[
     ("sequence", sequence::ALL),
     ("figure", figure::ALL),
     ("editor", editor::ALL),
+    ("errors", errors::ALL),
+    ("history", history::ALL),
+    ("peers", peers::ALL),
 ];
 
 /// A translatable template. `{name}` is a placeholder; a lone `}` is literal, a `{` never is.

@@ -6,8 +6,10 @@ use super::Severity::Warning;
 use super::health::is_failing;
 use super::steps::{CLOCK, LOAD};
 use super::{Context, Detect, Detection, Rule};
+use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::wording::{duration, name};
+use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation, unnamed_rank};
 use crate::text::Phrase;
 
@@ -19,20 +21,23 @@ const MAX_WARNING_AGE_US: i64 = 10 * 60 * 1_000_000;
 const STORY: &str = "clock-skew";
 const LESSON: &str = "14-clock-skew";
 
-pub(super) const CAUSES: &[&str] = &["leader_clock_skew", "clock_skew", "expired_leases"];
+pub(super) const CAUSES: &[Cause] = &[Cause::LeaderClockSkew, Cause::ClockSkew, Cause::ExpiredLeases];
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::new("leader_clock_skew", Phrase::LeaderSkew, Detect::Cluster(leader), &[CLOCK])
+    Rule::new(Cause::LeaderClockSkew, Phrase::LeaderSkew, Detect::Cluster(leader), &[CLOCK])
+        .explains(&[Kind::ClockSkew, Kind::LateLease])
         .likely(Phrase::LeaderSkewLikely)
         .learn_more(STORY, LESSON)
         .severity(Warning)
         .role(HealthCheck),
-    Rule::new("clock_skew", Phrase::Skew, Detect::Cluster(peons), &[CLOCK])
+    Rule::new(Cause::ClockSkew, Phrase::Skew, Detect::Cluster(peons), &[CLOCK])
+        .explains(&[Kind::ClockSkew, Kind::LateLease])
         .likely(Phrase::SkewLikely)
         .learn_more(STORY, LESSON)
         .severity(Warning)
         .role(HealthCheck),
-    Rule::new("expired_leases", Phrase::ExpiredLeases, Detect::Cluster(expired_leases), &[CLOCK, LOAD])
+    Rule::new(Cause::ExpiredLeases, Phrase::ExpiredLeases, Detect::Cluster(expired_leases), &[CLOCK, LOAD])
+        .explains(&[Kind::LateLease])
         .likely(Phrase::ExpiredLeasesLikely)
         .learn_more(STORY, LESSON)
         .severity(Warning)

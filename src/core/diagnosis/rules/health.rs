@@ -5,8 +5,10 @@ use super::Role::HealthCheck;
 use super::Severity::Warning;
 use super::steps::{DISK_SPACE, LINK, step};
 use super::{Context, Detect, Detection, Rule};
+use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, is_cleared};
+use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{Compact, HealthDetail};
 use crate::text::Phrase;
@@ -17,17 +19,17 @@ const MAX_CHECK_AGE_US: i64 = 70 * 60 * 1_000_000;
 const DEFAULT_WARNING_PERCENT: u32 = 30;
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::new("disk_critical", Phrase::DiskCritical, Detect::Monitor(disk_critical), &[DISK_SPACE])
+    Rule::new(Cause::DiskCritical, Phrase::DiskCritical, Detect::Monitor(disk_critical), &[DISK_SPACE])
         .plural(Phrase::DiskCriticalPlural)
         .likely(Phrase::DiskCriticalLikely)
         .role(HealthCheck),
-    Rule::new("disk_low", Phrase::DiskLow, Detect::Monitor(disk_low), &[DISK_SPACE])
+    Rule::new(Cause::DiskLow, Phrase::DiskLow, Detect::Monitor(disk_low), &[DISK_SPACE])
         .plural(Phrase::DiskLowPlural)
         .likely(Phrase::DiskLowLikely)
         .severity(Warning)
         .role(HealthCheck),
     Rule::new(
-        "store_large",
+        Cause::StoreLarge,
         Phrase::StoreLarge,
         Detect::Monitor(|context, it| checked(context, it, Message::StoreLarge, "MON_DISK_BIG")),
         &[DISK_SPACE, step(Phrase::StepCompact, &[Compact])],
@@ -36,10 +38,17 @@ pub(super) const RULES: &[Rule] = &[
     .likely(Phrase::StoreLargeLikely)
     .severity(Warning)
     .role(HealthCheck),
-    Rule::new("netsplit", Phrase::Netsplit, Detect::Cluster(netsplit), &[LINK]).role(HealthCheck),
-    Rule::new("health_check", Phrase::OtherCheck, Detect::Cluster(other), &[step(Phrase::StepHealth, &[HealthDetail])])
-        .severity(Warning)
+    Rule::new(Cause::Netsplit, Phrase::Netsplit, Detect::Cluster(netsplit), &[LINK])
+        .explains(&[Kind::BrokenLink, Kind::LeftOut])
         .role(HealthCheck),
+    Rule::new(
+        Cause::HealthCheck,
+        Phrase::OtherCheck,
+        Detect::Cluster(other),
+        &[step(Phrase::StepHealth, &[HealthDetail])],
+    )
+    .severity(Warning)
+    .role(HealthCheck),
 ];
 
 /// Whether the health check `code` was still failing when the input ends.
@@ -72,8 +81,8 @@ fn disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option
 }
 
 fn disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let is_worse =
-        context.has_found_for(monitor.name, &["disk_critical"]) || !monitor.current(&[Message::DiskFull]).is_empty();
+    let is_worse = context.has_found_for(monitor.name, &[Cause::DiskCritical])
+        || !monitor.current(&[Message::DiskFull]).is_empty();
     let detection = checked(context, monitor, Message::DiskLow, "MON_DISK_LOW").filter(|_| !is_worse)?;
     let percent = detection.evidence[0].value().and_then(|percent| percent.parse::<u32>().ok());
     Some(if percent > Some(DEFAULT_WARNING_PERCENT) { detection.because(Phrase::DiskLowThreshold) } else { detection })
@@ -101,7 +110,7 @@ fn netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
 fn other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let checks = failing(context.cluster, Message::OtherCheck, |check| check.value().unwrap_or_default());
-    let is_new = |check: &&Observation| check.value() != Some("MON_NETSPLIT") || !context.has_found(&["netsplit"]);
+    let is_new = |check: &&Observation| check.value() != Some("MON_NETSPLIT") || !context.has_found(&[Cause::Netsplit]);
     let detect =
         |check| Detection::about(Vec::new(), Observed, vec![check]).with("code", check.value().unwrap_or_default());
     checks.into_iter().filter(is_new).map(detect).collect()

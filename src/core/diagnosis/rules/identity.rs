@@ -6,10 +6,11 @@ use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{ASK, ASK_PEERS, Applies, CONFIRM_QUORUM, KEEP_STORE, LOAD, READ_LOG, REBUILD, Scope, step};
 use super::{Context, Detect, Detection, Rule};
+use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
 use crate::diagnosis::quorum::own_cluster_evidence;
 use crate::diagnosis::wording::duration;
-use crate::input::logs::Instant;
+use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation};
 use crate::mon::State;
 use crate::shell::Command::{
@@ -25,7 +26,7 @@ const MAX_SYNC_US: i64 = 10 * 60 * 1_000_000;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
-        "no_location",
+        Cause::NoLocation,
         Strings::NoLocation,
         Detect::Monitor(no_location),
         &[
@@ -36,21 +37,22 @@ pub(super) const RULES: &[Rule] = &[
     )
     .likely(Strings::NoLocationLikely),
     Rule::new(
-        "wrong_fsid",
+        Cause::WrongFsid,
         Phrase::WrongFsid,
         Detect::Monitor(wrong_fsid),
         &[step(Phrase::StepFsid, &[MonStatus, MonDump]), KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
+    .explains(&[Kind::OtherCluster])
     .likely(Phrase::WrongFsidLikely),
     Rule::new(
-        "own_cluster",
+        Cause::OwnCluster,
         Phrase::OwnCluster,
         Detect::Monitor(own_cluster),
         &[ASK, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
     .likely(Phrase::OwnClusterLikely),
     Rule::new(
-        "wrong_key",
+        Cause::WrongKey,
         Phrase::WrongKey,
         Detect::Monitor(wrong_key),
         &[
@@ -59,35 +61,36 @@ pub(super) const RULES: &[Rule] = &[
             step(Phrase::StepRestoreKey, &[RestoreKey]).only(Applies::WithQuorum),
         ],
     )
+    .explains(&[Kind::CutOff, Kind::Outside])
     .likely(Phrase::WrongKeyLikely),
     Rule::new(
-        "loopback",
+        Cause::Loopback,
         Phrase::Loopback,
         Detect::Monitor(loopback),
         &[step(Phrase::StepPublicAddress, &[Addresses])],
     ),
     Rule::new(
-        "address_changed",
+        Cause::AddressChanged,
         Phrase::AddressChanged,
         Detect::Monitor(address_changed),
         &[step(Phrase::StepCompareAddress, &[Addresses, MonDump])],
     ),
     Rule::new(
-        "not_in_monmap",
+        Cause::NotInMonmap,
         Phrase::NotInMonmap,
         Detect::Monitor(not_in_monmap),
         &[step(Phrase::StepMonmap, &[MonDump]), CONFIRM_QUORUM],
     )
     .likely(Phrase::RemovedLikely),
     Rule::new(
-        "endless_sync",
+        Cause::EndlessSync,
         Phrase::EndlessSync,
         Detect::Monitor(endless_sync),
         &[READ_LOG, LOAD, step(Phrase::StepMtu, &[TestMtu])],
     )
     .likely(Phrase::EndlessSyncLikely),
     Rule::new(
-        "synchronizing",
+        Cause::Synchronizing,
         Phrase::Synchronizing,
         Detect::Monitor(synchronizing),
         &[step(Phrase::StepWait, &[MonStatus])],
@@ -95,7 +98,7 @@ pub(super) const RULES: &[Rule] = &[
     .likely(Phrase::SynchronizingLikely)
     .severity(Warning),
     Rule::new(
-        "joining",
+        Cause::Joining,
         Phrase::Joining,
         Detect::Monitor(joining),
         &[ASK_PEERS, step(Phrase::StepPeerPorts, &[TestPorts]).on(Scope::Peers)],
@@ -103,11 +106,12 @@ pub(super) const RULES: &[Rule] = &[
     .likely(Phrase::JoiningLikely)
     .severity(Warning),
     Rule::new(
-        "quorum_exit",
+        Cause::QuorumExit,
         Phrase::QuorumExit,
         Detect::Monitor(quorum_exit),
         &[ASK, step(Phrase::StepQuorumEnter, &[QuorumEnter])],
-    ),
+    )
+    .explains(&[Kind::QuorumExit]),
 ];
 
 fn own_monmap<'a>(monitor: &Monitor<'a>) -> Option<(&'a Observation, &'a Monmap)> {
@@ -161,7 +165,7 @@ fn wrong_fsid<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<De
             Some(Detection { evidence: monitor.current(&[Message::ForeignFsid]), ..detection }.citing(answer(monitor)))
         }
         // Its fsid is that of the quorum, so the other side is wrong.
-        Some(_) if cluster.quorum().is_some() || context.has_found(&["wrong_fsid"]) => None,
+        Some(_) if cluster.quorum().is_some() || context.has_found(&[Cause::WrongFsid]) => None,
         _ => rejected(context, monitor, Message::ForeignFsid, Phrase::WrongFsidSuspected),
     }
 }

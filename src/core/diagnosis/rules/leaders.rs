@@ -3,11 +3,12 @@
 use super::Confidence::Observed;
 use super::steps::step;
 use super::{Context, Detect, Detection, Role, Rule, Severity};
+use crate::diagnosis::Cause;
 use crate::shell::Command::MonDump;
 use crate::text::Strings;
 
 pub(super) const RULES: &[Rule] = &[Rule::new(
-    "one_eligible_leader",
+    Cause::OneEligibleLeader,
     Strings::OneLeader,
     Detect::Cluster(one_eligible_leader),
     &[step(Strings::StepOneLeader, &[MonDump])],

@@ -4,12 +4,16 @@
 //! `tests/diagnosis/causes.txt`. A new log message also needs a row in `input/messages/table.rs`.
 
 mod clocks;
+mod crashes;
+mod delays;
 mod health;
 mod history;
 mod identity;
 mod leaders;
+mod membership;
 mod network;
 mod process;
+mod remaining;
 mod startup;
 mod steps;
 
@@ -17,7 +21,8 @@ use serde::{Deserialize, Serialize};
 
 use super::cluster::Cluster;
 use super::monitor::Monitor;
-use crate::input::logs::Instant;
+use crate::diagnosis::Cause;
+use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Message, Observation};
 use crate::text::{Arg, Lang, Phrase};
 pub(super) use steps::{Applies, COLLECT, RESTART_PLAN, Scope, Step, for_incident};
@@ -32,7 +37,11 @@ const TABLES: &[&[Rule]] = &[
     network::RULES,
     process::UNEXPLAINED,
     leaders::RULES,
+    delays::RULES,
+    crashes::EARLIER,
     history::RULES,
+    membership::RULES,
+    remaining::RULES,
 ];
 
 /// How a finding is known.
@@ -80,8 +89,7 @@ impl Severity {
 }
 
 pub(super) struct Rule {
-    /// The identifier in JSON output.
-    pub cause: &'static str,
+    pub cause: Cause,
     pub severity: Severity,
     pub role: Role,
     detect: Detect,
@@ -90,6 +98,8 @@ pub(super) struct Rule {
     pub plural: Option<Phrase>,
     pub likely: Option<Phrase>,
     pub steps: &'static [Step],
+    /// The incidents in the timeline that a finding of this rule accounts for.
+    pub explains: &'static [Kind],
     /// The ids of the story and the lesson that explain the cause.
     pub learn_more: Option<(&'static str, &'static str)>,
 }
@@ -112,7 +122,7 @@ enum Detect {
 }
 
 impl Rule {
-    const fn new(cause: &'static str, title: Phrase, detect: Detect, steps: &'static [Step]) -> Self {
+    const fn new(cause: Cause, title: Phrase, detect: Detect, steps: &'static [Step]) -> Self {
         Self {
             cause,
             severity: Severity::Error,
@@ -122,8 +132,14 @@ impl Rule {
             plural: None,
             likely: None,
             steps,
+            explains: &[],
             learn_more: None,
         }
+    }
+
+    /// A warning that adds to any explanation.
+    const fn warning(cause: Cause, title: Phrase, detect: Detect, steps: &'static [Step]) -> Self {
+        Self::new(cause, title, detect, steps).severity(Severity::Warning).role(Role::Remark)
     }
 
     const fn likely(self, likely: Phrase) -> Self {
@@ -132,6 +148,10 @@ impl Rule {
 
     const fn learn_more(self, story: &'static str, lesson: &'static str) -> Self {
         Self { learn_more: Some((story, lesson)), ..self }
+    }
+
+    const fn explains(self, explains: &'static [Kind]) -> Self {
+        Self { explains, ..self }
     }
 
     const fn plural(self, plural: Phrase) -> Self {
@@ -219,11 +239,11 @@ impl Context<'_, '_> {
         self.found.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.is(kind)))
     }
 
-    fn has_found(&self, causes: &[&str]) -> bool {
+    fn has_found(&self, causes: &[Cause]) -> bool {
         self.found.iter().any(|(rule, _)| causes.contains(&rule.cause))
     }
 
-    fn has_found_for(&self, name: &str, causes: &[&str]) -> bool {
+    fn has_found_for(&self, name: &str, causes: &[Cause]) -> bool {
         self.found.iter().any(|(rule, it)| causes.contains(&rule.cause) && it.monitors.contains(&name))
     }
 }

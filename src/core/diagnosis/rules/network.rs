@@ -3,6 +3,7 @@
 use super::Confidence::{Inferred, Observed, Possible};
 use super::steps::{ASK, LINK, LOAD, MTU, OK_TO_STOP, PORTS, READ_LOG, SCORES, Scope, step};
 use super::{Confidence, Context, Detect, Detection, Role, Rule};
+use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::quorum::QuorumState;
@@ -19,7 +20,7 @@ const MAX_SHORT_QUORUM_SECS: u64 = 10;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
-        "broken_link",
+        Cause::BrokenLink,
         Phrase::BrokenLink,
         Detect::Cluster(broken_link),
         &[
@@ -30,39 +31,46 @@ pub(super) const RULES: &[Rule] = &[
             step(Strings::StepStartAfterFix, &[Start, ResumeOperator]).on(Scope::Last),
         ],
     )
+    .explains(&[Kind::BrokenLink, Kind::LeftOut])
     .likely(Phrase::BrokenLinkLikely),
-    Rule::new("mtu", Phrase::Mtu, Detect::Monitor(mtu), &[MTU, PORTS]).likely(Phrase::MtuLikely),
+    Rule::new(Cause::Mtu, Phrase::Mtu, Detect::Monitor(mtu), &[MTU, PORTS])
+        .explains(&[Kind::CutOff, Kind::Outside, Kind::LeftOut])
+        .likely(Phrase::MtuLikely),
     Rule::new(
-        "left_election",
+        Cause::LeftElection,
         Phrase::LeftElection,
         Detect::Monitor(left_election),
         &[step(Phrase::StepNotParticipating, READ_LOG.commands), step(Phrase::StepQuorumEnter, &[QuorumEnter])],
     )
     .likely(Phrase::LeftElectionLikely),
-    Rule::new("stale_monmap", Phrase::StaleMonmap, Detect::Monitor(stale_monmap), &[READ_LOG, PORTS])
+    Rule::new(Cause::StaleMonmap, Phrase::StaleMonmap, Detect::Monitor(stale_monmap), &[READ_LOG, PORTS])
         .likely(Phrase::StaleMonmapLikely),
     Rule::new(
-        "partition",
+        Cause::Partition,
         Phrase::Partition,
         Detect::Monitor(|context, it| cut_off(context, it, State::Electing)),
         &[PORTS, MTU],
     )
+    .explains(&[Kind::CutOff, Kind::Outside])
     .plural(Phrase::PartitionPlural)
     .likely(Phrase::PartitionLikely),
     Rule::new(
-        "unreachable",
+        Cause::Unreachable,
         Phrase::Unreachable,
         Detect::Monitor(unreachable),
         &[PORTS, step(Phrase::StepKeyErrors, READ_LOG.commands)],
     )
+    .explains(&[Kind::CutOff, Kind::Outside])
     .plural(Phrase::UnreachablePlural),
-    Rule::new("no_leader", Phrase::NoLeader, Detect::Cluster(no_leader), &[SCORES, PORTS, MTU]),
+    Rule::new(Cause::NoLeader, Phrase::NoLeader, Detect::Cluster(no_leader), &[SCORES, PORTS, MTU])
+        .explains(&[Kind::NoMajority, Kind::Outside]),
     Rule::new(
-        "repeated_elections",
+        Cause::RepeatedElections,
         Phrase::RepeatedElections,
         Detect::Cluster(repeated_elections),
         &[SCORES, ASK, LOAD],
     )
+    .explains(&[Kind::Elections])
     .likely(Phrase::RepeatedElectionsLikely)
     .role(Role::Remark),
 ];
@@ -73,7 +81,7 @@ fn broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     for detection in
         [by_pings(cluster), by_timeline(cluster), by_storm(cluster), by_status(cluster)].into_iter().flatten()
     {
-        let is_open = |name: &&str| !context.is_explained(name) && !context.has_found_for(name, &["netsplit"]);
+        let is_open = |name: &&str| !context.is_explained(name) && !context.has_found_for(name, &[Cause::Netsplit]);
         let is_known = |known: &Detection<'_>| {
             detection.confidence == Possible || known.monitors.iter().all(|name| detection.monitors.contains(name))
         };
@@ -221,7 +229,7 @@ fn no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_majority = cluster.size().is_some_and(|size| running.len() > size / 2 && running.len() > 1);
     let is_disputed = !cluster.verdict.conflicts.is_empty();
     let lacks_quorum = is_disputed || cluster.verdict.state == QuorumState::Lost;
-    if !is_majority || !lacks_quorum || context.has_found(&["mtu", "broken_link"]) {
+    if !is_majority || !lacks_quorum || context.has_found(&[Cause::Mtu, Cause::BrokenLink]) {
         return Vec::new();
     }
     let is_probing = running.iter().all(|(_, (_, state))| *state == State::Probing);
@@ -238,7 +246,7 @@ fn no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 fn repeated_elections<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let storm = &context.cluster.verdict.storm;
     let (Some(first), Some(last)) = (storm.first(), storm.last()) else { return Vec::new() };
-    if context.has_found(&["broken_link", "netsplit", "crash_loop"]) {
+    if context.has_found(&[Cause::BrokenLink, Cause::Netsplit, Cause::CrashLoop]) {
         return Vec::new();
     }
     let members = context.cluster.monitors.iter().map(|it| it.name).filter(|name| !name.is_empty());

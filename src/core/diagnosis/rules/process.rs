@@ -5,8 +5,10 @@ use super::Role::Remark;
 use super::Severity::Warning;
 use super::steps::{ASK, ASK_PEERS, LOAD, MEMORY, OK_TO_STOP, READ_LOG, SERVICE, START, Scope, step};
 use super::{Context, Detect, Detection, Rule};
+use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::wording::names;
+use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
 use crate::shell::Command::{ClusterStatus, MonStatus, ProcessState, Restart, ServiceStatus, Start, TestPorts};
@@ -19,14 +21,19 @@ const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
 const TRIAGE: super::Step = step(Phrase::StepTriage, &[MonStatus]);
 
 pub(super) const DOWN: &[Rule] = &[
-    Rule::new("out_of_memory", Phrase::OutOfMemory, Detect::Messages(&[Message::OutOfMemory]), &[MEMORY, START]),
-    Rule::new("crash_loop", Phrase::CrashLoop, Detect::Monitor(crash_loop), &[SERVICE, START])
+    Rule::new(Cause::OutOfMemory, Phrase::OutOfMemory, Detect::Messages(&[Message::OutOfMemory]), &[MEMORY, START])
+        .explains(&[Kind::OutOfMemory]),
+    Rule::new(Cause::CrashLoop, Phrase::CrashLoop, Detect::Monitor(crash_loop), &[SERVICE, START])
+        .explains(&[Kind::CrashLoop])
         .plural(Phrase::CrashLoopPlural),
-    Rule::new("crashed", Phrase::Crashed, Detect::Messages(&[Message::Crashed]), &[READ_LOG, START])
+    Rule::new(Cause::Crashed, Phrase::Crashed, Detect::Messages(&[Message::Crashed]), &[READ_LOG, START])
+        .explains(&[Kind::Crash])
         .plural(Phrase::Crashed),
-    Rule::new("stopped", Phrase::Stopped, Detect::Monitor(stopped), &[SERVICE, START]).plural(Phrase::StoppedPlural),
+    Rule::new(Cause::Stopped, Phrase::Stopped, Detect::Monitor(stopped), &[SERVICE, START])
+        .explains(&[Kind::Shutdown, Kind::Stop, Kind::Lost])
+        .plural(Phrase::StoppedPlural),
     Rule::new(
-        "hung",
+        Cause::Hung,
         Phrase::Hung,
         Detect::Monitor(hung),
         &[
@@ -36,13 +43,14 @@ pub(super) const DOWN: &[Rule] = &[
             step(Phrase::StepRestartHung, &[Restart]),
         ],
     )
+    .explains(&[Kind::Lost, Kind::Freeze])
     .plural(Phrase::HungPlural)
     .likely(Phrase::HungLikely),
 ];
 
 pub(super) const UNEXPLAINED: &[Rule] = &[
     Rule::new(
-        "isolated",
+        Cause::Isolated,
         Phrase::Isolated,
         Detect::Cluster(isolated),
         &[
@@ -51,23 +59,25 @@ pub(super) const UNEXPLAINED: &[Rule] = &[
             step(Phrase::StepStartIfDown, &[Start]).on(Scope::Peers),
         ],
     )
+    .explains(&[Kind::NoMajority, Kind::Outside])
     .likely(Phrase::IsolatedLikely),
     Rule::new(
-        "absent",
+        Cause::Absent,
         Phrase::Absent,
         Detect::Monitor(absent),
         &[TRIAGE, SERVICE, step(Phrase::StepStartIfDown, &[Start])],
     )
+    .explains(&[Kind::Lost, Kind::Stop])
     .plural(Phrase::AbsentPlural),
-    Rule::new("unresponsive", Phrase::Unresponsive, Detect::Monitor(unresponsive), &[TRIAGE]),
+    Rule::new(Cause::Unresponsive, Phrase::Unresponsive, Detect::Monitor(unresponsive), &[TRIAGE]),
     Rule::new(
-        "absent_unnamed",
+        Cause::AbsentUnnamed,
         Phrase::AbsentUnnamed,
         Detect::Cluster(absent_unnamed),
         &[step(Phrase::StepWhoIsDown, &[ClusterStatus])],
     ),
     Rule::new(
-        "client_timeout",
+        Cause::ClientTimeout,
         Phrase::ClientTimeout,
         Detect::Cluster(client_timeout),
         &[step(Phrase::StepAskEach, &[MonStatus])],
@@ -76,7 +86,7 @@ pub(super) const UNEXPLAINED: &[Rule] = &[
     .severity(Warning)
     .role(Remark),
     Rule::new(
-        "client_denied",
+        Cause::ClientDenied,
         Phrase::ClientDenied,
         Detect::Cluster(client_denied),
         &[step(Phrase::StepAskEach, &[MonStatus])],
@@ -85,7 +95,7 @@ pub(super) const UNEXPLAINED: &[Rule] = &[
     .severity(Warning)
     .role(Remark),
     Rule::new(
-        "disagreement",
+        Cause::Disagreement,
         Phrase::Disagreement,
         Detect::Monitor(disagreement),
         &[step(Phrase::StepAskAgain, &[ServiceStatus]), ASK],
@@ -159,7 +169,10 @@ fn hung<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>>
 /// Monitors that are running without a quorum, while the state of the others is unknown.
 fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    if cluster.quorum().is_some() || cluster.has_quorum() || context.has_found(&["mtu", "broken_link", "no_leader"]) {
+    if cluster.quorum().is_some()
+        || cluster.has_quorum()
+        || context.has_found(&[Cause::Mtu, Cause::BrokenLink, Cause::NoLeader])
+    {
         return Vec::new();
     }
     // A log that is still probing when it ends is worth reporting, however short it is.

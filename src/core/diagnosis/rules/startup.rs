@@ -3,7 +3,9 @@
 use super::Confidence::Observed;
 use super::steps::{CONFIRM_QUORUM, DISK_SPACE, KEEP_STORE, REBUILD, START, STORE, Step, step};
 use super::{Context, Detect, Detection, Rule, Severity};
+use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
+use crate::input::logs::Kind;
 use crate::input::observation::Message::*;
 use crate::input::observation::{Fact, Observation};
 use crate::shell::Command::{
@@ -17,7 +19,7 @@ const UPGRADE: &[Step] = &[step(Phrase::StepVersions, &[Version, Versions])];
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
-        "removed",
+        Cause::Removed,
         Phrase::Removed,
         Detect::Messages(&[Removed]),
         &[
@@ -27,72 +29,74 @@ pub(super) const RULES: &[Rule] = &[
             step(Phrase::StepAddAgain, REBUILD.commands).only(REBUILD.applies),
         ],
     )
+    .explains(&[Kind::Monmap])
     .likely(Phrase::RemovedLikely)
     .severity(Severity::Warning),
     Rule::new(
-        "not_a_member",
+        Cause::NotAMember,
         Phrase::NotAMember,
         Detect::Monitor(not_a_member),
         &[step(Phrase::StepMonmap, &[MonDump])],
     )
     .likely(Phrase::NotAMemberLikely)
     .severity(Severity::Warning),
-    Rule::new("disk_full", Phrase::DiskFull, Detect::Messages(&[DiskFull]), &[DISK_SPACE, START])
+    Rule::new(Cause::DiskFull, Phrase::DiskFull, Detect::Messages(&[DiskFull]), &[DISK_SPACE, START])
+        .explains(&[Kind::DiskFull])
         .likely(Phrase::DiskFullLikely),
     Rule::new(
-        "store_locked",
+        Cause::StoreLocked,
         Phrase::StoreLocked,
         Detect::Messages(&[StoreLocked]),
         &[step(Phrase::StepSecondProcess, &[ProcessState])],
     ),
     Rule::new(
-        "store_permissions",
+        Cause::StorePermissions,
         Phrase::StoreForbidden,
         Detect::Messages(&[StoreForbidden]),
         &[step(Phrase::StepOwner, &[ListStore]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
     )
     .likely(Phrase::StoreForbiddenLikely),
-    Rule::new("store_corrupt", Phrase::StoreCorrupt, Detect::Messages(&[StoreCorrupt]), RECREATE)
+    Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detect::Messages(&[StoreCorrupt]), RECREATE)
         .likely(Phrase::StoreCorruptLikely),
-    Rule::new("store_missing", Phrase::StoreMissing, Detect::Messages(&[StoreMissing]), RECREATE)
+    Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detect::Messages(&[StoreMissing]), RECREATE)
         .likely(Phrase::StoreMissingLikely),
-    Rule::new("store_unreadable", Phrase::StoreUnreadable, Detect::Messages(&[StoreUnreadable]), RECREATE)
+    Rule::new(Cause::StoreUnreadable, Phrase::StoreUnreadable, Detect::Messages(&[StoreUnreadable]), RECREATE)
         .likely(Phrase::StoreUnreadableLikely),
     Rule::new(
-        "address_missing",
+        Cause::AddressMissing,
         Phrase::AddressMissing,
         Detect::Monitor(address_missing),
         &[ADDRESSES, step(Phrase::StepRestoreAddress, &[Start])],
     )
     .likely(Phrase::AddressMissingLikely),
     Rule::new(
-        "address_in_use",
+        Cause::AddressInUse,
         Phrase::AddressInUse,
         Detect::Messages(&[AddressInUse]),
         &[step(Phrase::StepListener, &[ListeningPorts]), START],
     ),
     Rule::new(
-        "bind_failed",
+        Cause::BindFailed,
         Phrase::BindFailed,
         Detect::Messages(&[BindFailed]),
         &[ADDRESSES, step(Phrase::StepListener, &[ListeningPorts]), START],
     )
     .likely(Phrase::BindFailedLikely),
     Rule::new(
-        "no_address",
+        Cause::NoAddress,
         Phrase::NoAddress,
         Detect::Messages(&[NoAddress]),
         &[step(Phrase::StepPublicAddress, &[Addresses]), START],
     ),
     Rule::new(
-        "bad_mon_host",
+        Cause::BadMonHost,
         Phrase::BadMonHost,
         Detect::Messages(&[BadMonHost]),
         &[step(Phrase::StepMonHost, &[]), START],
     ),
-    Rule::new("upgrade_too_far", Phrase::UpgradeTooFar, Detect::Messages(&[UpgradeTooFar]), UPGRADE)
+    Rule::new(Cause::UpgradeTooFar, Phrase::UpgradeTooFar, Detect::Messages(&[UpgradeTooFar]), UPGRADE)
         .likely(Phrase::UpgradeTooFarLikely),
-    Rule::new("too_old", Phrase::TooOld, Detect::Monitor(too_old), UPGRADE).likely(Phrase::TooOldLikely),
+    Rule::new(Cause::TooOld, Phrase::TooOld, Detect::Monitor(too_old), UPGRADE).likely(Phrase::TooOldLikely),
 ];
 
 /// A service that is left over, or has the wrong name, needs no repair.

@@ -12,6 +12,7 @@ use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
 
+use super::detail::{self, Detail};
 use super::logs::{Instant, LogLine};
 use super::observation::{Fact, Message, Observation, Period, Source};
 use crate::mon::State;
@@ -312,8 +313,13 @@ impl Scanner {
                 break;
             }
         }
-        if position.is_error && !is_understood && !HARMLESS.iter().any(|words| text.contains(words)) {
-            let parsed = parse::plain(Message::Unrecognized, About::Daemon);
+        if is_understood {
+            return;
+        }
+        let general = detail::classify(text, position.is_error)
+            .map(|form| parse::plain(form.message, if form.is_monitors { parse::writer() } else { About::Daemon }));
+        let parsed = general.or_else(|| position.is_error.then(|| parse::plain(Message::Unrecognized, About::Daemon)));
+        if let Some(parsed) = parsed.filter(|_| !HARMLESS.iter().any(|words| text.contains(words))) {
             self.record(parsed, position, (text, 0, ""), writer);
         }
     }
@@ -333,6 +339,7 @@ impl Scanner {
         let monitors: Vec<String> = first.map(str::to_owned).into_iter().chain(rest).collect();
         let source = Source { file: self.file, line: position.line, text: excerpt(around(text, offset)), summary };
         let mut observation = Observation::new(parsed.fact, monitors, source);
+        observation.detail = Detail::parse(&observation.fact, text);
         observation.period = position.at.map(Period::at);
         observation.reporter = writer.map(str::to_owned).or_else(|| names::author(text));
         if first.is_some() && writer.is_none() {

@@ -26,7 +26,11 @@ impl Key {
                 let letters = observation.source.text.chars().filter(|c| !c.is_ascii_hexdigit());
                 ("", Some(*message), letters.take(48).collect())
             }
-            Fact::Message(message, _) => (observation.source.summary, Some(*message), String::new()),
+            Fact::Message(message, _) => (
+                observation.source.summary,
+                Some(*message),
+                observation.detail.as_ref().map(|it| it.key()).unwrap_or_default(),
+            ),
             Fact::State(state) => (state.name(), None, String::new()),
             Fact::Monmap(_) => ("monmap", None, String::new()),
             Fact::Quorum(_) => ("quorum", None, String::new()),

@@ -3,6 +3,8 @@
 //! Operators run these as root, often after diagnosing a stranger's paste. Input therefore enters a command only as a
 //! valid name, UUID, namespace or IP address; anything else becomes an upper-case placeholder.
 
+pub(crate) mod collect;
+
 use std::net::SocketAddr;
 
 use serde::{Deserialize, Serialize};

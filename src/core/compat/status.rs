@@ -1,0 +1,1 @@
+//! Released forms of the status.

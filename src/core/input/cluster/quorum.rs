@@ -1,0 +1,85 @@
+//! Chooses among the quorums that status output reports.
+
+use super::is_own_cluster;
+use crate::input::observation::{Election, Fact, Monmap, Observation, Quorum};
+
+/// A quorum that was reported at some time.
+#[derive(Clone)]
+pub(crate) struct Claim<'a> {
+    pub observation: &'a Observation,
+    /// Empty if the output only proves that a quorum exists.
+    pub members: &'a [String],
+    pub leader: Option<&'a str>,
+    pub size: Option<usize>,
+    pub epoch: Option<u64>,
+    pub age_secs: Option<u64>,
+}
+
+impl<'a> Claim<'a> {
+    pub fn of(observation: &'a Observation) -> Option<Self> {
+        let (leader, size, epoch, age_secs) = match &observation.fact {
+            Fact::Quorum(quorum) => (&quorum.leader, quorum.size, quorum.epoch, quorum.age_secs),
+            Fact::Election(Election { leader: leader @ Some(_), epoch, .. }) => (leader, None, *epoch, None),
+            _ => return None,
+        };
+        Some(Self { observation, members: &observation.monitors, leader: leader.as_deref(), size, epoch, age_secs })
+    }
+
+    pub fn contains(&self, name: &str) -> bool {
+        self.members.iter().any(|member| member == name)
+    }
+
+    pub fn has_same_members(&self, other: &Self) -> bool {
+        self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
+    }
+
+    fn is_from_health(&self) -> bool {
+        matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
+    }
+
+    pub fn is_logged(&self) -> bool {
+        self.observation.period.is_some()
+    }
+}
+
+/// The quorums in the status output of the cluster that has `monmap`.
+#[derive(Clone, Copy)]
+pub(crate) struct StatusClaims<'a> {
+    pub all: &'a [Observation],
+    pub monmap: Option<&'a Monmap>,
+}
+
+impl<'a> StatusClaims<'a> {
+    pub fn iter(self) -> impl Iterator<Item = Claim<'a>> {
+        let fsid = self.monmap.and_then(|monmap| monmap.fsid.as_ref());
+        let is_foreign = move |monmap: &Monmap| {
+            monmap.fsid.as_ref().zip(fsid).is_some_and(|(own, ours)| own != ours) || is_own_cluster(monmap, self.all)
+        };
+        self.all
+            .iter()
+            .filter(move |it| it.period.is_none() && !it.monmap().is_some_and(is_foreign))
+            .filter_map(Claim::of)
+    }
+
+    pub fn newest(self) -> Option<Claim<'a>> {
+        self.iter().max_by_key(|claim| {
+            let source = &claim.observation.source;
+            (!claim.members.is_empty(), !claim.is_from_health(), claim.epoch, source.file, source.line)
+        })
+    }
+
+    /// Adds what other outputs say about the same quorum.
+    pub fn complete(self, mut claim: Claim<'a>) -> Claim<'a> {
+        for other in self.iter() {
+            if other.has_same_members(&claim) && (other.epoch.is_none() || other.epoch == claim.epoch) {
+                claim.leader = claim.leader.or(other.leader);
+                claim.size = claim.size.or(other.size);
+                claim.age_secs = claim.age_secs.or(other.age_secs);
+            }
+        }
+        if claim.observation.monmap().is_some_and(|monmap| monmap.is_classic) {
+            claim.leader = claim.leader.or(claim.members.first().map(String::as_str));
+        }
+        claim
+    }
+}

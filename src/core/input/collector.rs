@@ -1,0 +1,341 @@
+//! Passes each line of each file to the readers for logs, messages and status output, and combines their results.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::decode::{Problem, Sink};
+use super::file_names::{self, KnownNames};
+use super::logs::{Assumed, LogReader, Trouble, Window};
+use super::masked_copy::MaskedCopy;
+use super::messages::{Scanner, is_other_daemons_log, parse_file_name, restore_at_sign};
+use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
+use super::own_report::ReportFilter;
+use super::reader::{Input, Progress};
+use super::status::refusal::then_run;
+use super::status::{Opened, Outputs, facts};
+use super::status_text::StatusText;
+use super::{clusters, document, install, timeline};
+use crate::scenario::{DocError, Place};
+use crate::shell::Method;
+use crate::text::{Arg, Phrase, Strings};
+
+/// The start of a file is enough to tell how Ceph was installed, and holds all of a quoted mail.
+const HEAD_LINES: u64 = 1_000;
+/// Longer lines are compact JSON.
+const MAX_LOG_LINE_BYTES: usize = 8_192;
+
+#[derive(Default)]
+pub(super) struct Collector {
+    pub logs: LogReader,
+    outputs: Outputs,
+    /// The first file that is a scenario.
+    scenario: Option<Opened>,
+    /// Why the first file with text describes no cluster.
+    refusal: Option<DocError>,
+    window: Window,
+    file: OpenFile,
+    pub evidence: Evidence,
+    ranks: BTreeMap<String, u8>,
+    /// Observations about the monitor that the name of a file or host may or may not stand for.
+    tentative: Vec<Observation>,
+    /// The files whose monitor is known only from their name, in order, each with that name.
+    guesses: Vec<(usize, String)>,
+    /// Empty files that are named after a `ceph` command. `timeout` leaves one if there is no quorum.
+    empty_outputs: Vec<usize>,
+    problems: Vec<(usize, DocError)>,
+    /// Why a file is of no use, unless it turns out to have observations.
+    unusable: Vec<(usize, DocError)>,
+    has_container_log: bool,
+    has_entry_in_window: bool,
+    pub copy: Option<MaskedCopy>,
+    pub progress: Progress,
+}
+
+#[derive(Default)]
+struct OpenFile {
+    scanner: Scanner,
+    lines: u64,
+    timed_lines: u64,
+    has_text: bool,
+    has_ceph_log: bool,
+    is_other_daemons: bool,
+    /// The last log entry continues on the following lines.
+    is_in_entry: bool,
+    /// The lines that are not entries of a Ceph log.
+    status: StatusText,
+    reports: ReportFilter,
+}
+
+impl Sink for Collector {
+    fn begin(&mut self, name: &str) {
+        self.logs.begin(name);
+        self.copy.iter_mut().for_each(|copy| copy.begin(name));
+        self.file = OpenFile {
+            scanner: Scanner::new(self.evidence.files.len()),
+            is_other_daemons: is_other_daemons_log(name),
+            ..OpenFile::default()
+        };
+        self.evidence.files.push(name.to_owned());
+    }
+
+    fn key_masked(&mut self) {
+        self.copy.iter_mut().for_each(MaskedCopy::note_key);
+    }
+
+    fn line(&mut self, line: &[u8]) {
+        self.copy.iter_mut().for_each(|copy| copy.line(line));
+        let file = &mut self.file;
+        self.progress.lines += 1;
+        file.lines += 1;
+        file.has_text = file.has_text || !line.trim_ascii().is_empty();
+        // An empty line keeps the numbering.
+        let line = if file.reports.skips(file.lines, line) { &[] } else { line };
+        let mut restored = None;
+        if file.lines <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
+            let text = String::from_utf8_lossy(line);
+            install::detect(&text, &mut self.evidence.install);
+            self.has_container_log |= install::is_container_line(&text);
+            self.evidence.has_journal |= text.contains(" ceph-mon[") || text.contains(" systemd[1]: ");
+            restored = restore_at_sign(&text);
+        }
+        let line = restored.as_ref().map_or(line, String::as_bytes);
+        let entry = self.logs.line(line);
+        if file.is_other_daemons {
+            return;
+        }
+        let is_in_window = entry.map(|entry| self.window.contains(entry.at));
+        if entry.is_some_and(|entry| entry.is_ceph) {
+            self.has_entry_in_window |= is_in_window == Some(true);
+            self.evidence.is_outside_window = !self.has_entry_in_window;
+        }
+        if is_in_window != Some(false) {
+            file.scanner.line(file.lines, line, entry.as_ref());
+        }
+        match entry {
+            Some(entry) if entry.is_ceph => {
+                (file.has_ceph_log, file.is_in_entry) = (true, entry.message.ends_with(b":"))
+            }
+            None if file.is_in_entry => file.is_in_entry = !line.is_empty(),
+            _ => {
+                file.timed_lines += u64::from(entry.is_some() && line.len() < MAX_LOG_LINE_BYTES);
+                let is_log = file.has_ceph_log || 2 * file.timed_lines > file.lines;
+                file.status.push(line, file.lines, is_log);
+            }
+        }
+    }
+
+    fn end(&mut self, problem: Option<Problem>) {
+        self.logs.end(problem.as_ref());
+        if matches!(problem, Some(Problem::Unsupported(_))) {
+            self.copy.iter_mut().for_each(MaskedCopy::discard_file);
+        }
+        let mut file = std::mem::take(&mut self.file);
+        let index = self.evidence.files.len().saturating_sub(1);
+        let name = self.evidence.files.last().cloned().unwrap_or_default();
+        let file_name = parse_file_name(&name);
+        let certain = file_name.as_ref().filter(|it| it.is_certain).map(|it| it.monitor);
+        let scanned = std::mem::take(&mut file.scanner).finish(certain);
+        self.guesses.extend(certain.filter(|_| !scanned.has_named_writer).map(|name| (index, name.to_owned())));
+        self.ranks.extend(scanned.ranks);
+        let mut found = scanned.observations;
+
+        let mut error = None;
+        if file.status.is_too_long {
+            error = Some(refusal(Phrase::GivenLong));
+        } else if file.has_text && !file.is_other_daemons {
+            let text = file.status.take();
+            install::detect(&text, &mut self.evidence.install);
+            let (opened, outputs) = document::find(&text);
+            let mut observations = outputs.observations(index);
+            match opened {
+                // What is left of the file is not the document that it was.
+                _ if file.status.is_thinned && outputs.is_empty() => error = Some(refusal(Strings::InputLongText)),
+                Ok(opened) if opened.found.is_empty() => {
+                    observations = facts::of_scenario(&opened.scenario);
+                    observations.iter_mut().for_each(|observation| observation.source.file = index);
+                    error = Some(refusal(Phrase::InputScenario));
+                    self.scenario.get_or_insert(opened);
+                    // Its notes may quote Ceph's messages.
+                    found.clear();
+                }
+                Ok(_) => {}
+                Err(refusal) => {
+                    self.refusal.get_or_insert_with(|| refusal.clone());
+                    error = Some(refusal);
+                }
+            }
+            let skipped = outputs.damage().map(|damage| file.status.file_line(damage.line.into()));
+            let skipped = skipped.filter(|_| !found.is_empty() || !observations.is_empty());
+            self.problems.extend(
+                skipped.map(|line| (index, DocError::new(Place::NOWHERE, Phrase::GivenLeftOut.with("line", line)))),
+            );
+            self.outputs.append(outputs);
+            found.extend(observations.into_iter().map(|mut observation| {
+                observation.source.line = file.status.file_line(observation.source.line);
+                observation
+            }));
+        }
+        if let Some(host) = scanned.host {
+            let unattributed = found.iter().filter(|it| it.monitors == [""]);
+            self.tentative.extend(unattributed.map(|it| Observation { monitors: vec![host.clone()], ..it.clone() }));
+        }
+        let is_log = file_name.as_ref().is_some_and(|it| it.is_log) || file.has_ceph_log;
+        let is_silent = !file.has_text && !is_log && problem.is_none() && !file_names::is_standard_error(&name);
+        if let Some(file_name) = file_name.filter(|_| !is_log && problem.is_none()) {
+            let monitors = vec![file_name.monitor.to_owned()];
+            if is_silent {
+                let source = Source { file: index, ..Source::default() };
+                let list = if file_name.is_certain { &mut found } else { &mut self.tentative };
+                list.push(Observation::new(Fact::NoAnswer, monitors.clone(), source));
+            }
+            let unattributed = found.iter().filter(|it| it.monitors == [""] && !file_name.is_certain);
+            self.tentative.extend(unattributed.map(|it| Observation { monitors: monitors.clone(), ..it.clone() }));
+        }
+        self.empty_outputs.extend((is_silent && file_names::is_of_cluster_command(&name)).then_some(index));
+        let problem = problem.map(|problem| match problem {
+            Problem::Unsupported(message) => message,
+            Problem::Truncated => Phrase::InputTruncated.into(),
+            Problem::Damaged => Phrase::InputDamaged.into(),
+        });
+        // Log rotation leaves empty logs.
+        let error = if file.has_text || is_log { error } else { Some(refusal(Phrase::GivenEmpty)) };
+        match problem.or(file.reports.first_line.map(|line| Strings::InputOwnReport.with("line", line))) {
+            Some(message) => self.problems.push((index, DocError::new(Place::NOWHERE, message))),
+            None => self.unusable.extend(error.filter(|_| !file.has_ceph_log).map(|error| (index, error))),
+        }
+        self.evidence.observations.append(&mut found);
+    }
+}
+
+impl Collector {
+    pub fn new(assumed: Assumed, window: Window) -> Self {
+        Self { logs: LogReader::new(assumed, window), window, ..Self::default() }
+    }
+
+    pub fn finish(mut self) -> Input {
+        if self.has_container_log && self.evidence.install.method == Method::Packages {
+            // Rook names monitors with letters, and cephadm after their hosts.
+            let is_host_name = |name: &String| name.len() > 2 && unnamed_rank(name).is_none();
+            let has_host_names = self.evidence.observations.iter().flat_map(|it| &it.monitors).any(is_host_name);
+            self.evidence.install.method = if has_host_names { Method::Cephadm } else { Method::Rook };
+        }
+        let Self {
+            logs,
+            outputs,
+            scenario,
+            refusal: first_refusal,
+            mut evidence,
+            mut ranks,
+            tentative,
+            guesses,
+            empty_outputs,
+            mut problems,
+            unusable,
+            ..
+        } = self;
+        let mut run = logs.finish();
+        let observations = &mut evidence.observations;
+        for observation in observations.iter_mut() {
+            let Source { file, line, .. } = observation.source;
+            observation.period = observation.period.map(|period| {
+                let shift = run.corrected_time(file, line, period.last).since(period.last);
+                Period { first: period.first.plus(shift), last: period.last.plus(shift) }
+            });
+        }
+        let known = KnownNames::new(observations, &guesses);
+        observations.extend(timeline::observe(&run));
+        for (file, guess) in &guesses {
+            let name = known.resolve(guess);
+            if name == Some(guess) {
+                continue;
+            }
+            if name.is_none() && observations.iter().any(|it| it.source.file == *file && it.is_about(guess)) {
+                problems.push((*file, DocError::new(Place::NOWHERE, Strings::InputUnknownName)));
+            }
+            file_names::rename(observations, *file, guess, name);
+            for monitor in run.monitors.iter_mut().filter(|monitor| monitor.name == *guess) {
+                name.unwrap_or("?").clone_into(&mut monitor.name);
+            }
+        }
+        // One empty file with an unknown name may be a leftover, but several are probably named after hosts.
+        let is_unnamed_silence = |it: &Observation| it.fact == Fact::NoAnswer && it.monitors == [""];
+        if observations.iter().filter(|it| is_unnamed_silence(it)).count() == 1 {
+            observations.retain(|it| !is_unnamed_silence(it));
+        }
+        if observations.iter().any(Observation::is_status) {
+            let silence = |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
+            observations.extend(empty_outputs.into_iter().map(silence));
+        }
+        for mut observation in tentative {
+            let name = known.resolve(&observation.monitors[0]).unwrap_or(&observation.monitors[0]).to_owned();
+            let is_known =
+                |it: &Observation| it.is_about(&name) || it.monmap().is_some_and(|it| it.member(&name).is_some());
+            if observations.iter().any(is_known) {
+                observation.monitors[0] = name;
+                observations.retain(|it| it.source != observation.source);
+                observations.push(observation);
+            }
+        }
+        let logged =
+            run.monitors.iter().enumerate().filter_map(|(index, it)| Some((timeline::name(&run, index), it.rank?)));
+        ranks.extend(logged.filter(|(name, _)| unnamed_rank(name).is_none()));
+        resolve_ranks(observations, &ranks);
+
+        let mut explained: BTreeSet<usize> = observations.iter().map(|it| it.source.file).collect();
+        explained.extend(problems.iter().map(|(file, _)| *file));
+        problems.extend(unusable.into_iter().filter(|(file, _)| !explained.contains(file)));
+        problems.sort_by_key(|(file, _)| *file);
+        // Status output is not a log, and need not be.
+        let is_used = |file: &usize| {
+            run.files[*file].trouble == Some(Trouble::NoLog) && observations.iter().any(|it| it.source.file == *file)
+        };
+        let used: Vec<Arg> =
+            (0..run.files.len()).filter(is_used).map(|file| Arg::from(&run.files[file].name)).collect();
+        run.remarks.retain(|remark| remark.value("file").is_none_or(|file| !used.contains(file)));
+
+        let problems: Vec<_> =
+            problems.into_iter().map(|(file, error)| (evidence.files[file].clone(), error)).collect();
+        let cluster = outputs.merge().ok().or(scenario).ok_or_else(|| {
+            first_refusal.or_else(|| Some(problems.first()?.1.clone())).unwrap_or_else(|| refusal(Phrase::GivenNothing))
+        });
+        let cluster = cluster.map(|opened| Opened { installed: evidence.install.method.into(), ..opened });
+        match clusters::find_mixed(&evidence) {
+            Some(files) => refuse_mixed(evidence.files, files),
+            None => Input { evidence, run, cluster, problems },
+        }
+    }
+}
+
+/// The logs of two clusters have already been merged, so nothing that was read can be used.
+fn refuse_mixed(files: Vec<String>, [first, second]: [usize; 2]) -> Input {
+    let error = DocError::new(Place::NOWHERE, Strings::InputTwoClusters.with("other", &files[first]));
+    let mut run = LogReader::default().finish();
+    run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second]).with("why", error.said.clone()));
+    Input {
+        problems: vec![(files[second].clone(), error.clone())],
+        cluster: Err(error),
+        run,
+        evidence: Evidence { files, ..Evidence::default() },
+    }
+}
+
+fn refusal(what: Phrase) -> DocError {
+    DocError::new(Place::NOWHERE, then_run(what))
+}
+
+/// Replaces ranks by names wherever a log or a monmap gives them.
+fn resolve_ranks(observations: &mut [Observation], logged: &BTreeMap<String, u8>) {
+    let monmaps = observations.iter().filter_map(Observation::monmap).filter(|monmap| monmap.is_ranked);
+    let monmap = monmaps.max_by_key(|monmap| (monmap.epoch, monmap.members.len())).cloned().unwrap_or_default();
+    let name_of = |rank: usize| {
+        let mut holders = logged.iter().filter(|(_, known)| usize::from(**known) == rank).map(|(name, _)| name);
+        let only = holders.next().filter(|_| holders.next().is_none());
+        only.or_else(|| monmap.members.get(rank).map(|member| &member.name)).cloned()
+    };
+    for observation in observations {
+        observation.rename(&mut |name| {
+            if let Some(resolved) = unnamed_rank(name).and_then(name_of) {
+                *name = resolved;
+            }
+        });
+    }
+}

@@ -1,0 +1,3 @@
+//! Exports for the report.
+
+pub use crate::diagnosis::report::checks_made;

@@ -1,0 +1,7 @@
+//! Findings about past outages and planned changes.
+
+use super::Phrase;
+
+phrases! {
+    @internal
+}

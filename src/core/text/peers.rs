@@ -1,0 +1,7 @@
+//! Findings about keys and links between monitors.
+
+use super::Phrase;
+
+phrases! {
+    @internal
+}
