@@ -99,6 +99,11 @@ impl<'a> Cluster<'a> {
         quorum.members.iter().filter(|member| !barred.contains(member)).map(String::as_str).collect()
     }
 
+    /// Whether the input shows stretch mode, in which connection scores decide the leader.
+    pub fn is_stretched(&self) -> bool {
+        self.all.iter().any(|it| it.is(Message::NoLocation))
+    }
+
     pub fn fsid(&self) -> Option<&'a str> {
         let logged = || latest(self.all.iter().filter(|it| it.is(Message::Fsid)))?.value();
         self.monmap.and_then(|monmap| monmap.fsid.as_deref()).or_else(logged)
