@@ -1,7 +1,133 @@
-//! The script that collects evidence.
+//! Builds the script that collects evidence about a host's monitors in one file.
+//!
+//! Each output follows a `$ COMMAND` heading, and a failure adds `[exit status N]`. Status 124 means that Ceph did not
+//! answer. A tool that hangs before it reaches Ceph is killed instead, which gives 137.
 
-use super::Install;
+use super::{Command, Install, Method, Target};
 
-pub fn collection_script(_install: &Install) -> String {
-    String::new()
+/// RocksDB alone logs several hundred lines at each start.
+const LOG_LINES: u32 = 1_000;
+const TIME_LIMIT: &str = "timeout -s KILL 45";
+/// Masks cephx keys, malformed keys that an error quotes, and logged commands, whose arguments can be passwords or
+/// private keys. Commands that change the monmap or the quorum are evidence, and have no secrets.
+const MASK_SECRETS: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0-9+/\\=]*,KEY_REDACTED,g' \
+    -e 's/(type=key val=|decode key |--key[= ]).*/\1KEY_REDACTED/' \
+    -e '/"prefix": ?"(mon |quorum)/!s/[{].*"prefix".*/REDACTED/'"#;
+
+/// A read-only POSIX script that writes `monscope-HOST.txt` in the current directory.
+///
+/// It is a here-document, so that it neither depends on nor changes the shell into which it is pasted. It must be shown
+/// without indentation.
+pub fn collection_script(install: &Install) -> String {
+    let target = Target { name: "$name", fsid: "$fsid", ..Target::new(install, "", None, None) };
+    let limit = match target.method {
+        // `kubectl` may run on macOS, which has no `timeout`.
+        Method::Rook => format!("$(command -v timeout >/dev/null && echo {TIME_LIMIT})"),
+        _ => format!("'{TIME_LIMIT}'"),
+    };
+    let find_monitors = find_monitors(&target);
+    let variable = if target.method == Method::Cephadm { "unit" } else { "name" };
+    let query_monitor = query_monitor(&target).join("\n    ");
+    let query_cluster = query_cluster(&target);
+    format!(
+        r#"sh <<'EOF'
+export LC_ALL=C
+file=monscope-$(uname -n).txt
+limit={limit}
+run() {{
+  echo "\$ $*"
+  $limit "$@" </dev/null 2>&1 || {{ echo "[exit status $?]"; false; }}
+}}
+mask() {{
+  {MASK_SECRETS}
+}}
+{find_monitors}
+[ -n "$monitors" ] || {{ echo "No monitors were found." >&2; exit 1; }}
+{{
+  for {variable} in $monitors; do
+    {query_monitor}
+  done
+  {query_cluster}
+}} | mask >"$file" && echo "Wrote $file"
+EOF"#
+    )
+}
+
+/// Sets `monitors`. Units are preferred to data directories, which may be missing or may be backups.
+fn find_monitors(target: &Target<'_>) -> String {
+    let units = |pattern: &str, name: &str| {
+        let list = format!("$limit systemctl list-units --all --plain '{pattern}'");
+        format!("monitors=$({list} |\n  sed -n 's/^ *{name}\\.service .*/\\1/p')")
+    };
+    let stores = format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.store("").trim_end_matches("/ceph-"));
+    match target.method {
+        // systemd does not list a unit that is both stopped and disabled.
+        Method::Packages | Method::Proxmox => {
+            format!("{}\n[ -n \"$monitors\" ] || {stores}", units("ceph-mon@*", r"ceph-mon@\([^ ]*\)"))
+        }
+        Method::Cephadm => units("ceph-*@mon.*", r"ceph-\([^ ]*\)"),
+        Method::MicroCeph => stores,
+        Method::Rook => {
+            let list = target.kubectl("get deploy -l 'app=rook-ceph-mon,!mon_canary'");
+            format!("monitors=$($limit {list} \\\n  -o 'jsonpath={{.items[*].metadata.labels.mon}}' </dev/null)")
+        }
+    }
+}
+
+/// The log comes last, so that it covers the time of the status.
+fn query_monitor(target: &Target<'_>) -> Vec<String> {
+    let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.unit() };
+    let daemon = |query: &str| match target.method {
+        // A timeout outside the container would leave the query running in it.
+        Method::Cephadm => {
+            format!("cephadm enter --fsid $fsid --name mon.$name -- timeout 10 ceph daemon mon.$name {query}")
+        }
+        _ => target.daemon(query),
+    };
+    let status = format!("run {} &&\n      run {}", daemon("mon_status"), daemon("connection scores dump"));
+    let on_host = |logs: &str| {
+        vec![
+            status.clone(),
+            // A monitor that fails to start may exit before it flushes its log, but the journal has the error.
+            format!("run systemctl status {unit} -n 30 -o short-iso"),
+            run(Command::DiskSpace, target),
+            format!("run tail -n {LOG_LINES} {logs}/ceph-mon.$name.log"),
+        ]
+    };
+    match target.method {
+        Method::Packages | Method::Proxmox => on_host("/var/log/ceph"),
+        Method::MicroCeph => on_host("/var/snap/microceph/common/logs"),
+        Method::Cephadm => vec![
+            "fsid=${unit%%@*} name=${unit#*@mon.}".into(),
+            status,
+            format!("run systemctl status {unit} -n 0"),
+            run(Command::DiskSpace, target),
+            format!("run journalctl -u {unit} -n {LOG_LINES} -o short-iso-precise"),
+        ],
+        Method::Rook => {
+            let container = format!("{} -c mon --pod-running-timeout=5s", target.deployment());
+            vec![
+                status,
+                run(Command::ServiceStatus, target),
+                format!("run {}", target.kubectl(&format!("exec {container} -- df -h /var/lib/ceph/mon/ceph-$name"))),
+                format!("run {}", target.kubectl(&format!("logs {container} --tail={LOG_LINES}"))),
+            ]
+        }
+    }
+}
+
+fn query_cluster(target: &Target<'_>) -> String {
+    let precondition = match target.method {
+        // Only hosts with the `_admin` label have the key, so its absence is not a fault.
+        Method::Cephadm => Some("run ls /etc/ceph/ceph.client.admin.keyring".into()),
+        // Ceph's configuration is on Proxmox's cluster file system. The path also identifies the installation method.
+        Method::Proxmox => Some("run ls /etc/pve/ceph.conf".into()),
+        _ => None,
+    };
+    let queries = [Command::ClusterStatus, Command::HealthDetail].map(|command| run(command, target));
+    precondition.into_iter().chain(queries).collect::<Vec<_>>().join(" &&\n    ")
+}
+
+fn run(command: Command, target: &Target<'_>) -> String {
+    format!("run {}", command.lines(target).concat())
 }
