@@ -11,14 +11,8 @@ use super::rules::{Applies, Confidence, Detection, Match, Role, Scope, Severity,
 use super::wording::{duration, names};
 use crate::input::logs::{Kind, When};
 use crate::input::observation::{Fact, Message, Observation, Period};
-use crate::shell::Target;
-use crate::text::{Lang, Phrase, Said};
-
-const MAX_QUOTES: usize = 3;
-/// Unrecognized errors are the only lead there is, so more of them are shown.
-const MAX_UNRECOGNIZED_QUOTES: usize = 6;
-/// The commands for further monitors would differ only in the name.
-const MAX_COMMAND_TARGETS: usize = 4;
+use crate::shell::{Command, Target};
+use crate::text::{Lang, Phrase, Said, Strings};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
@@ -146,11 +140,14 @@ impl Writer<'_> {
                 .fold(text, |text, (name, value)| text.with(name, value.clone()))
                 .text(self.options.lang)
         };
+        let lang = self.options.lang;
+        let likely = detection.likely.or(rule.likely).map(render);
+        let remarks = detection.remarks.iter().map(|remark| remark.text(lang)).chain(likely);
         Finding {
             cause: rule.cause.id(),
             kind: rule.cause,
             explains: rule.explains,
-            severity: rule.severity,
+            severity: detection.severity(rule),
             confidence: detection.confidence,
             monitors: detection
                 .monitors
@@ -159,17 +156,17 @@ impl Writer<'_> {
                 .map(|name| (*name).to_owned())
                 .collect(),
             title: render(detection.title.or(plural).unwrap_or(rule.title)),
-            likely: detection.likely.or(rule.likely).map(render),
+            likely: remarks
+                .reduce(|first, second| Phrase::ReportSentences.with("first", first).with("second", second).text(lang)),
             when: self.occurrence(detection),
             evidence: self.quotes(&detection.evidence),
-            next: self.steps(rule.steps, &detection.monitors, &detection.peers),
+            next: self.steps(detection.steps.unwrap_or(rule.steps), &detection.monitors, &detection.peers),
             learn_more: rule.learn_more.map(|(story, lesson)| LearnMore { story: story.into(), lesson: lesson.into() }),
             is_explanation: rule.role == Role::Explanation,
         }
     }
 
     fn quotes(&self, evidence: &[&Observation]) -> Vec<Quote> {
-        let is_unrecognized = evidence.iter().any(|it| it.is(Message::Unrecognized));
         let mut quotes: Vec<Quote> = Vec::new();
         for observation in evidence {
             let quote = self.quote(observation);
@@ -185,7 +182,9 @@ impl Writer<'_> {
                 quotes.push(quote);
             }
         }
-        quotes.truncate(if is_unrecognized { MAX_UNRECOGNIZED_QUOTES } else { MAX_QUOTES });
+        // The file with the strongest evidence stays first, and each file reads from top to bottom.
+        let files: Vec<String> = quotes.iter().map(|quote| quote.file.clone()).collect();
+        quotes.sort_by_key(|quote| (files.iter().position(|file| *file == quote.file), quote.line));
         quotes
     }
 
@@ -245,11 +244,41 @@ impl Writer<'_> {
         let has_quorum = self.cluster.has_quorum()
             && self.cluster.quorum().is_some_and(|quorum| !quorum.is_logged())
             && !self.cluster.monitors.iter().any(|monitor| monitor.in_quorum == Some(true) && monitor.is_stopped());
-        let applies =
-            |step: &&Step| step.applies == Applies::Always || has_quorum == (step.applies == Applies::WithQuorum);
         let address = |name: &str| self.cluster.address(name);
-        let write = |step| next_step(step, monitors, peers, self.cluster.fsid(), &address, self.options);
-        steps.iter().filter(applies).map(write).collect()
+        let write = |step: &Step| {
+            let [mut monitors, mut peers] = [monitors, peers].map(<[&str]>::to_vec);
+            let applies = match step.applies {
+                Applies::Always => true,
+                Applies::WithQuorum => has_quorum,
+                Applies::WithoutQuorum => !has_quorum,
+                Applies::UnlessKnown => {
+                    let targets =
+                        if monitors.is_empty() || step.scope == Scope::Peers { &mut peers } else { &mut monitors };
+                    let is_general = targets.is_empty();
+                    targets.retain(|name| !step.commands.iter().all(|command| self.has_result(*command, name)));
+                    !targets.is_empty() || is_general && !step.commands.iter().all(|it| self.has_result(*it, ""))
+                }
+            };
+            applies.then(|| next_step(step, &monitors, &peers, self.cluster.fsid(), &address, self.options))
+        };
+        let mut steps: Vec<NextStep> = steps.iter().filter_map(write).collect();
+        // In a container, the journal is the log.
+        steps.dedup_by(|next, step| !next.commands.is_empty() && next.commands == step.commands);
+        steps
+    }
+
+    /// Whether the input already has the output of a command for this monitor.
+    fn has_result(&self, command: Command, name: &str) -> bool {
+        self.cluster.all.iter().any(|it| match (command, &it.fact) {
+            (Command::MonStatus, Fact::Answer(_)) | (Command::ServiceStatus, Fact::Process { .. }) => it.is_about(name),
+            // A single line is a quotation from the log, not the log.
+            (Command::ReadLog, Fact::Log) => it.is_about(name) && it.period.is_some_and(|period| period.micros() > 0),
+            (Command::ConnectionScores, Fact::Ping { .. }) => true,
+            (Command::HealthDetail, Fact::Message(Message::OtherCheck, Some(code))) => {
+                it.period.is_none() && it.source.text.starts_with(code)
+            }
+            _ => false,
+        })
     }
 }
 
@@ -268,7 +297,7 @@ pub(super) fn next_step<'a>(
         Scope::Last => &subjects[subjects.len().saturating_sub(1)..],
         Scope::Peers => peers,
     };
-    let targets = if targets.is_empty() { &[""] } else { &targets[..targets.len().min(MAX_COMMAND_TARGETS)] };
+    let targets = if targets.is_empty() { &[""] } else { targets };
     let mut commands: Vec<String> = Vec::new();
     for name in targets {
         let target = Target::new(&options.install, name, fsid, address(name));
@@ -279,6 +308,7 @@ pub(super) fn next_step<'a>(
         }
     }
     let host: Said = match targets {
+        [""] if monitors == [""] && step.scope != Scope::Peers => Strings::StepOwnHost.into(),
         [""] | [_, _, ..] => Phrase::ReportEachHost.into(),
         _ => Phrase::ReportHost.with("mon", names(targets)),
     };

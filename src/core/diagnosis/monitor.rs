@@ -11,9 +11,11 @@ const MIN_STUCK_US: i64 = 20 * SECOND_US;
 const MAX_EXIT_US: i64 = 30 * SECOND_US;
 /// The lines of one start are at most so far apart.
 const MAX_STARTUP_US: i64 = 2 * SECOND_US;
+/// Earlier errors get a finding of their own.
+const MAX_LAST_ERRORS: usize = 3;
 
 /// The process ends after these messages.
-const FATAL: &[Message] = &[
+pub(super) const FATAL: &[Message] = &[
     Message::Terminated,
     Message::Crashed,
     Message::OutOfMemory,
@@ -32,6 +34,11 @@ const FATAL: &[Message] = &[
     Message::BadMonHost,
     Message::Removed,
     Message::UpgradeTooFar,
+    Message::StoreBackend,
+    Message::StoreFsid,
+    Message::NoKeyring,
+    Message::BadOption,
+    Message::ContainerFailed,
 ];
 
 pub(super) struct Monitor<'a> {
@@ -126,6 +133,12 @@ impl<'a> Monitor<'a> {
         found.retain(|message| self.in_quorum != Some(true) && !self.is_overtaken(message));
         found.sort_by_key(|message| (message.source.file, message.source.line));
         found
+    }
+
+    /// The unrecognized errors that it logged last, which may be why it exited.
+    pub fn last_errors(&self) -> Vec<&'a Observation> {
+        let mut errors = self.current(&[Message::Unrecognized]);
+        errors.split_off(errors.len().saturating_sub(MAX_LAST_ERRORS))
     }
 
     fn is_overtaken(&self, message: &Observation) -> bool {

@@ -59,6 +59,11 @@ impl Evidence {
                 }
             });
             observation.source.text = observation.source.summary.trim().to_owned();
+            if let Some(detail) = &mut observation.detail {
+                detail.anonymize(|host| {
+                    names.0.iter().position(|name| name == host).map(|it| placeholder_name(it, &names.0))
+                });
+            }
             if let Some(monmap) = observation.monmap_mut() {
                 monmap.fsid.iter_mut().for_each(|fsid| fsids.fsid(fsid));
                 monmap
@@ -69,7 +74,14 @@ impl Evidence {
             }
             match &mut observation.fact {
                 Fact::Message(Message::Fsid, Some(fsid)) => fsids.fsid(fsid),
-                Fact::Message(Message::AddressMissing | Message::AddressInUse | Message::BindFailed, Some(address)) => {
+                Fact::Message(
+                    Message::AddressMissing
+                    | Message::AddressInUse
+                    | Message::BindFailed
+                    | Message::PeerTooOld
+                    | Message::PeerUnknown,
+                    Some(address),
+                ) => {
                     hosts.address(address, network);
                 }
                 _ => {}

@@ -1,6 +1,6 @@
 //! What the input states: who reported what, when, and on which line of which file.
 
-use super::detail::Detail;
+use super::detail::{Detail, SlowOps};
 use super::logs::{Instant, Kind};
 use super::timeline::Change;
 use crate::mon::State;
@@ -102,6 +102,8 @@ pub(crate) enum Fact {
     NoAnswer,
     /// The reporter's connection tracker says whether the monitor answers its pings.
     Ping { is_alive: bool, is_firsthand: bool },
+    /// The cluster is in stretch mode, which requires the `connectivity` strategy.
+    StretchMode,
     /// The monitor runs this major release.
     Release(u8),
     /// A message of Ceph or of its host, with the amount, address or health code that it gives.
@@ -198,6 +200,12 @@ pub(crate) enum Message {
     StoreForbidden,
     StoreUnreadable,
     ScrubMismatch,
+    /// This build of Ceph does not have the database that the store uses.
+    StoreBackend,
+    /// The store and its monmap belong to different clusters.
+    StoreFsid,
+    NoKeyring,
+    BadOption,
     // The address.
     AddressMissing,
     AddressInUse,
@@ -218,6 +226,11 @@ pub(crate) enum Message {
     QuorumExit,
     QuorumEnter,
     LeaseTimeout,
+    /// These two give the address of a peer that the monitor has ignored.
+    PeerTooOld,
+    PeerUnknown,
+    /// The monitor has found that it or a peer is behind, and corrects that itself.
+    CatchingUp,
     // Delays and clocks.
     SlowOps,
     Stalled,
@@ -230,6 +243,8 @@ pub(crate) enum Message {
     StoreLarge,
     Netsplit,
     OtherCheck,
+    /// A check that is not about monitors.
+    ClusterCheck,
     RecentCrash,
     OutOfQuorum,
     BackInQuorum,
@@ -269,6 +284,10 @@ impl Observation {
 
     pub const fn is_health_output(&self) -> bool {
         self.period.is_none() && matches!(self.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
+    }
+
+    pub fn slow_ops(&self) -> Option<&SlowOps> {
+        if let Detail::SlowOps(ops) = self.detail.as_deref()? { Some(ops) } else { None }
     }
 
     pub fn is_netsplit(&self) -> bool {

@@ -48,8 +48,8 @@ phrases! {
     DiskFullLikely = "A monitor needs more than 5% free space on the file system that holds its store.",
     StoreLocked = "{mons} cannot start because another process has locked its store",
     StoreForbidden = "{mons} cannot open its store: permission denied",
-    StoreForbiddenLikely = "A tool that was run as root left files that the daemon's user cannot access, or SELinux is \
-        denying access.",
+    StoreForbiddenLikely = "The files belong to another user, SELinux is denying access, or the file system does not \
+        support Unix permissions.",
     StoreCorrupt = "{mons} cannot run because its store is corrupt",
     StoreCorruptLikely = "A power failure, a full disk or a failing disk has damaged the database.",
     StoreMissing = "{mons} cannot open its store: the store is missing",

@@ -21,7 +21,7 @@ phrases! {
     StepLoad = "On {host}, check the disk latency and the load:",
     StepMemory = "On {host}, check free memory and the kernel log. In a container, check the memory limit too:",
     StepStore = "On {host}, check that the store is mounted, and look for disk errors:",
-    StepOwner = "On {host}, check who owns the store:",
+    StepOwner = "On {host}, check who owns the store or its volume, and which file system it is on:",
     StepSecondProcess = "On {host}, check whether another process, such as a second monitor, is already using the \
         store:",
     StepClock = "View the measured skew, then check NTP on {host}:",
@@ -62,9 +62,8 @@ phrases! {
         recreate the monitor. To check for a quorum, run:",
 
     // These change the cluster.
-    StepStart = "After fixing the cause, start the `ceph-mon` daemon on {host} (rejoining the quorum takes 1 to 30 s):",
-    StepStartIfDown = "Once started, a monitor takes 1 to 30 s to rejoin the quorum. Confirm that the monitor is down, \
-        then start it on its host:",
+    StepStart = "After fixing the cause, start the `ceph-mon` daemon on {host}:",
+    StepStartIfDown = "Confirm that the monitor is down, then start it on its host:",
     StepRestartHung = "If the monitor is still hung, restart it on {host} (the hung process can take 90 s to stop):",
     StepRestoreAddress = "If you want to keep the new address, see the troubleshooting guide \"A monitor is out of \
         quorum\". Otherwise, restore the original address, then start the monitor:",

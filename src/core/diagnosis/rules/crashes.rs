@@ -1,21 +1,166 @@
-//! Crashes.
+//! Crashes and failed system calls. The values in the error decide what to check.
 
 use super::Confidence::{Inferred, Observed};
-use super::process::loop_evidence;
-use super::steps::{MEMORY, READ_LOG};
+use super::steps::{
+    DISK_ERRORS, DISK_SPACE, JOURNAL, MEMORY, MON_HOST, PORTS, READ_LOG, SEARCH_TRACKER, START, STORE, Step, VERSIONS,
+    step,
+};
 use super::{Context, Detect, Detection, Rule};
 use crate::diagnosis::Cause;
-use crate::diagnosis::monitor::Monitor;
+use crate::diagnosis::monitor::{Monitor, latest};
+use crate::input::detail::{Crash, Detail, ErrorClass, SystemError};
 use crate::input::logs::Kind;
-use crate::input::observation::Message;
-use crate::text::Phrase;
+use crate::input::observation::{Message, Observation};
+use crate::shell::Command::Cpu;
+use crate::text::{Phrase, Said, Strings};
+
+/// So many crashes or unrequested starts are a loop, if they are on average at most `MAX_LOOP_PERIOD_US` apart.
+const MIN_LOOP_COUNT: u32 = 3;
+const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
+/// Ceph prints a crash's assertion, signal and backtraces within this many lines of each other.
+const MAX_REPORT_LINES: u64 = 150;
+
+const LIMITS: Step = step(Strings::StepLimits, &[]);
+
+pub(super) const CURRENT: &[Rule] = &[
+    Rule::new(Cause::OutOfMemory, Phrase::OutOfMemory, Detect::Messages(&[Message::OutOfMemory]), &[MEMORY, START])
+        .explains(&[Kind::OutOfMemory])
+        .independent(),
+    Rule::new(Cause::CrashLoop, Phrase::CrashLoop, Detect::Monitor(crash_loop), &[JOURNAL, READ_LOG, START])
+        .explains(&[Kind::CrashLoop, Kind::Crash])
+        .plural(Phrase::CrashLoopPlural),
+    Rule::new(Cause::Crashed, Phrase::Crashed, Detect::Monitor(crashed), &[JOURNAL, READ_LOG, START])
+        .explains(&[Kind::Crash])
+        .plural(Phrase::Crashed),
+];
 
 pub(super) const EARLIER: &[Rule] = &[
     Rule::warning(Cause::EarlierOutOfMemory, Phrase::OutOfMemory, Detect::Monitor(earlier_out_of_memory), &[MEMORY])
         .explains(&[Kind::OutOfMemory]),
-    Rule::warning(Cause::EarlierCrash, Phrase::Crashed, Detect::Monitor(earlier_crash), &[READ_LOG])
+    Rule::warning(Cause::EarlierCrash, Phrase::Crashed, Detect::Monitor(earlier_crash), &[READ_LOG, SEARCH_TRACKER])
         .explains(&[Kind::Crash, Kind::CrashLoop]),
+    Rule::warning(Cause::SystemError, Strings::SystemError, Detect::Cluster(system_errors), &[SEARCH_TRACKER])
+        .plural(Strings::SystemError),
 ];
+
+/// The first row with a word in the crash report gives the likely cause and the steps.
+const AREAS: &[(&[&str], Phrase, &[Step])] = &[
+    (&["SIGILL"], Strings::CrashCpu, &[step(Strings::StepCpu, &[Cpu])]),
+    (&["bad_alloc"], Strings::CrashMemory, &[MEMORY]),
+    (&["Thread::create", "Too many open files"], Strings::CrashLimits, &[LIMITS]),
+    (&["addr_mons.count"], Strings::CrashDuplicateAddress, &[MON_HOST]),
+    (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Strings::CrashMonmap, &[MON_HOST]),
+    (&["_command"], Strings::CrashCommand, &[step(Strings::StepLastCommand, &[]), SEARCH_TRACKER]),
+    (&["rocksdb::", "leveldb::", "DBStore::", "write to db", "SIGBUS"], Strings::CrashDatabase, &[STORE, DISK_SPACE]),
+    (
+        &["_from_paxos", "Monitor::preinit"],
+        Strings::CrashStoreContents,
+        &[SEARCH_TRACKER, STORE, step(Strings::StepRebuildIfAlone, &[])],
+    ),
+    (&["malformed_input", "end_of_buffer", "::decode"], Strings::CrashDecoding, &[VERSIONS, SEARCH_TRACKER]),
+];
+
+/// The lines that describe a monitor's last crash, the most specific first.
+struct CrashReport<'a>(Vec<(&'a Observation, &'a Crash)>);
+
+impl<'a> CrashReport<'a> {
+    fn of(monitor: &Monitor<'a>) -> Self {
+        let lines = monitor.messages(&[Message::Crashed, Message::CrashDetail]).into_iter();
+        let mut lines: Vec<_> = lines
+            .filter_map(
+                |line| if let Detail::Crash(crash) = line.detail.as_deref()? { Some((line, crash)) } else { None },
+            )
+            .collect();
+        // A file can have several crashes, and a file without timestamps has no order among the others.
+        let is_last = |line: &Observation| {
+            let in_file = lines.iter().map(|it| it.0).filter(|it| it.source.file == line.source.file);
+            latest(in_file).is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_REPORT_LINES)
+        };
+        lines = lines.iter().copied().filter(|(line, _)| is_last(line)).collect();
+        lines.sort_by_key(|(line, crash)| {
+            let rank = match crash {
+                Crash::Assertion(_) | Crash::Abort(_) => (0, 0),
+                Crash::Exception(_) => (1, 0),
+                Crash::ExceptionMessage(_) => (2, 0),
+                Crash::Signal(_) => (3, 0),
+                Crash::Frame { depth, .. } => (4, *depth),
+            };
+            (rank, std::cmp::Reverse(line.at()), std::cmp::Reverse(line.source.line))
+        });
+        let file = lines.first().map(|(line, _)| line.source.file);
+        lines.retain(|(line, _)| Some(line.source.file) == file);
+        Self(lines)
+    }
+
+    fn find(&self, is_wanted: fn(&Crash) -> bool) -> Option<(&'a Observation, &'a str)> {
+        self.0.iter().find(|(_, crash)| is_wanted(crash)).map(|(line, crash)| (*line, crash.text()))
+    }
+
+    /// Adds the `{reason}` to a detection, with the lines that show it.
+    fn describe(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
+        let Some((line, first)) = self.0.first() else { return detection };
+        let frame = self.find(|it| matches!(it, Crash::Frame { .. }));
+        let message = self.find(|it| matches!(it, Crash::ExceptionMessage(_)));
+        let reason = match (first, message) {
+            (Crash::Assertion(_), _) => Strings::CrashAssertion.into(),
+            (Crash::Abort(_), _) => Strings::CrashAbort.into(),
+            (Crash::Exception(_), Some((_, message))) => Strings::CrashExceptionWithMessage.with("message", message),
+            (Crash::Exception(_) | Crash::ExceptionMessage(_), _) => Strings::CrashException.into(),
+            (Crash::Signal(_), _) => Strings::CrashSignal.into(),
+            (Crash::Frame { .. }, _) => Strings::CrashUnknown.into(),
+        };
+        let reason = reason.with("value", first.text());
+        let reason =
+            frame.map_or(reason.clone(), |(_, it)| Strings::CrashIn.with("reason", reason).with("function", it));
+        let lines = frame.into_iter().chain(message).map(|(line, _)| line);
+        detection.titled(title).with("reason", reason).citing([*line]).citing(lines)
+    }
+
+    /// Also chooses the likely cause and the steps.
+    fn explain(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
+        let mentions = |word: &&str| self.0.iter().any(|(_, crash)| crash.text().contains(word));
+        let detection = self.describe(detection, title);
+        match AREAS.iter().find(|(words, ..)| words.iter().any(mentions)) {
+            Some((_, likely, steps)) => detection.because(*likely).advising(steps),
+            // The signal alone is all that systemd knows.
+            None if self.0.iter().all(|(_, crash)| matches!(crash, Crash::Signal(_))) => detection,
+            // A monitor that crashed while starting would only crash again.
+            None if mentions(&"Monitor::init") => detection.advising(&[SEARCH_TRACKER]),
+            None => detection.advising(&[SEARCH_TRACKER, START]),
+        }
+    }
+}
+
+fn crashed<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let detection = Detection::of(monitor, Observed, monitor.current(&[Message::Crashed]))?;
+    Some(CrashReport::of(monitor).explain(detection, Strings::CrashedBecause))
+}
+
+fn is_loop(observation: &Observation, count: u32) -> bool {
+    count >= MIN_LOOP_COUNT
+        && observation.period.is_none_or(|it| it.micros() / i64::from(count - 1) <= MAX_LOOP_PERIOD_US)
+}
+
+/// Repeated crashes, or repeated starts that no orderly stop precedes.
+fn loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
+    let mut evidence = monitor.messages(&[Message::Crashed, Message::Exited]);
+    let stops = monitor.messages(&[Message::Terminated]).iter().map(|it| it.count).max().unwrap_or_default();
+    // Without timestamps, the repetitions within one crash report cannot be told from several crashes.
+    evidence.retain(|it| it.period.is_some() && is_loop(it, it.count.saturating_sub(stops)));
+    let starts = monitor.messages(&[Message::Started]).into_iter();
+    evidence.extend(starts.filter(|it| is_loop(it, it.count.saturating_sub(stops + 1))).take(1));
+    evidence
+}
+
+fn crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let mut evidence = loop_evidence(monitor);
+    evidence.retain(|it| monitor.in_quorum != Some(true) && context.cluster.is_recent(it, MAX_LOOP_PERIOD_US));
+    evidence.extend(monitor.current(&[Message::RestartLoop]));
+    let detection = Detection::of(monitor, Observed, evidence)?.citing(monitor.last_errors());
+    let is_crashing =
+        monitor.messages(&[Message::Crashed]).iter().any(|it| context.cluster.is_recent(it, MAX_LOOP_PERIOD_US));
+    Some(if is_crashing { CrashReport::of(monitor).explain(detection, Strings::CrashLoopBecause) } else { detection })
+}
 
 fn earlier_out_of_memory<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let is_reported = context.has_found_for(monitor.name, &[Cause::OutOfMemory]);
@@ -29,8 +174,48 @@ fn earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option
     {
         return None;
     }
-    let crashes = monitor.messages(&[Message::Crashed, Message::RecentCrash]);
-    let restarts =
-        || Some(Detection::of(monitor, Inferred, loop_evidence(monitor))?.titled(Phrase::RestartedRepeatedly));
-    Detection::of(monitor, Observed, crashes).or_else(restarts)
+    let report = CrashReport::of(monitor);
+    let mut evidence = monitor.messages(&[Message::Crashed, Message::RecentCrash]);
+    // People often paste only the backtrace.
+    evidence.extend(report.0.first().map(|(line, _)| *line).filter(|_| !context.is_cited(Message::Crashed)));
+    match Detection::of(monitor, Observed, evidence) {
+        Some(detection) => Some(report.describe(detection, Strings::CrashedBecause)),
+        None => Some(Detection::of(monitor, Inferred, loop_evidence(monitor))?.titled(Phrase::RestartedRepeatedly)),
+    }
+}
+
+/// The errno, followed by the operation and the path.
+pub(super) fn describe_error(error: &SystemError) -> Said {
+    let call: Vec<&str> = [&error.operation, &error.path].into_iter().flatten().map(String::as_str).collect();
+    let template = if call.is_empty() { "{reason}" } else { "{reason} (`{call}`)" };
+    Phrase::verbatim(template).with("reason", error.reason).with("call", call.join(" "))
+}
+
+/// One finding for each errno that a monitor has logged.
+fn system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    const PERMISSION: &[Step] = &[step(Strings::StepPathOwner, &[])];
+    const MISSING: &[Step] = &[step(Strings::StepPathExists, &[])];
+    let detect = |monitor: &Monitor<'a>, line: &'a Observation| {
+        let Detail::System(error) = line.detail.as_deref()? else { return None };
+        let has_path = error.path.is_some();
+        let steps: &[Step] = match error.class {
+            ErrorClass::Permission if has_path => PERMISSION,
+            ErrorClass::Missing if has_path => MISSING,
+            ErrorClass::Space => &[DISK_SPACE],
+            ErrorClass::Device => &[DISK_ERRORS],
+            ErrorClass::Memory => &[MEMORY],
+            ErrorClass::Limit => &[LIMITS],
+            ErrorClass::Network => &[PORTS],
+            _ => &[SEARCH_TRACKER],
+        };
+        Some(Detection::of(monitor, Observed, vec![line])?.with("error", describe_error(error)).advising(steps))
+    };
+    let mut found = Vec::new();
+    for monitor in &context.cluster.monitors {
+        let mut lines = monitor.messages(&[Message::SystemError]);
+        lines.sort_by_key(|line| (line.detail.as_ref().map(|it| it.key()), std::cmp::Reverse(line.at())));
+        lines.dedup_by_key(|line| line.detail.as_ref().map(|it| it.key()));
+        found.extend(lines.into_iter().filter_map(|line| detect(monitor, line)));
+    }
+    found
 }

@@ -2,25 +2,34 @@
 
 use super::Confidence::{Inferred, Observed};
 use super::history::incidents;
-use super::steps::LOAD;
+use super::steps::{LOAD, OK_TO_STOP, Step, step};
 use super::{Context, Detect, Detection, Rule, clocks};
 use crate::diagnosis::Cause;
+use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, is_cleared};
 use crate::diagnosis::quorum::QuorumState;
 use crate::diagnosis::wording::duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Message, Observation};
-use crate::text::Phrase;
+use crate::shell::Command::{Operations, Restart};
+use crate::text::{Phrase, Said, Strings};
 
 /// A monitor logs slow operations and rejected peers every few seconds.
 pub(super) const MAX_ONGOING_AGE_US: i64 = 5 * 60 * 1_000_000;
 /// The leader logs shorter delays after every ordinary election.
 const MIN_STALL_SECS: f64 = 30.0;
+/// No slow disk or election delays an operation for so long while the quorum keeps working.
+const MIN_STUCK_SECS: u64 = 3_600;
 
-pub(super) const RULES: &[Rule] = &[Rule::warning(Cause::Slow, Phrase::Slow, Detect::Monitor(slow), &[LOAD])
-    .explains(&[Kind::SlowStore])
-    .plural(Phrase::SlowPlural)
-    .likely(Phrase::SlowLikely)];
+const OPERATIONS: Step = step(Strings::StepOperations, &[Operations]);
+const RESTART: Step = step(Strings::StepRestartStuck, &[Restart]);
+const RESTART_LATER: Step = step(Strings::StepRestartLater, &[]);
+
+pub(super) const RULES: &[Rule] =
+    &[Rule::warning(Cause::Slow, Phrase::Slow, Detect::Monitor(slow), &[OPERATIONS, LOAD])
+        .explains(&[Kind::SlowStore])
+        .plural(Phrase::SlowPlural)
+        .likely(Phrase::SlowLikely)];
 
 fn slow<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
@@ -36,12 +45,7 @@ fn slow<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detectio
     let seconds = |it: &Observation| it.value()?.parse::<f64>().ok().filter(|seconds| *seconds >= MIN_STALL_SECS);
     let stall = monitor.messages(&[Message::Stalled]).into_iter().find_map(|it| Some((it, seconds(it)?)));
     let mut slow_ops = monitor.messages(&[Message::SlowOps]);
-    let is_current = |it: &&Observation| {
-        cluster.is_recent(it, MAX_ONGOING_AGE_US)
-            && !is_cleared(cluster.all, it, "SLOW_OPS")
-            && monitor.last_joined.is_none_or(|joined| !joined.is_after(it))
-    };
-    slow_ops.retain(is_current);
+    slow_ops.retain(|line| is_ongoing(cluster, monitor, line));
     let commits = incidents(monitor, &[Kind::SlowStore]);
     match stall {
         Some((stall, seconds)) => {
@@ -54,6 +58,55 @@ fn slow<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detectio
             )
         }
         None if slow_ops.is_empty() => Some(Detection::of(monitor, Inferred, commits)?.titled(Phrase::SlowCommit)),
-        None => Detection::of(monitor, Observed, slow_ops),
+        None => Some(describe(cluster, monitor, Detection::of(monitor, Observed, slow_ops)?)),
+    }
+}
+
+pub(super) fn is_ongoing(cluster: &Cluster<'_>, monitor: &Monitor<'_>, slow_ops: &Observation) -> bool {
+    cluster.is_recent(slow_ops, MAX_ONGOING_AGE_US)
+        && !is_cleared(cluster.all, slow_ops, "SLOW_OPS")
+        && monitor.last_joined.is_none_or(|joined| !joined.is_after(slow_ops))
+}
+
+/// How long the oldest slow operation has been waiting, in seconds.
+pub(super) fn age(line: &Observation) -> Option<u64> {
+    let ops = line.slow_ops()?;
+    ops.age_secs.or_else(|| u64::try_from(line.at()?.since(ops.since?) / 1_000_000).ok())
+}
+
+/// Rounds down to whole days or hours, because the operation is still waiting.
+pub(super) fn describe_age(seconds: u64) -> Said {
+    let unit = [86_400, 3_600].into_iter().find(|unit| seconds >= 10 * unit).unwrap_or(1);
+    duration((seconds / unit * unit) as f64)
+}
+
+/// States the count, age and type of the operations, and chooses the steps from them.
+fn describe<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Detection<'a>) -> Detection<'a> {
+    let lines = || detection.evidence.iter().filter_map(|line| Some((line.slow_ops()?, age(line))));
+    let Some((ops, age)) = lines().max_by_key(|(ops, age)| (!ops.is_shared, *age)) else { return detection };
+    let operation = lines().find_map(|(ops, _)| ops.operation.as_deref());
+    detection.remarks.extend(operation.map(|name| Strings::SlowOpsType.with("type", name)));
+    let span = describe_age(age.unwrap_or_default());
+    if ops.is_shared {
+        detection.remarks.push(Strings::SlowOpsShared.with("count", ops.count).with("span", span));
+        return detection;
+    }
+    let is_stuck = age >= Some(MIN_STUCK_SECS) && cluster.has_quorum() && monitor.in_quorum != Some(false);
+    let count: Said =
+        if ops.count == 1 { Strings::SlowOpsOne.into() } else { Strings::SlowOpsMany.with("count", ops.count) };
+    let title = match age {
+        None => Strings::SlowOpsCount,
+        Some(_) if ops.count == 1 => Strings::SlowOpsOneAge,
+        Some(_) => Strings::SlowOpsAge,
+    };
+    let detection = detection.titled(title).with("operations", count).with("span", span);
+    let is_complete = cluster.quorum().is_some_and(|it| it.members.len() > 2 && it.size == Some(it.members.len()));
+    match operation {
+        _ if is_stuck && is_complete => {
+            detection.because(Strings::StuckLikely).advising(&[OPERATIONS, OK_TO_STOP, RESTART])
+        }
+        _ if is_stuck => detection.because(Strings::StuckLikely).advising(&[OPERATIONS, RESTART_LATER]),
+        Some("osd_failure") => detection.because(Strings::SlowFailureReports).advising(&[OPERATIONS]),
+        _ => detection,
     }
 }

@@ -3,15 +3,16 @@
 use super::Confidence::Observed;
 use super::Role::HealthCheck;
 use super::Severity::Warning;
-use super::steps::{DISK_SPACE, LINK, step};
+use super::steps::{DISK_SPACE, HEALTH_DETAIL, LINK, Step, step};
 use super::{Context, Detect, Detection, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, is_cleared};
+use crate::input::detail::Detail;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
-use crate::shell::Command::{Compact, HealthDetail};
-use crate::text::Phrase;
+use crate::shell::Command::{Compact, PlacementGroups};
+use crate::text::{Phrase, Strings};
 
 /// The leader logs the checks that are failing at least once an hour.
 const MAX_CHECK_AGE_US: i64 = 70 * 60 * 1_000_000;
@@ -32,7 +33,7 @@ pub(super) const RULES: &[Rule] = &[
         Cause::StoreLarge,
         Phrase::StoreLarge,
         Detect::Monitor(|context, it| checked(context, it, Message::StoreLarge, "MON_DISK_BIG")),
-        &[DISK_SPACE, step(Phrase::StepCompact, &[Compact])],
+        &[step(Strings::StepPlacementGroups, &[PlacementGroups]), step(Phrase::StepCompact, &[Compact])],
     )
     .plural(Phrase::StoreLargePlural)
     .likely(Phrase::StoreLargeLikely)
@@ -45,7 +46,7 @@ pub(super) const RULES: &[Rule] = &[
         Cause::HealthCheck,
         Phrase::OtherCheck,
         Detect::Cluster(other),
-        &[step(Phrase::StepHealth, &[HealthDetail])],
+        &[HEALTH_DETAIL, step(Strings::StepHealthManual, &[])],
     )
     .severity(Warning)
     .role(HealthCheck),
@@ -90,19 +91,22 @@ fn disk_low<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Dete
 
 fn failing<'a>(cluster: &Cluster<'a>, kind: Message, code: fn(&Observation) -> &str) -> Vec<&'a Observation> {
     let mut checks: Vec<_> = cluster.all.iter().filter(|it| it.is(kind) && is_failing(cluster, it, code(it))).collect();
-    checks.sort_by_key(|it| (&it.monitors, it.value()));
-    checks.dedup_by_key(|it| (&it.monitors, it.value()));
+    checks.sort_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.key())));
+    checks.dedup_by_key(|it| (&it.monitors, it.value(), it.detail.as_ref().map(|it| it.key())));
     checks
 }
 
 fn netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |check: &'a Observation| {
         let detection = Detection::about(check.monitors.iter().map(String::as_str).collect(), Observed, vec![check]);
-        // In stretch mode, the check may name data centres instead.
-        if check.monitors.is_empty() {
-            detection.titled(Phrase::OtherCheck).with("code", "MON_NETSPLIT")
-        } else {
-            detection
+        const TEST_SITES: &[Step] = &[step(Strings::StepSiteLink, &[])];
+        // Ceph names the locations instead if whole sites are split.
+        match check.detail.as_deref() {
+            _ if !check.monitors.is_empty() => detection,
+            Some(Detail::Sites([first, second])) => {
+                detection.titled(Strings::SiteSplit).with("first", first).with("second", second).advising(TEST_SITES)
+            }
+            _ => detection.titled(Phrase::OtherCheck).with("code", "MON_NETSPLIT").advising(&[HEALTH_DETAIL]),
         }
     };
     failing(context.cluster, Message::Netsplit, |_| "MON_NETSPLIT").into_iter().map(detect).collect()

@@ -3,6 +3,7 @@
 //! To add a cause, add a rule to one of the tables below, its text to `text/findings.rs`, and a fixture to
 //! `tests/diagnosis/causes.txt`. A new log message also needs a row in `input/messages/table.rs`.
 
+mod clients;
 mod clocks;
 mod crashes;
 mod delays;
@@ -12,6 +13,7 @@ mod identity;
 mod leaders;
 mod membership;
 mod network;
+mod other_checks;
 mod process;
 mod remaining;
 mod startup;
@@ -24,7 +26,7 @@ use super::monitor::Monitor;
 use crate::diagnosis::Cause;
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Message, Observation};
-use crate::text::{Arg, Lang, Phrase};
+use crate::text::{Arg, Lang, Phrase, Said};
 pub(super) use steps::{Applies, COLLECT, RESTART_PLAN, Scope, Step, for_incident};
 
 /// Rules run in this order, and a monitor that is out of quorum gets only the first explanation that fits.
@@ -32,16 +34,20 @@ const TABLES: &[&[Rule]] = &[
     health::RULES,
     clocks::RULES,
     startup::RULES,
+    crashes::CURRENT,
     process::DOWN,
     identity::RULES,
     network::RULES,
+    other_checks::FAILED_HOSTS,
     process::UNEXPLAINED,
+    clients::RULES,
     leaders::RULES,
     delays::RULES,
     crashes::EARLIER,
     history::RULES,
     membership::RULES,
     remaining::RULES,
+    other_checks::ELSEWHERE,
 ];
 
 /// How a finding is known.
@@ -92,6 +98,8 @@ pub(super) struct Rule {
     pub cause: Cause,
     pub severity: Severity,
     pub role: Role,
+    /// Whether it applies to a monitor that has another explanation, because both faults must be fixed.
+    is_independent: bool,
     detect: Detect,
     pub title: Phrase,
     /// With a plural title, monitors with the same finding share one.
@@ -106,7 +114,7 @@ pub(super) struct Rule {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
-    /// One of Ceph's health checks, which are reported first.
+    /// One of Ceph's health checks, which precede other findings of the same severity.
     HealthCheck,
     /// It explains why a monitor is out of quorum.
     Explanation,
@@ -127,6 +135,7 @@ impl Rule {
             cause,
             severity: Severity::Error,
             role: Role::Explanation,
+            is_independent: false,
             detect,
             title,
             plural: None,
@@ -154,6 +163,10 @@ impl Rule {
         Self { explains, ..self }
     }
 
+    const fn independent(self) -> Self {
+        Self { is_independent: true, ..self }
+    }
+
     const fn plural(self, plural: Phrase) -> Self {
         Self { plural: Some(plural), ..self }
     }
@@ -178,7 +191,11 @@ pub(super) struct Detection<'a> {
     pub values: Vec<(&'static str, Arg)>,
     /// The value of `{time}`, which is formatted in the reader's time zone.
     pub last_seen: Option<Instant>,
-    /// These replace the rule's texts.
+    /// Sentences that precede the likely cause.
+    pub remarks: Vec<Said>,
+    /// These replace the rule's.
+    severity: Option<Severity>,
+    pub steps: Option<&'static [Step]>,
     pub title: Option<Phrase>,
     pub likely: Option<Phrase>,
 }
@@ -192,6 +209,9 @@ impl<'a> Detection<'a> {
             evidence,
             values: Vec::new(),
             last_seen: None,
+            remarks: Vec::new(),
+            severity: None,
+            steps: None,
             title: None,
             likely: None,
         }
@@ -214,6 +234,14 @@ impl<'a> Detection<'a> {
 
     fn titled(self, title: Phrase) -> Self {
         Self { title: Some(title), ..self }
+    }
+
+    fn advising(self, steps: &'static [Step]) -> Self {
+        Self { steps: Some(steps), ..self }
+    }
+
+    pub fn severity(&self, rule: &Rule) -> Severity {
+        self.severity.unwrap_or(rule.severity)
     }
 
     fn because(self, likely: Phrase) -> Self {
@@ -239,6 +267,10 @@ impl Context<'_, '_> {
         self.found.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.is(kind)))
     }
 
+    fn cites(&self, line: &Observation) -> bool {
+        self.found.iter().any(|(_, detection)| detection.evidence.iter().any(|it| it.source == line.source))
+    }
+
     fn has_found(&self, causes: &[Cause]) -> bool {
         self.found.iter().any(|(rule, _)| causes.contains(&rule.cause))
     }
@@ -252,12 +284,13 @@ pub(super) fn all() -> impl Iterator<Item = &'static Rule> {
     TABLES.iter().copied().flatten()
 }
 
-/// Applies every rule. Health checks come first, and then the most severe findings.
+/// Applies every rule. The most severe findings come first.
 pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
     let mut found: Vec<Match<'a>> = Vec::new();
     for rule in all() {
         let context = Context { cluster, found: &found };
-        let is_open = |it: &&Monitor<'_>| rule.role != Role::Explanation || !context.is_explained(it.name);
+        let is_open =
+            |it: &&Monitor<'_>| rule.role != Role::Explanation || rule.is_independent || !context.is_explained(it.name);
         let monitors = cluster.monitors.iter().filter(is_open);
         let mut detections: Vec<Detection<'a>> = match rule.detect {
             Detect::Messages(kinds) => {
@@ -274,6 +307,7 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
         for detection in detections {
             let is_alike = |other: &&mut Detection<'_>| {
                 other.title.or(detection.title).is_none()
+                    && other.remarks == detection.remarks
                     && (other.confidence, other.likely, other.last_seen)
                         == (detection.confidence, detection.likely, detection.last_seen)
                     && other.values == detection.values
@@ -292,6 +326,7 @@ pub(super) fn apply<'a>(cluster: &Cluster<'a>) -> Vec<Match<'a>> {
         }
         found.extend(merged.into_iter().map(|detection| (rule, detection)));
     }
-    found.sort_by_key(|(rule, _)| (rule.role != Role::HealthCheck, rule.severity));
+    remaining::cite_symptoms(cluster, &mut found);
+    found.sort_by_key(|(rule, detection)| (detection.severity(rule), rule.role != Role::HealthCheck));
     found
 }

@@ -1,35 +1,22 @@
 //! Monitors that are down or hung, and those for which no other rule has an explanation.
 
 use super::Confidence::{Inferred, Observed, Possible};
-use super::Role::Remark;
 use super::Severity::Warning;
-use super::steps::{ASK, ASK_PEERS, LOAD, MEMORY, OK_TO_STOP, READ_LOG, SERVICE, START, Scope, step};
+use super::steps::{ASK, ASK_PEERS, JOURNAL, LOAD, OK_TO_STOP, PORTS, READ_LOG, SERVICE, START, Scope, TRIAGE, step};
 use super::{Context, Detect, Detection, Rule};
 use crate::diagnosis::Cause;
+use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::wording::names;
+use crate::input::detail::Detail;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::mon::State;
-use crate::shell::Command::{ClusterStatus, MonStatus, ProcessState, Restart, ServiceStatus, Start, TestPorts};
-use crate::text::Phrase;
-
-/// So many crashes or unrequested starts are a loop, if they are on average at most `MAX_LOOP_PERIOD_US` apart.
-const MIN_LOOP_COUNT: u32 = 3;
-const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
-
-const TRIAGE: super::Step = step(Phrase::StepTriage, &[MonStatus]);
+use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus, Start, TestPorts};
+use crate::text::{Phrase, Strings};
 
 pub(super) const DOWN: &[Rule] = &[
-    Rule::new(Cause::OutOfMemory, Phrase::OutOfMemory, Detect::Messages(&[Message::OutOfMemory]), &[MEMORY, START])
-        .explains(&[Kind::OutOfMemory]),
-    Rule::new(Cause::CrashLoop, Phrase::CrashLoop, Detect::Monitor(crash_loop), &[SERVICE, START])
-        .explains(&[Kind::CrashLoop])
-        .plural(Phrase::CrashLoopPlural),
-    Rule::new(Cause::Crashed, Phrase::Crashed, Detect::Messages(&[Message::Crashed]), &[READ_LOG, START])
-        .explains(&[Kind::Crash])
-        .plural(Phrase::Crashed),
-    Rule::new(Cause::Stopped, Phrase::Stopped, Detect::Monitor(stopped), &[SERVICE, START])
+    Rule::new(Cause::Stopped, Phrase::Stopped, Detect::Monitor(stopped), &[SERVICE, READ_LOG, START])
         .explains(&[Kind::Shutdown, Kind::Stop, Kind::Lost])
         .plural(Phrase::StoppedPlural),
     Rule::new(
@@ -65,7 +52,7 @@ pub(super) const UNEXPLAINED: &[Rule] = &[
         Cause::Absent,
         Phrase::Absent,
         Detect::Monitor(absent),
-        &[TRIAGE, SERVICE, step(Phrase::StepStartIfDown, &[Start])],
+        &[TRIAGE, SERVICE, READ_LOG, step(Phrase::StepStartIfDown, &[Start])],
     )
     .explains(&[Kind::Lost, Kind::Stop])
     .plural(Phrase::AbsentPlural),
@@ -77,24 +64,6 @@ pub(super) const UNEXPLAINED: &[Rule] = &[
         &[step(Phrase::StepWhoIsDown, &[ClusterStatus])],
     ),
     Rule::new(
-        Cause::ClientTimeout,
-        Phrase::ClientTimeout,
-        Detect::Cluster(client_timeout),
-        &[step(Phrase::StepAskEach, &[MonStatus])],
-    )
-    .likely(Phrase::ClientTimeoutLikely)
-    .severity(Warning)
-    .role(Remark),
-    Rule::new(
-        Cause::ClientDenied,
-        Phrase::ClientDenied,
-        Detect::Cluster(client_denied),
-        &[step(Phrase::StepAskEach, &[MonStatus])],
-    )
-    .likely(Phrase::ClientDeniedLikely)
-    .severity(Warning)
-    .role(Remark),
-    Rule::new(
         Cause::Disagreement,
         Phrase::Disagreement,
         Detect::Monitor(disagreement),
@@ -102,30 +71,6 @@ pub(super) const UNEXPLAINED: &[Rule] = &[
     )
     .severity(Warning),
 ];
-
-fn is_loop(observation: &Observation, count: u32) -> bool {
-    count >= MIN_LOOP_COUNT
-        && observation.period.is_none_or(|it| it.micros() / i64::from(count - 1) <= MAX_LOOP_PERIOD_US)
-}
-
-/// Repeated crashes, or repeated starts that no orderly stop precedes.
-pub(super) fn loop_evidence<'a>(monitor: &Monitor<'a>) -> Vec<&'a Observation> {
-    let mut evidence = monitor.messages(&[Message::Crashed, Message::Exited]);
-    let stops = monitor.messages(&[Message::Terminated]).iter().map(|it| it.count).max().unwrap_or_default();
-    // Without timestamps, the repetitions within one crash report cannot be told from several crashes.
-    evidence.retain(|it| it.period.is_some() && is_loop(it, it.count.saturating_sub(stops)));
-    let starts = monitor.messages(&[Message::Started]).into_iter();
-    evidence.extend(starts.filter(|it| is_loop(it, it.count.saturating_sub(stops + 1))).take(1));
-    evidence
-}
-
-fn crash_loop<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let mut evidence = loop_evidence(monitor);
-    evidence.retain(|it| monitor.in_quorum != Some(true) && context.cluster.is_recent(it, MAX_LOOP_PERIOD_US));
-    evidence.extend(monitor.current(&[Message::RestartLoop]));
-    let detection = Detection::of(monitor, Observed, evidence)?;
-    Some(detection.citing(monitor.current(&[Message::Crashed, Message::Unrecognized])))
-}
 
 fn stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let evidence = monitor.stop_evidence();
@@ -157,8 +102,15 @@ fn stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detec
     };
     // A log shows that the process ended, but not that it has stayed down.
     let confidence = if evidence.iter().any(|it| it.period.is_none()) { Observed } else { Inferred };
-    let errors = monitor.current(&[Message::Unrecognized]);
-    Some(Detection { likely, ..Detection::of(monitor, confidence, evidence)? }.citing(missing).citing(errors))
+    let has_failed =
+        !has(Message::Terminated) && evidence.iter().any(|it| matches!(it.detail.as_deref(), Some(Detail::Exit(_))));
+    let detection = Detection { likely, ..Detection::of(monitor, confidence, evidence)? };
+    let detection = detection.citing(missing).citing(monitor.last_errors());
+    Some(if has_failed {
+        detection.titled(Strings::ExitedWithError).advising(&[JOURNAL, READ_LOG, START])
+    } else {
+        detection
+    })
 }
 
 fn hung<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -201,6 +153,12 @@ fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let evidence = running.iter().filter_map(|it| Some(state(it)?.0)).collect();
     let is_probing = running.iter().all(|it| state(it).is_some_and(|(_, state)| state == State::Probing));
     let mut detection = Detection::about(running.iter().map(|it| it.name).collect(), Possible, evidence);
+    // Without status output, nothing shows that there are other monitors, or that these have reached each other.
+    if is_probing && running.len() > 1 && unheard.is_empty() && running.iter().all(|it| it.answer().is_none()) {
+        return vec![
+            detection.titled(Strings::NotFoundEachOther).because(Strings::NotFoundLikely).advising(&[PORTS, ASK]),
+        ];
+    }
     detection = match &unheard[..] {
         [] => detection.with("peers", Phrase::ReportOthers),
         _ => detection.with("peers", names(&unheard)),
@@ -209,7 +167,7 @@ fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     vec![if is_probing { detection } else { detection.titled(Phrase::IsolatedElecting) }]
 }
 
-fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+pub(super) fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     if monitor.in_quorum != Some(false)
         || monitor.outside_state().is_some()
@@ -240,36 +198,16 @@ fn unresponsive<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detect
 }
 
 /// `1/3 mons down` counts the missing monitors without naming them.
-fn absent_unnamed<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    let cluster = context.cluster;
+pub(super) fn unnamed_absences(cluster: &Cluster<'_>) -> usize {
     let named = cluster.monitors.iter().filter(|it| it.in_quorum == Some(false) || it.name.is_empty()).count();
-    let detect = |quorum: &crate::diagnosis::quorum::Claim<'a>| {
-        let missing = quorum.size?.checked_sub(quorum.members.len() + named).filter(|missing| *missing > 0)?;
-        Some(Detection::about(Vec::new(), Possible, vec![quorum.observation]).with("count", missing as u64))
-    };
-    cluster.quorum().and_then(detect).into_iter().collect()
+    cluster.quorum().and_then(|quorum| quorum.size?.checked_sub(quorum.members.len() + named)).unwrap_or_default()
 }
 
-/// Only if nothing else explains the failure.
-fn client_error<'a>(context: &Context<'a, '_>, kind: Message) -> Vec<Detection<'a>> {
-    let evidence: Vec<_> = context.cluster.all.iter().filter(|it| it.is(kind)).collect();
-    let is_explained =
-        !context.cluster.has_quorum() && context.found.iter().any(|(rule, _)| rule.role == super::Role::Explanation);
-    let is_over =
-        context.cluster.quorum().is_some_and(|it| evidence.iter().all(|error| it.observation.is_after(error)));
-    let members = context.cluster.monitors.iter().map(|it| it.name).collect();
-    if evidence.is_empty() || is_explained || is_over {
-        return Vec::new();
-    }
-    vec![Detection { peers: members, ..Detection::about(Vec::new(), Observed, evidence) }]
-}
-
-fn client_timeout<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    client_error(context, Message::ClientTimeout)
-}
-
-fn client_denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
-    client_error(context, Message::ClientDenied)
+fn absent_unnamed<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let missing = unnamed_absences(context.cluster);
+    let quorum = context.cluster.quorum().filter(|_| missing > 0 && !context.has_found(&[Cause::HostDown]));
+    let detection = quorum.map(|quorum| Detection::about(Vec::new(), Possible, vec![quorum.observation]));
+    detection.map(|it| it.with("count", missing as u64)).into_iter().collect()
 }
 
 /// The quorum notices a dead member only after ten seconds.

@@ -1,26 +1,21 @@
 //! Faults that no other rule has reported.
 
 use super::Confidence::Observed;
-use super::Role::Remark;
-use super::delays::MAX_ONGOING_AGE_US;
-use super::steps::{READ_LOG, step};
-use super::{Context, Detect, Detection, Rule};
+use super::Role::{Explanation, Remark};
+use super::delays::{MAX_ONGOING_AGE_US, age, describe_age, is_ongoing};
+use super::steps::{DISK_ERRORS, READ_LOG, SEARCH_TRACKER, VERSIONS, step};
+use super::{Context, Detect, Detection, Match, Rule, Severity, clocks};
 use crate::diagnosis::Cause;
-use crate::diagnosis::monitor::Monitor;
+use crate::diagnosis::cluster::Cluster;
+use crate::diagnosis::monitor::{FATAL, Monitor};
+use crate::diagnosis::wording::name;
+use crate::input::detail::Detail;
 use crate::input::observation::{Message, Observation};
-use crate::shell::Command::{ClusterErrors, KernelLog, Scrub};
-use crate::text::{Phrase, Strings};
+use crate::shell::Command::{ClusterErrors, MonDump, Scrub};
+use crate::text::{Phrase, Said, Strings};
 
-/// Messages that show a fault even if it is over, or if the rules for it do not apply.
+/// With the fatal errors, these show a fault even if it is over, or if the rules for it do not apply.
 const FAULTS: &[Message] = &[
-    Message::DiskFull,
-    Message::StoreMissing,
-    Message::StoreCorrupt,
-    Message::StoreLocked,
-    Message::StoreForbidden,
-    Message::AddressMissing,
-    Message::AddressInUse,
-    Message::NoAddress,
     Message::AddressMismatch,
     Message::ForeignFsid,
     Message::AuthFailed,
@@ -28,24 +23,51 @@ const FAULTS: &[Message] = &[
     Message::ClockSkew,
     Message::DiskCritical,
 ];
+/// These follow from many faults, so they are evidence for the finding that explains the monitor.
+const SYMPTOMS: &[Message] = &[
+    Message::Crashed,
+    Message::Exited,
+    Message::RestartLoop,
+    Message::StoreUnreadable,
+    Message::BindFailed,
+    Message::SlowOps,
+    Message::LeaseTimeout,
+];
+/// Rules report these whether they are current or not.
+const ALWAYS_REPORTED: &[Message] = &[Message::Terminated, Message::OutOfMemory, Message::Removed];
+const MAX_UNRECOGNIZED: usize = 6;
+/// systemd uses these statuses if it cannot set up the process; see `systemd.exec(5)`.
+const SYSTEMD_STATUSES: std::ops::RangeInclusive<u8> = 200..=245;
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StoreMismatch,
         Strings::StoreMismatch,
         Detect::Cluster(store_mismatch),
-        &[
-            step(Strings::StepScrub, &[Scrub, ClusterErrors]),
-            step(Strings::StepDiskErrors, &[KernelLog]),
-            step(Strings::StepRebuildMinority, &[]),
-        ],
+        &[step(Strings::StepScrub, &[Scrub, ClusterErrors]), DISK_ERRORS, step(Strings::StepRebuildMinority, &[])],
     )
     .likely(Strings::StoreMismatchLikely)
     .role(Remark),
+    Rule::warning(
+        Cause::IgnoredPeer,
+        Strings::PeerUnknown,
+        Detect::Monitor(ignored_peer),
+        &[step(Phrase::StepMonmap, &[MonDump])],
+    )
+    .plural(Strings::PeerUnknown)
+    .likely(Strings::PeerUnknownLikely),
+    Rule::warning(Cause::CatchingUp, Strings::CatchingUp, Detect::Monitor(catching_up), &[])
+        .plural(Strings::CatchingUp)
+        .severity(Severity::Note),
     Rule::warning(Cause::OtherErrors, Phrase::OtherErrors, Detect::Monitor(other_errors), &[READ_LOG])
         .plural(Phrase::OtherErrors),
-    Rule::warning(Cause::Unrecognized, Phrase::Unrecognized, Detect::Monitor(unrecognized), &[READ_LOG])
-        .plural(Phrase::Unrecognized),
+    Rule::warning(
+        Cause::Unrecognized,
+        Phrase::Unrecognized,
+        Detect::Monitor(unrecognized),
+        &[READ_LOG, SEARCH_TRACKER],
+    )
+    .plural(Phrase::Unrecognized),
 ];
 
 /// No later line shows that this is over: it is not a health check, and `scrub ok` covers only one batch of keys.
@@ -65,21 +87,86 @@ fn store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 }
 
 fn other_errors<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let kinds: Vec<Message> = FAULTS.iter().copied().filter(|kind| !context.is_cited(*kind)).collect();
+    let is_reported =
+        |kind: &Message| SYMPTOMS.contains(kind) || ALWAYS_REPORTED.contains(kind) || context.is_cited(*kind);
+    let kinds: Vec<Message> = FATAL.iter().chain(FAULTS).copied().filter(|kind| !is_reported(kind)).collect();
     let mut evidence = monitor.messages(&kinds);
     evidence.retain(|it| !(it.is(Message::ForeignFsid) && context.has_found(&[Cause::WrongFsid])));
     let is_ongoing = |kind| evidence.iter().any(|it| it.is(kind) && context.cluster.is_recent(it, MAX_ONGOING_AGE_US));
     let title = [(Message::ForeignFsid, Phrase::OtherFsid), (Message::AuthFailed, Phrase::OtherKey)]
         .into_iter()
         .find_map(|(kind, title)| is_ongoing(kind).then_some(title));
+    let title =
+        title.or((!monitor.current(&kinds).is_empty() && monitor.is_stopped()).then_some(Strings::FurtherErrors));
     Some(Detection { title, ..Detection::of(monitor, Observed, evidence)? })
 }
 
 fn unrecognized<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let mut evidence = monitor.messages(&[Message::Unrecognized]);
-    let is_shown =
-        |line: &Observation| context.found.iter().any(|(_, it)| it.evidence.iter().any(|it| it.source == line.source));
-    evidence.retain(|line| !is_shown(line));
+    evidence.retain(|line| !context.cites(line));
     evidence.sort_by_key(|line| std::cmp::Reverse(line.at()));
+    let omitted = evidence.drain(evidence.len().min(MAX_UNRECOGNIZED)..).count() as u64;
+    let remarks = (omitted > 0).then(|| Strings::OmittedErrors.with("count", omitted)).into_iter().collect();
+    Some(Detection { remarks, ..Detection::of(monitor, Observed, evidence)? })
+}
+
+fn recent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kinds: &[Message]) -> Option<Detection<'a>> {
+    let mut evidence = monitor.messages(kinds);
+    evidence.retain(|line| context.cluster.is_recent(line, MAX_ONGOING_AGE_US));
     Detection::of(monitor, Observed, evidence)
+}
+
+fn ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let too_old = recent(context, monitor, &[Message::PeerTooOld]);
+    let too_old = too_old.map(|it| it.titled(Strings::PeerTooOld).because(Phrase::TooOldLikely).advising(&[VERSIONS]));
+    let detection = too_old.or_else(|| recent(context, monitor, &[Message::PeerUnknown]))?;
+    let address = detection.evidence[0].value().unwrap_or("ADDRESS");
+    Some(detection.with("address", address))
+}
+
+/// Once the monitor is in the quorum, this is of no interest.
+fn catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let has_settled = monitor.in_quorum == Some(true) && context.cluster.has_quorum();
+    recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_settled)
+}
+
+/// Adds each symptom that no finding shows to the finding that explains it, and states its values.
+pub(super) fn cite_symptoms<'a>(cluster: &Cluster<'a>, found: &mut [Match<'a>]) {
+    for monitor in &cluster.monitors {
+        let mut symptoms = monitor.current(SYMPTOMS);
+        let remarks = describe_symptoms(monitor, &symptoms);
+        // Members of the quorum also wait during a clock skew or repeated elections.
+        let waiting = monitor.messages(&[Message::SlowOps]).into_iter().filter(|_| monitor.in_quorum == Some(true));
+        symptoms.extend(waiting.filter(|line| is_ongoing(cluster, monitor, line)));
+        let is_cited = |line: &Observation| {
+            found
+                .iter()
+                .flat_map(|(_, it)| &it.evidence)
+                .any(|it| (&it.fact, &it.monitors) == (&line.fact, &line.monitors))
+        };
+        symptoms.retain(|line| !is_cited(line));
+        let own = found.iter().position(|(rule, it)| rule.role == Explanation && it.monitors.contains(&monitor.name));
+        let delays_all = |cause| clocks::CAUSES.contains(&cause) || cause == Cause::BrokenLink;
+        let Some(index) = own.or_else(|| found.iter().position(|(rule, _)| delays_all(rule.cause))) else { continue };
+        found[index].1.evidence.extend(symptoms);
+        found[index].1.remarks.extend(remarks);
+    }
+}
+
+fn describe_symptoms(monitor: &Monitor<'_>, symptoms: &[&Observation]) -> Vec<Said> {
+    let own_ops =
+        || symptoms.iter().filter(|line| line.slow_ops().is_some_and(|ops| !ops.is_shared) && !monitor.is_stopped());
+    let waited =
+        own_ops().filter_map(|line| age(line)).max().map(|it| Strings::HasWaited.with("span", describe_age(it)));
+    let is_new = own_ops().filter_map(|line| line.slow_ops()).any(|ops| ops.has_initial_monmap);
+    let status = symptoms.iter().find_map(|line| match line.detail.as_deref()? {
+        Detail::Exit(status) => status.filter(|status| SYSTEMD_STATUSES.contains(status)),
+        _ => None,
+    });
+    let remarks = [
+        waited,
+        is_new.then(|| Strings::HasInitialMonmap.into()),
+        status.map(|it| Strings::SystemdFailed.with("status", u64::from(it))),
+    ];
+    remarks.into_iter().flatten().map(|remark| remark.with("mon", name(monitor.name))).collect()
 }

@@ -1,21 +1,23 @@
 //! The errors with which `ceph-mon` gives up.
 
 use super::Confidence::Observed;
-use super::steps::{CONFIRM_QUORUM, DISK_SPACE, KEEP_STORE, REBUILD, START, STORE, Step, step};
+use super::crashes::describe_error;
+use super::steps::{CONFIRM_QUORUM, DISK_SPACE, KEEP_STORE, REBUILD, START, STORE, Step, VERSIONS, step};
 use super::{Context, Detect, Detection, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
+use crate::input::detail::Detail;
 use crate::input::logs::Kind;
 use crate::input::observation::Message::*;
-use crate::input::observation::{Fact, Observation};
+use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{
-    Addresses, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start, Version, Versions,
+    Addresses, DescribeContainer, DiskSpace, ListStore, ListeningPorts, MonDump, ProcessState, RestoreOwner, Start,
 };
-use crate::text::Phrase;
+use crate::text::{Phrase, Strings};
 
 const ADDRESSES: Step = step(Phrase::StepAddresses, &[Addresses]);
 const RECREATE: &[Step] = &[STORE, KEEP_STORE, CONFIRM_QUORUM, REBUILD];
-const UPGRADE: &[Step] = &[step(Phrase::StepVersions, &[Version, Versions])];
+const UPGRADE: &[Step] = &[VERSIONS];
 
 pub(super) const RULES: &[Rule] = &[
     Rule::new(
@@ -42,7 +44,8 @@ pub(super) const RULES: &[Rule] = &[
     .severity(Severity::Warning),
     Rule::new(Cause::DiskFull, Phrase::DiskFull, Detect::Messages(&[DiskFull]), &[DISK_SPACE, START])
         .explains(&[Kind::DiskFull])
-        .likely(Phrase::DiskFullLikely),
+        .likely(Phrase::DiskFullLikely)
+        .independent(),
     Rule::new(
         Cause::StoreLocked,
         Phrase::StoreLocked,
@@ -52,23 +55,56 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StorePermissions,
         Phrase::StoreForbidden,
-        Detect::Messages(&[StoreForbidden]),
-        &[step(Phrase::StepOwner, &[ListStore]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
+        Detect::Monitor(|_, it| store_error(it, StoreForbidden)),
+        &[step(Phrase::StepOwner, &[ListStore, DiskSpace]), step(Phrase::StepRestoreOwner, &[RestoreOwner, Start])],
     )
-    .likely(Phrase::StoreForbiddenLikely),
+    .likely(Phrase::StoreForbiddenLikely)
+    .independent(),
     Rule::new(Cause::StoreCorrupt, Phrase::StoreCorrupt, Detect::Messages(&[StoreCorrupt]), RECREATE)
-        .likely(Phrase::StoreCorruptLikely),
+        .likely(Phrase::StoreCorruptLikely)
+        .independent(),
+    Rule::new(
+        Cause::StoreBackend,
+        Strings::StoreBackend,
+        Detect::Messages(&[StoreBackend]),
+        &[VERSIONS, KEEP_STORE, CONFIRM_QUORUM, REBUILD],
+    )
+    .likely(Strings::StoreBackendLikely),
+    Rule::new(
+        Cause::StoreFsid,
+        Strings::StoreFsid,
+        Detect::Messages(&[StoreFsid]),
+        &[step(Strings::StepStoreFsid, &[])],
+    ),
+    Rule::new(
+        Cause::NoKeyring,
+        Strings::NoKeyring,
+        Detect::Messages(&[NoKeyring]),
+        &[step(Strings::StepKeyringFile, &[ListStore]), START],
+    ),
+    Rule::new(
+        Cause::BadOption,
+        Strings::BadOption,
+        Detect::Messages(&[BadOption]),
+        &[step(Strings::StepBadOption, &[]), START],
+    ),
     Rule::new(Cause::StoreMissing, Phrase::StoreMissing, Detect::Messages(&[StoreMissing]), RECREATE)
         .likely(Phrase::StoreMissingLikely),
-    Rule::new(Cause::StoreUnreadable, Phrase::StoreUnreadable, Detect::Messages(&[StoreUnreadable]), RECREATE)
-        .likely(Phrase::StoreUnreadableLikely),
+    Rule::new(
+        Cause::StoreUnreadable,
+        Phrase::StoreUnreadable,
+        Detect::Monitor(|_, it| store_error(it, StoreUnreadable)),
+        RECREATE,
+    )
+    .likely(Phrase::StoreUnreadableLikely),
     Rule::new(
         Cause::AddressMissing,
         Phrase::AddressMissing,
         Detect::Monitor(address_missing),
         &[ADDRESSES, step(Phrase::StepRestoreAddress, &[Start])],
     )
-    .likely(Phrase::AddressMissingLikely),
+    .likely(Phrase::AddressMissingLikely)
+    .independent(),
     Rule::new(
         Cause::AddressInUse,
         Phrase::AddressInUse,
@@ -97,7 +133,22 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(Cause::UpgradeTooFar, Phrase::UpgradeTooFar, Detect::Messages(&[UpgradeTooFar]), UPGRADE)
         .likely(Phrase::UpgradeTooFarLikely),
     Rule::new(Cause::TooOld, Phrase::TooOld, Detect::Monitor(too_old), UPGRADE).likely(Phrase::TooOldLikely),
+    Rule::new(
+        Cause::ContainerFailed,
+        Strings::ContainerFailed,
+        Detect::Messages(&[ContainerFailed]),
+        &[step(Strings::StepContainer, &[DescribeContainer])],
+    ),
 ];
+
+/// States the failed operation, its path and the errno.
+fn store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>> {
+    let detection = Detection::of(monitor, Observed, monitor.current(&[kind]))?;
+    Some(match detection.evidence[0].detail.as_deref() {
+        Some(Detail::System(error)) => detection.titled(Strings::StoreError).with("error", describe_error(error)),
+        _ => detection,
+    })
+}
 
 /// A service that is left over, or has the wrong name, needs no repair.
 fn not_a_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

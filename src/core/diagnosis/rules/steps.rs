@@ -28,6 +28,8 @@ pub(in crate::diagnosis) enum Applies {
     /// Only if status output shows a quorum without the monitor. Otherwise its store may be the last good one.
     WithQuorum,
     WithoutQuorum,
+    /// Only for the monitors for which the input does not have the output yet.
+    UnlessKnown,
 }
 
 pub(super) const fn step(text: Phrase, commands: &'static [Command]) -> Step {
@@ -41,6 +43,10 @@ impl Step {
 
     pub(super) const fn only(self, applies: Applies) -> Self {
         Self { applies, ..self }
+    }
+
+    pub(super) const fn unless_known(self) -> Self {
+        self.only(Applies::UnlessKnown)
     }
 
     /// The step's sentence, after whatever the reader must know to run its commands on this installation.
@@ -93,10 +99,17 @@ impl Step {
     }
 }
 
-pub(super) const SERVICE: Step = step(Phrase::StepService, &[ServiceStatus, ReadLog]);
-pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]);
-pub(super) const ASK: Step = step(Phrase::StepAsk, &[MonStatus]);
-pub(super) const ASK_PEERS: Step = step(Phrase::StepAskPeers, &[MonStatus]).on(Scope::Peers);
+pub(super) const SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_known();
+pub(super) const JOURNAL: Step = step(Strings::StepJournal, &[Journal]);
+pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_known();
+pub(super) const HEALTH_DETAIL: Step = step(Phrase::StepHealth, &[HealthDetail]).unless_known();
+pub(super) const MON_HOST: Step = step(Strings::StepCheckMonHost, &[MonHost]);
+pub(super) const VERSIONS: Step = step(Phrase::StepVersions, &[Version, Versions]);
+pub(super) const DISK_ERRORS: Step = step(Strings::StepDiskErrors, &[KernelLog]);
+pub(super) const SEARCH_TRACKER: Step = step(Strings::StepSearchTracker, &[]);
+pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]).unless_known();
+pub(super) const ASK: Step = step(Phrase::StepAsk, &[MonStatus]).unless_known();
+pub(super) const ASK_PEERS: Step = step(Phrase::StepAskPeers, &[MonStatus]).on(Scope::Peers).unless_known();
 pub(super) const START: Step = step(Phrase::StepStart, &[Start]);
 pub(super) const DISK_SPACE: Step = step(Phrase::StepDiskSpace, &[DiskSpace]);
 pub(super) const LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, Memory]);
@@ -105,7 +118,7 @@ pub(super) const STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);
 pub(super) const CLOCK: Step = step(Phrase::StepClock, &[TimeSyncStatus, TimeSource]);
 pub(super) const PORTS: Step = step(Phrase::StepPorts, &[TestPorts]);
 pub(super) const MTU: Step = step(Phrase::StepMtu, &[TestMtu]);
-pub(super) const SCORES: Step = step(Phrase::StepScores, &[ConnectionScores]).on(Scope::Last);
+pub(super) const SCORES: Step = step(Phrase::StepScores, &[ConnectionScores]).on(Scope::Last).unless_known();
 pub(super) const LINK: Step = step(Phrase::StepLink, &[TestPorts]).on(Scope::Last);
 pub(super) const OK_TO_STOP: Step = step(Phrase::StepOkToStop, &[OkToStop]).on(Scope::Last);
 pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only(Applies::WithQuorum);
@@ -129,7 +142,9 @@ pub(in crate::diagnosis) const COLLECT: &[Step] = &[
 pub(in crate::diagnosis) const fn for_incident(kind: Kind) -> Option<Step> {
     Some(match kind {
         Kind::CrashLoop | Kind::Crash => READ_LOG,
-        Kind::Stop | Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => SERVICE,
+        Kind::Stop | Kind::Lost | Kind::ComesAndGoes | Kind::Freeze => {
+            step(Phrase::StepService, &[ServiceStatus, ReadLog])
+        }
         Kind::BrokenLink => LINK,
         Kind::CutOff | Kind::LeftOut | Kind::NoMajority | Kind::Outside | Kind::OtherCluster => ASK,
         Kind::SlowStore | Kind::LateLease => LOAD,

@@ -1,20 +1,83 @@
-//! Ceph's general error forms.
+//! Reads the values in Ceph's general error forms, so that a finding can state them.
 
-use super::observation::{Fact, Message};
+mod crash;
+mod disk_usage;
+mod health;
+mod health_output;
+mod slow_ops;
+mod system_error;
+
+use super::observation::{Fact, Message, Observation};
+pub(crate) use crash::Crash;
+pub(crate) use health::{Check, Topic};
+pub(crate) use slow_ops::SlowOps;
+pub(crate) use system_error::{ErrorClass, SystemError};
+
+const MAX_VALUE_CHARS: usize = 120;
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Detail {}
+pub(crate) enum Detail {
+    Crash(Crash),
+    System(SystemError),
+    SlowOps(SlowOps),
+    Check(Check),
+    /// The process exited with an error, and with this status if the line gives it.
+    Exit(Option<u8>),
+    /// The two sides of a network split between whole sites.
+    Sites([String; 2]),
+}
 
 impl Detail {
     /// The values in a line that has been recognized as `fact`.
-    pub fn parse(_fact: &Fact, _line: &str) -> Option<Box<Self>> {
-        None
+    pub fn parse(fact: &Fact, line: &str) -> Option<Box<Self>> {
+        use Message::{ClusterCheck, CrashDetail, Crashed, Exited, Netsplit, StoreForbidden, StoreUnreadable};
+        let detail = match fact {
+            Fact::Message(Crashed | CrashDetail, _) => Self::Crash(Crash::parse(line)?),
+            Fact::Message(Message::SystemError | StoreForbidden | StoreUnreadable, _) => {
+                Self::System(SystemError::parse(line)?)
+            }
+            Fact::Message(Message::SlowOps, _) => Self::SlowOps(SlowOps::parse(line)?),
+            Fact::Message(ClusterCheck, _) => Self::Check(Check::from_log(line)?),
+            Fact::Message(Exited, _) => Self::Exit(Some(failure_status(line)?)),
+            Fact::Process { is_running: false } if line.contains("Result: exit-code") => Self::Exit(None),
+            Fact::Message(Netsplit, _) => {
+                let (first, rest) = after(line, " between ")?.split_once(" and ")?;
+                Self::Sites([first, rest.split([' ', '"']).next()?].map(value))
+            }
+            _ => return None,
+        };
+        Some(Box::new(detail))
     }
 
     /// Messages with different keys are not repetitions of each other.
     pub fn key(&self) -> String {
-        String::new()
+        match self {
+            Self::Crash(Crash::Frame { function, .. }) => function.clone(),
+            Self::System(error) => error.reason.to_owned(),
+            Self::Check(check) => check.code.clone().unwrap_or_default(),
+            Self::Sites(sites) => sites.join(" "),
+            _ => String::new(),
+        }
     }
+
+    /// Removes free text. Numbers and the identifiers in Ceph's source code identify no cluster.
+    /// `placeholder` gives the new name of a monitor, which is often that of its host.
+    pub fn anonymize(&mut self, placeholder: impl Fn(&str) -> Option<String>) {
+        match self {
+            Self::Check(Check { host: Some(host), .. }) => {
+                *host = placeholder(host).unwrap_or_else(|| "HOST".to_owned())
+            }
+            Self::Crash(Crash::Abort(text) | Crash::ExceptionMessage(text)) => *text = "...".to_owned(),
+            Self::System(error) => (error.operation, error.path) = (None, None),
+            Self::Sites(sites) => *sites = ["SITE_1", "SITE_2"].map(str::to_owned),
+            _ => {}
+        }
+    }
+}
+
+/// The health checks and the disk usage in command output.
+pub(super) fn observe_output(text: &str, file: usize) -> Vec<Observation> {
+    [health_output::observe(text, file), disk_usage::observe(text, file)].concat()
 }
 
 /// A line that has a general error form.
@@ -25,6 +88,49 @@ pub(super) struct GeneralForm {
 }
 
 /// Recognizes a line that no row of the table matches. `is_error` is true at log level -1.
-pub(super) fn classify(_line: &str, _is_error: bool) -> Option<GeneralForm> {
-    None
+pub(super) fn classify(line: &str, is_error: bool) -> Option<GeneralForm> {
+    let form = |message, is_monitors| Some(GeneralForm { message, is_monitors });
+    // Ceph logs some failures at an ordinary level: `unable to write to 'PATH': (13) Permission denied`.
+    let is_error = is_error || line.contains("': (");
+    // Most lines of a log are routine, and end here.
+    if !is_error && ["mon.", "log_channel(", "paxos.", "rocksdb: ["].iter().any(|start| line.starts_with(start)) {
+        return None;
+    }
+    if line.starts_with("Main PID: ") {
+        return match Crash::parse(line) {
+            Some(_) => form(Message::Crashed, false),
+            None => failure_status(line).and(form(Message::Exited, false)),
+        };
+    }
+    let error = (is_error || line.contains('/')).then(|| SystemError::parse(line)).flatten();
+    if let Some(message) = error.as_ref().and_then(SystemError::store_fault) {
+        return form(message, true);
+    }
+    match Crash::parse_context(line) {
+        Some(crash) => form(Message::CrashDetail, crash.is_in_monitor_code()),
+        None => error.filter(|_| is_error).and(form(Message::SystemError, false)),
+    }
+}
+
+/// The status in `code=exited, status=1/FAILURE`. A container that was told to stop exits with 143.
+fn failure_status(line: &str) -> Option<u8> {
+    leading_number(after(line, "code=exited, status=")?).filter(|status| ![0, 143].contains(status))
+}
+
+fn after<'a>(line: &'a str, words: &str) -> Option<&'a str> {
+    // `contains` rejects a line much faster than `split_once` does.
+    line.contains(words).then(|| line.split_once(words))?.map(|(_, rest)| rest)
+}
+
+fn leading_number<T: std::str::FromStr>(text: &str) -> Option<T> {
+    text.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
+/// Makes text from the input fit into a code span of a one-line title.
+fn value(text: &str) -> String {
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ").replace('`', "'");
+    match text.char_indices().nth(MAX_VALUE_CHARS) {
+        Some((end, _)) => format!("{}...", &text[..end]),
+        None => text,
+    }
 }

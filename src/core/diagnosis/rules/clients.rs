@@ -1,0 +1,56 @@
+//! Errors of a client such as the `ceph` command. They are never evidence about a daemon.
+
+use super::Confidence::Observed;
+use super::steps::{Step, step};
+use super::{Context, Detect, Detection, Role, Rule, Severity};
+use crate::diagnosis::Cause;
+use crate::input::observation::{Fact, Message, Observation};
+use crate::shell::Command::{ClusterStatus, MonStatus};
+use crate::text::{Phrase, Strings};
+
+const ASK_EACH: Step = step(Phrase::StepAskEach, &[MonStatus]).unless_known();
+const RETRY: Step = step(Strings::StepClientFiles, &[ClusterStatus]);
+
+pub(super) const RULES: &[Rule] = &[
+    Rule::warning(Cause::ClientSetup, Strings::ClientNoKeyring, Detect::Cluster(setup), &[RETRY])
+        .likely(Strings::ClientSetupLikely),
+    Rule::warning(Cause::ClientTimeout, Phrase::ClientTimeout, Detect::Cluster(timeout), &[ASK_EACH])
+        .likely(Phrase::ClientTimeoutLikely),
+    Rule::warning(Cause::ClientDenied, Phrase::ClientDenied, Detect::Cluster(denied), &[RETRY])
+        .likely(Phrase::ClientDeniedLikely),
+    Rule::warning(Cause::ClientError, Strings::ClientError, Detect::Cluster(other), &[RETRY, ASK_EACH]),
+];
+
+/// The matching errors, unless a later command in the same file succeeded.
+fn detect<'a>(context: &Context<'a, '_>, is_wanted: impl Fn(&Observation) -> bool) -> Option<Detection<'a>> {
+    let cluster = context.cluster;
+    let is_over = |error: &Observation| cluster.quorum().is_some_and(|quorum| quorum.observation.is_after(error));
+    let evidence: Vec<_> = cluster.all.iter().filter(|it| is_wanted(it) && !is_over(it)).collect();
+    let peers = cluster.monitors.iter().map(|monitor| monitor.name).collect();
+    (!evidence.is_empty()).then(|| Detection { peers, ..Detection::about(Vec::new(), Observed, evidence) })
+}
+
+fn setup<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let config = detect(context, |it| it.is(Message::ClientNoConfig)).map(|it| it.titled(Strings::ClientNoConfig));
+    config.into_iter().chain(detect(context, |it| it.is(Message::ClientNoKeyring))).collect()
+}
+
+fn timeout<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let is_timeout =
+        |it: &Observation| it.is(Message::ClientTimeout) || it.fact == Fact::NoAnswer && it.monitors.is_empty();
+    let Some(detection) = detect(context, is_timeout) else { return Vec::new() };
+    // Without a quorum, the timeout is only a symptom of the monitors' fault.
+    let is_symptom =
+        !context.cluster.has_quorum() && context.found.iter().any(|(rule, _)| rule.role == Role::Explanation);
+    vec![if is_symptom { Detection { severity: Some(Severity::Note), ..detection }.advising(&[]) } else { detection }]
+}
+
+fn denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    detect(context, |it| it.is(Message::ClientDenied)).into_iter().collect()
+}
+
+/// A client logs further errors after each of the above.
+fn other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let is_explained = context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]);
+    detect(context, |it| it.is(Message::ClientError) && !is_explained).into_iter().collect()
+}

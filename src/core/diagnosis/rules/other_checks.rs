@@ -1,0 +1,146 @@
+//! Health checks that are not about monitors. A failed host or site explains a missing monitor.
+
+use super::Confidence::{Inferred, Observed, Possible};
+use super::health::is_failing;
+use super::process::{absent, unnamed_absences};
+use super::steps::{HEALTH_DETAIL, Step, TRIAGE, step};
+use super::{Context, Detect, Detection, Rule, Severity};
+use crate::diagnosis::Cause;
+use crate::diagnosis::cluster::Cluster;
+use crate::input::detail::{Check, Detail, Topic};
+use crate::input::logs::Kind;
+use crate::input::observation::Observation;
+use crate::shell::Command::OsdsDown;
+use crate::text::{Phrase, Said, Strings};
+
+const FIND_HOST: &[Step] = &[step(Strings::StepFindHost, &[OsdsDown]), TRIAGE];
+
+pub(super) const FAILED_HOSTS: &[Rule] = &[
+    Rule::new(Cause::SiteDown, Strings::SiteDown, Detect::Cluster(site_down), &[step(Strings::StepSite, &[OsdsDown])])
+        .likely(Strings::SiteDownLikely)
+        .explains(&[Kind::Lost, Kind::Stop]),
+    Rule::new(Cause::HostDown, Strings::HostDown, Detect::Cluster(host_down), &[step(Strings::StepHost, &[])])
+        .plural(Strings::HostDownPlural)
+        .explains(&[Kind::Lost, Kind::Stop]),
+];
+
+pub(super) const ELSEWHERE: &[Rule] =
+    &[Rule::warning(Cause::OutsideMonitors, Strings::OtherChecks, Detect::Cluster(elsewhere), &[])
+        .severity(Severity::Note)];
+
+fn failing<'a>(cluster: &Cluster<'a>) -> Vec<(&'a Observation, &'a Check)> {
+    let has_output = cluster.health_lines().next().is_some();
+    let mut checks: Vec<(&Observation, &Check)> = Vec::new();
+    // Status output lists every failing check, so the logs add nothing to it.
+    for line in cluster.all.iter().filter(|line| line.period.is_none() || !has_output) {
+        let Some(Detail::Check(check)) = line.detail.as_deref() else { continue };
+        let is_known = checks.iter().any(|(known, its)| {
+            known.source.text == line.source.text && (its.topic, &its.host) == (check.topic, &check.host)
+        });
+        if !is_known && is_failing(cluster, line, check.code.as_deref().unwrap_or_default()) {
+            checks.push((line, check));
+        }
+    }
+    checks
+}
+
+/// The monitors that are out of quorum, and for which the input has no output from their own host.
+fn missing<'a>(context: &Context<'a, '_>) -> Vec<&'a str> {
+    let monitors = context.cluster.monitors.iter().filter(|it| !context.is_explained(it.name) && it.answer().is_none());
+    monitors.filter(|monitor| absent(context, monitor).is_some()).map(|monitor| monitor.name).collect()
+}
+
+fn site_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let mut checks = failing(context.cluster);
+    checks.retain(|(_, check)| check.topic <= Topic::HostDown);
+    let site = checks.iter().find_map(|(_, it)| if let Topic::SiteDown(site) = it.topic { Some(site) } else { None });
+    let is_stretched = checks.iter().any(|(_, check)| check.topic == Topic::DegradedStretch);
+    // A rack or zone with a single host is reported as down whenever that host is.
+    let is_one_host =
+        checks.iter().filter(|(_, it)| it.topic == Topic::HostDown).filter_map(|(_, it)| it.count).max() == Some(1);
+    let monitors = missing(context);
+    if !is_stretched && (site.is_none() || is_one_host) || monitors.is_empty() && unnamed_absences(context.cluster) == 0
+    {
+        return Vec::new();
+    }
+    let site: Said = match site {
+        Some("datacenter") => Strings::SiteDataCenter.into(),
+        Some(bucket) => Phrase::verbatim(bucket).into(),
+        None => Strings::SiteUnknown.into(),
+    };
+    let (failure, confidence) =
+        if is_stretched { (Strings::SiteFailureStretched, Inferred) } else { (Strings::SiteFailure, Possible) };
+    let title = if monitors.is_empty() { Phrase::verbatim("{failure}") } else { Strings::SiteDown };
+    let detection = Detection::about(monitors, confidence, checks.into_iter().map(|(line, _)| line).collect());
+    let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
+    vec![detection.titled(title).with("failure", failure.with("site", site)).citing(quorum)]
+}
+
+fn host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let mut checks = failing(context.cluster);
+    checks.retain(|(_, check)| check.topic == Topic::HostDown);
+    let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
+    let (mut found, mut unmatched) = (Vec::new(), Vec::new());
+    for name in missing(context) {
+        // Most deployment tools name a monitor after its host.
+        match checks.iter().find(|(_, check)| check.host.as_deref() == Some(name)) {
+            Some((line, _)) => found.push(Detection::about(vec![name], Inferred, vec![*line]).citing(quorum)),
+            None => unmatched.push(name),
+        }
+    }
+    let named = checks.iter().filter(|(_, check)| check.host.is_some()).count();
+    let hosts = checks.iter().filter_map(|(_, check)| check.count).max().unwrap_or(named as u64);
+    let unnamed = if context.has_found(&[Cause::SiteDown]) { 0 } else { unnamed_absences(context.cluster) };
+    if found.is_empty() && (1..=hosts).contains(&((unmatched.len() + unnamed) as u64)) {
+        let title = match unmatched.len() {
+            0 => Strings::HostDownUnnamed,
+            1 => Strings::HostDownSuspected,
+            _ => Strings::HostDownSuspectedPlural,
+        };
+        let detection = Detection::about(unmatched, Possible, checks.into_iter().map(|(line, _)| line).collect());
+        found.push(detection.titled(title).because(Strings::HostDownLikely).citing(quorum).advising(FIND_HOST));
+    }
+    found
+}
+
+fn elsewhere<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let cluster = context.cluster;
+    let mut checks = failing(cluster);
+    checks.retain(|(line, _)| !context.cites(line));
+    let mut topics: Vec<Topic> = checks.iter().map(|(_, check)| check.topic.max(Topic::HostDown)).collect();
+    topics.sort();
+    topics.dedup();
+    let Some(list) = list(&topics) else { return Vec::new() };
+    let is_unclear = topics.contains(&Topic::Unknown);
+    let has_faults = context.found.iter().any(|(rule, it)| it.severity(rule) < Severity::Note);
+    let is_complete = cluster.has_quorum() && cluster.health_lines().next().is_some() && !has_faults && !is_unclear;
+    let title = match cluster.quorum() {
+        Some(quorum) if is_complete && quorum.size == Some(quorum.members.len()) => Strings::OtherChecksHealthy,
+        None if is_complete && !topics.contains(&Topic::Authentication) => Strings::OtherChecksOnly,
+        _ => Strings::OtherChecks,
+    };
+    let osds = checks.iter().map(|(_, check)| &check.slow_osds).rfind(|osds| !osds.is_empty());
+    let mut detection = Detection::about(Vec::new(), Observed, checks.iter().map(|(line, _)| *line).collect());
+    if let Some(osds) = osds {
+        let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
+        detection = detection.because(Strings::SlowOsds).with("osds", osds.join(", "));
+    }
+    vec![detection.titled(title).with("topics", list).advising(if is_unclear { &[HEALTH_DETAIL] } else { &[] })]
+}
+
+fn list(topics: &[Topic]) -> Option<Said> {
+    let name = |topic: &Topic| match topic {
+        Topic::SiteDown(_) | Topic::DegradedStretch | Topic::HostDown => Strings::TopicHosts,
+        Topic::Osds => Strings::TopicOsds,
+        Topic::Pools => Strings::TopicPools,
+        Topic::FileSystems => Phrase::verbatim("CephFS"),
+        Topic::Managers => Strings::TopicManagers,
+        Topic::Authentication => Strings::TopicAuthentication,
+        Topic::Cephadm => Phrase::verbatim("cephadm"),
+        Topic::Unknown => Strings::TopicUnknown,
+    };
+    let (first, rest) = topics.split_first()?;
+    let separator = if rest.len() == 1 { Phrase::ListAnd } else { Phrase::ListComma };
+    let join = |rest| Phrase::verbatim("{a}{by}{b}").with("a", name(first)).with("by", separator).with("b", rest);
+    Some(list(rest).map_or(name(first).into(), join))
+}

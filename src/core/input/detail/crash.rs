@@ -1,0 +1,96 @@
+//! The lines of a crash report.
+
+use super::{after, value};
+
+/// The name in Ceph's crash report, and systemd's.
+const SIGNALS: [(&str, &str); 5] = [
+    ("Aborted", "SIGABRT"),
+    ("Segmentation fault", "SIGSEGV"),
+    ("Illegal instruction", "SIGILL"),
+    ("Bus error", "SIGBUS"),
+    ("Floating point exception", "SIGFPE"),
+];
+/// Frames in these namespaces only report a failure.
+const RUNTIME_PREFIXES: [&str; 8] =
+    ["ceph::__", "ceph::BackTrace", "ceph::ClibBackTrace", "ceph::buffer", "std::", "boost::", "tcmalloc::", "__"];
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Crash {
+    /// The expression that was false.
+    Assertion(String),
+    /// The argument of `ceph_abort_msg`.
+    Abort(String),
+    /// The type of an uncaught exception.
+    Exception(String),
+    ExceptionMessage(String),
+    Signal(&'static str),
+    /// A meaningful stack frame. Depth 0 is the function that an assertion names.
+    Frame {
+        depth: u8,
+        function: String,
+    },
+}
+
+impl Crash {
+    pub(super) fn parse(line: &str) -> Option<Self> {
+        if let Some(rest) = after(line, "FAILED ceph_assert(").or_else(|| after(line, "FAILED assert(")) {
+            return Some(Self::Assertion(value(argument(rest)?)));
+        }
+        if let Some(rest) = after(line, "ceph_abort_msg(") {
+            return Some(Self::Abort(value(argument(rest)?.trim_matches(['"', '\\']))));
+        }
+        if let Some(rest) = after(line, "an instance of '") {
+            return Some(Self::Exception(value(rest.split_once('\'')?.0)));
+        }
+        let logged = after(line, "Caught signal (");
+        let of_unit = after(line, "signal=").or_else(|| after(after(line, "status=")?, "/"));
+        let is_named = |(long, short): &&(&str, &str)| {
+            logged.is_some_and(|it| it.starts_with(long)) || of_unit.is_some_and(|it| it.starts_with(&short[3..]))
+        };
+        SIGNALS.iter().find(is_named).map(|(_, short)| Self::Signal(short)).or_else(|| Self::parse_context(line))
+    }
+
+    /// A line that describes a crash which another line reports.
+    pub(super) fn parse_context(line: &str) -> Option<Self> {
+        if let Some(text) = after(line, "what():") {
+            return Some(Self::ExceptionMessage(value(text)));
+        }
+        let (depth, signature) = match after(line, ": In function '") {
+            Some(signature) => (0, signature),
+            // `3: (MonMap::add(mon_info_t const&)+0x78) [0x7f41ba2a5ed8]`
+            None => {
+                let signature = after(line, ": (")?;
+                (line[..line.len() - signature.len() - 3].rsplit(' ').next()?.parse().ok()?, signature)
+            }
+        };
+        let function = signature.split_once('(')?.0.split('[').next()?.rsplit(' ').next()?;
+        let is_meaningful = (depth == 0 || function.contains("::"))
+            && function.chars().all(|c| c.is_ascii_alphanumeric() || "_:~".contains(c))
+            && function.starts_with(|c: char| c.is_ascii_alphabetic())
+            && !RUNTIME_PREFIXES.iter().any(|prefix| function.starts_with(prefix));
+        is_meaningful.then(|| Self::Frame { depth, function: value(function) })
+    }
+
+    pub fn text(&self) -> &str {
+        match self {
+            Self::Assertion(text) | Self::Abort(text) | Self::Exception(text) | Self::ExceptionMessage(text) => text,
+            Self::Signal(name) => name,
+            Self::Frame { function, .. } => function,
+        }
+    }
+
+    pub(super) fn is_in_monitor_code(&self) -> bool {
+        let classes = ["Monitor::", "MonitorDBStore::", "Paxos::", "PaxosService::", "Elector::", "ElectionLogic::"];
+        matches!(self, Self::Frame { function, .. } if classes.iter().any(|class| function.contains(class)))
+    }
+}
+
+/// The text before the parenthesis that closes a call. `None` if the line is cut off.
+fn argument(text: &str) -> Option<&str> {
+    let mut depth = 1;
+    let end = text.find(|c| {
+        depth += i32::from(c == '(') - i32::from(c == ')');
+        depth == 0
+    })?;
+    Some(&text[..end])
+}

@@ -1,0 +1,94 @@
+//! Classifies the health checks that are not about monitors. `ceph status` prints no codes, so the words decide.
+
+use super::{after, leading_number};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Topic {
+    /// All OSDs in a CRUSH bucket of this type are down.
+    SiteDown(&'static str),
+    DegradedStretch,
+    /// All OSDs on a host are down, or cephadm cannot reach it.
+    HostDown,
+    Osds,
+    Pools,
+    FileSystems,
+    Managers,
+    Authentication,
+    Cephadm,
+    /// The summary does not say which daemons it is about.
+    Unknown,
+}
+
+const SITE_TYPES: [&str; 7] = ["datacenter", "zone", "region", "room", "row", "rack", "chassis"];
+/// The first row with a word of the check gives its topic. `None` is for checks that the message table reads.
+const KEYWORDS: [(Option<Topic>, &[&str]); 8] = [
+    (Some(Topic::Authentication), &["insecure", "auth"]),
+    (None, &["mon", "monitor", "skew", "partition"]),
+    (Some(Topic::FileSystems), &["mds", "filesystem", "fs", "client"]),
+    (Some(Topic::Osds), &["osd", "bluestore", "bluefs", "flag", "crush", "device", "request"]),
+    (Some(Topic::Pools), &["pg", "pool", "object", "scrub", "subtree"]),
+    (Some(Topic::Managers), &["mgr", "module", "telemetry"]),
+    (Some(Topic::Cephadm), &["stray"]),
+    (Some(Topic::Unknown), &["daemon", "cephadm", "upgrade", "stretch", "service"]),
+];
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Check {
+    pub code: Option<String>,
+    pub topic: Topic,
+    /// The number that the summary starts with.
+    pub count: Option<u64>,
+    /// The OSDs that have slow operations.
+    pub slow_osds: Vec<u32>,
+    /// The host that is down.
+    pub host: Option<String>,
+}
+
+impl Check {
+    /// `None` for a check about monitors, and for text without a code that may be no check at all.
+    pub fn new(code: Option<&str>, summary: &str) -> Option<Self> {
+        let text = format!("{summary} {}", code.unwrap_or_default()).to_ascii_lowercase();
+        let words: Vec<&str> = text.split(|c: char| !c.is_ascii_alphanumeric()).collect();
+        let has = |word: &&str| words.iter().any(|it| it == word || it.strip_suffix('s') == Some(word));
+        // `1 host (3 osds) down`
+        let bucket = words.get(1).filter(|_| text.contains(" osds) down"));
+        let site = SITE_TYPES.into_iter().find(|site| bucket.is_some_and(|bucket| bucket.starts_with(site)));
+        let slow = after(&text, " slow ops, ").into_iter().flat_map(|daemons| daemons.split("osd.").skip(1));
+        let slow_osds: Vec<u32> = slow.filter_map(leading_number).collect();
+        let topic = match site {
+            Some(site) => Topic::SiteDown(site),
+            _ if bucket.is_some_and(|it| it.starts_with("host")) || text.contains("fail cephadm check") => {
+                Topic::HostDown
+            }
+            _ if text.contains("missing stretch mode buckets") => Topic::DegradedStretch,
+            _ if !slow_osds.is_empty() => Topic::Osds,
+            _ => KEYWORDS
+                .iter()
+                .find(|(_, keywords)| keywords.iter().any(has))
+                .map_or(code.map(|_| Topic::Unknown), |row| row.0)?,
+        };
+        Some(Self { code: code.map(str::to_owned), topic, count: leading_number(summary), slow_osds, host: None })
+    }
+
+    /// `Health check failed: 1 osds down (OSD_DOWN)`
+    pub fn from_log(line: &str) -> Option<Self> {
+        let (summary, code) = after(after(line, "Health check ")?, ": ")?.rsplit_once(" (")?;
+        Self::new(Some(code.split_once(')').map(|(code, _)| code).filter(|code| Self::is_code(code))?), summary)
+    }
+
+    /// `host n3 (root=default) (3 osds) is down`, cephadm's `host n3 (10.0.0.3) failed check: Can't communicate`, or
+    /// an offline host in `ceph orch host ls`.
+    pub fn from_host_detail(line: &str) -> Option<Self> {
+        let (host, rest) = line.strip_prefix("host ").or(line.strip_suffix("  Offline"))?.split_once(' ')?;
+        let is_unreachable = |why: &str| ["connect", "communicate", "reach"].iter().any(|word| why.contains(word));
+        let is_down = line.ends_with("Offline")
+            || rest.contains("osds) is down")
+            || after(rest, "failed check").is_some_and(is_unreachable);
+        let host = Some(host.split('.').next()?.to_owned());
+        is_down.then(|| Self { code: None, topic: Topic::HostDown, count: None, slow_osds: Vec::new(), host })
+    }
+
+    pub fn is_code(word: &str) -> bool {
+        word.contains('_') && word.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
+    }
+}

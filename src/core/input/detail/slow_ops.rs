@@ -1,0 +1,37 @@
+//! The count, age and type of slow operations.
+
+use super::{after, leading_number};
+use crate::input::logs::Instant;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SlowOps {
+    pub count: u64,
+    /// How long the oldest has been blocked, according to the health check.
+    pub age_secs: Option<u64>,
+    /// When the oldest was created, according to the monitor's log.
+    pub since: Option<Instant>,
+    /// The message type of the oldest, such as `osd_failure`.
+    pub operation: Option<String>,
+    /// Whether the count and the age cover other daemons too.
+    pub is_shared: bool,
+    /// Whether the monitor logged monmap epoch 0, which a new store has until it reaches the cluster.
+    pub has_initial_monmap: bool,
+}
+
+impl SlowOps {
+    pub(super) fn parse(line: &str) -> Option<Self> {
+        let (before, rest) = line.split_once(" slow ops")?;
+        let oldest = after(rest, "oldest is ").and_then(|oldest| oldest.split_once('('));
+        let is_identifier = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+        // Only the ISO form has a zone, without which the time cannot be compared with the line's.
+        let created = oldest.filter(|(name, _)| *name == "log").and_then(|(_, it)| after(it, " at ")?.split_once(')'));
+        Some(Self {
+            count: before.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?,
+            age_secs: after(rest, "blocked for ").and_then(leading_number),
+            since: created.filter(|(time, _)| time.contains('T')).and_then(|(time, _)| Instant::parse(time, 0)),
+            operation: oldest.map(|(name, _)| name).filter(is_identifier).map(super::value),
+            is_shared: rest.split(';').next()?.contains("daemons ["),
+            has_initial_monmap: before.contains(") e0 "),
+        })
+    }
+}

@@ -1,0 +1,86 @@
+//! The operation, path and errno of a failed system call.
+
+use super::value;
+use crate::input::observation::Message;
+
+/// Errors that have the same next step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ErrorClass {
+    Permission,
+    Missing,
+    Space,
+    Device,
+    Memory,
+    Limit,
+    Network,
+    Other,
+}
+
+/// The texts of `strerror`. Ceph, RocksDB and the C++ library all print them, but only Ceph adds the number.
+const ERRORS: [(&str, ErrorClass); 22] = [
+    ("Permission denied", ErrorClass::Permission),
+    ("Operation not permitted", ErrorClass::Permission),
+    ("No such file or directory", ErrorClass::Missing),
+    ("Not a directory", ErrorClass::Missing),
+    ("Is a directory", ErrorClass::Missing),
+    ("No space left on device", ErrorClass::Space),
+    ("Disk quota exceeded", ErrorClass::Space),
+    ("Input/output error", ErrorClass::Device),
+    ("Read-only file system", ErrorClass::Device),
+    ("Structure needs cleaning", ErrorClass::Device),
+    ("Stale file handle", ErrorClass::Device),
+    ("Cannot allocate memory", ErrorClass::Memory),
+    ("Too many open files", ErrorClass::Limit),
+    ("Network is unreachable", ErrorClass::Network),
+    ("No route to host", ErrorClass::Network),
+    ("Connection refused", ErrorClass::Network),
+    ("Address family not supported", ErrorClass::Network),
+    ("Resource temporarily unavailable", ErrorClass::Other),
+    ("Device or resource busy", ErrorClass::Other),
+    ("Operation not supported", ErrorClass::Other),
+    ("Invalid argument", ErrorClass::Other),
+    ("File exists", ErrorClass::Other),
+];
+/// The description of the failed operation starts with one of these.
+const FAILURE_WORDS: [&str; 8] =
+    ["cannot ", "can't ", "unable to ", "failed to ", "could not ", "couldn't ", "while ", "error "];
+const PATH_DELIMITERS: [char; 10] = [' ', '\'', '"', '[', ']', '(', ')', ',', '‘', '’'];
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SystemError {
+    /// `cannot set permissions`
+    pub operation: Option<String>,
+    pub path: Option<String>,
+    /// `Operation not permitted`
+    pub reason: &'static str,
+    pub class: ErrorClass,
+}
+
+impl SystemError {
+    pub(super) fn parse(line: &str) -> Option<Self> {
+        let (reason, class) = ERRORS.into_iter().find(|(reason, _)| line.contains(reason))?;
+        let before = &line[..line.find(reason)?];
+        let lowercase = before.to_ascii_lowercase();
+        let start = FAILURE_WORDS.iter().filter_map(|words| lowercase.rfind(words)).max();
+        let operation = start.and_then(|start| before[start..].split([':', '/', '(']).next());
+        let mut words = line[start.unwrap_or_default()..].split(PATH_DELIMITERS);
+        let path = words.find(|word| word.starts_with('/')).map(|path| value(path.trim_end_matches(':')));
+        Some(Self { operation: operation.map(|it| value(it.trim_end_matches(PATH_DELIMITERS))), path, reason, class })
+    }
+
+    /// What the error means if it concerns a monitor's data directory.
+    pub(super) fn store_fault(&self) -> Option<Message> {
+        let path = self.path.as_ref()?;
+        // A user who is not root gets the same error from `ls` and `du`.
+        let is_listing =
+            |it: &&String| ["cannot access", "cannot open directory", "cannot read directory"].contains(&it.as_str());
+        self.operation.as_ref().filter(|it| !is_listing(it))?;
+        let message = match self.class {
+            ErrorClass::Permission => Message::StoreForbidden,
+            ErrorClass::Space => Message::DiskFull,
+            ErrorClass::Device => Message::StoreUnreadable,
+            _ => return None,
+        };
+        ["store.db", "/ceph/mon/", "/data/mon/", "/rook/mon-"].iter().any(|part| path.contains(part)).then_some(message)
+    }
+}
