@@ -13,7 +13,7 @@ use super::reader::{Input, Progress};
 use super::status::refusal::then_run;
 use super::status::{Opened, Outputs, facts};
 use super::status_text::StatusText;
-use super::{clusters, document, install, timeline};
+use super::{clusters, detail, document, install, timeline};
 use crate::scenario::{DocError, Place};
 use crate::shell::Method;
 use crate::text::{Arg, Phrase, Strings};
@@ -146,6 +146,7 @@ impl Sink for Collector {
             install::detect(&text, &mut self.evidence.install);
             let (opened, outputs) = document::find(&text);
             let mut observations = outputs.observations(index);
+            observations.extend(detail::observe_output(&text, index));
             match opened {
                 // What is left of the file is not the document that it was.
                 _ if file.status.is_thinned && outputs.is_empty() => error = Some(refusal(Strings::InputLongText)),

@@ -146,7 +146,7 @@ phrases! {
     Mtu = "{mons} reached the other monitors but cannot finish an election, possibly because of an MTU mismatch",
     MtuLikely = "Small packets are getting through but large ones are not, or the network failed just after the \
         monitor started.",
-    LeftElection = "{mons} is running but is not participating in elections, possibly because of `quorum exit`",
+    LeftElection = "{mons} is running but missed the last election, possibly because of `quorum exit`",
     LeftElectionLikely = "The monitor's election epoch is lower than the quorum's. Either the monitor is cut off from \
         the other monitors, or an operator told it to leave the quorum.",
     StaleMonmap = "{mons} is out of quorum and has an outdated monmap: epoch {own} instead of {newest}",

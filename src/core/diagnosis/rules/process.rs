@@ -153,8 +153,9 @@ fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let evidence = running.iter().filter_map(|it| Some(state(it)?.0)).collect();
     let is_probing = running.iter().all(|it| state(it).is_some_and(|(_, state)| state == State::Probing));
     let mut detection = Detection::about(running.iter().map(|it| it.name).collect(), Possible, evidence);
-    // Without status output, nothing shows that there are other monitors, or that these have reached each other.
-    if is_probing && running.len() > 1 && unheard.is_empty() && running.iter().all(|it| it.answer().is_none()) {
+    // Only `mon_status` shows which monitors have answered the probes.
+    let has_answer = running.iter().any(|it| it.answer().is_some());
+    if is_probing && running.len() > 1 && unheard.is_empty() && !has_answer {
         return vec![
             detection.titled(Strings::NotFoundEachOther).because(Strings::NotFoundLikely).advising(&[PORTS, ASK]),
         ];
@@ -164,7 +165,11 @@ fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         _ => detection.with("peers", names(&unheard)),
     };
     detection.peers = unheard;
-    vec![if is_probing { detection } else { detection.titled(Phrase::IsolatedElecting) }]
+    vec![match is_probing {
+        true if has_answer => detection,
+        true => detection.titled(Strings::NoMajority),
+        false => detection.titled(Phrase::IsolatedElecting),
+    }]
 }
 
 pub(super) fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
