@@ -55,17 +55,17 @@ EOF"#
 
 /// Sets `monitors`. Units are preferred to data directories, which may be missing or may be backups.
 fn find_monitors(target: &Target<'_>) -> String {
-    let units = |pattern: &str, name: &str| {
+    let units = |pattern: &str, prefix: &str| {
         let list = format!("$limit systemctl list-units --all --plain '{pattern}'");
-        format!("monitors=$({list} |\n  sed -n 's/^ *{name}\\.service .*/\\1/p')")
+        format!("monitors=$({list} |\n  sed -En 's/^[* ]*{prefix}(.*)\\.service +(loaded|masked).*/\\1/p')")
     };
     let stores = format!("monitors=$(ls {} | sed -n 's/^ceph-//p')", target.store("").trim_end_matches("/ceph-"));
     match target.method {
         // systemd does not list a unit that is both stopped and disabled.
         Method::Packages | Method::Proxmox => {
-            format!("{}\n[ -n \"$monitors\" ] || {stores}", units("ceph-mon@*", r"ceph-mon@\([^ ]*\)"))
+            format!("{}\n[ -n \"$monitors\" ] || {stores}", units("ceph-mon@*", "ceph-mon@"))
         }
-        Method::Cephadm => units("ceph-*@mon.*", r"ceph-\([^ ]*\)"),
+        Method::Cephadm => units("ceph-*@mon.*", "ceph-"),
         Method::MicroCeph => stores,
         Method::Rook => {
             let list = target.kubectl("get deploy -l 'app=rook-ceph-mon,!mon_canary'");
@@ -79,9 +79,7 @@ fn query_monitor(target: &Target<'_>) -> Vec<String> {
     let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.unit() };
     let daemon = |query: &str| match target.method {
         // A timeout outside the container would leave the query running in it.
-        Method::Cephadm => {
-            format!("cephadm enter --fsid $fsid --name mon.$name -- timeout 10 ceph daemon mon.$name {query}")
-        }
+        Method::Cephadm | Method::Rook => format!("$enter timeout 10 ceph daemon mon.$name {query}"),
         _ => target.daemon(query),
     };
     let status = format!("run {} &&\n      run {}", daemon("mon_status"), daemon("connection scores dump"));
@@ -99,6 +97,7 @@ fn query_monitor(target: &Target<'_>) -> Vec<String> {
         Method::MicroCeph => on_host("/var/snap/microceph/common/logs"),
         Method::Cephadm => vec![
             "fsid=${unit%%@*} name=${unit#*@mon.}".into(),
+            r#"enter="cephadm enter --fsid $fsid --name mon.$name --""#.into(),
             status,
             format!("run systemctl status {unit} -n 0"),
             run(Command::DiskSpace, target),
@@ -107,9 +106,10 @@ fn query_monitor(target: &Target<'_>) -> Vec<String> {
         Method::Rook => {
             let container = format!("{} -c mon --pod-running-timeout=5s", target.deployment());
             vec![
+                format!(r#"enter="{}""#, target.kubectl(&format!("exec {container} --"))),
                 status,
                 run(Command::ServiceStatus, target),
-                format!("run {}", target.kubectl(&format!("exec {container} -- df -h /var/lib/ceph/mon/ceph-$name"))),
+                "run $enter df -h /var/lib/ceph/mon/ceph-$name".into(),
                 format!("run {}", target.kubectl(&format!("logs {container} --tail={LOG_LINES}"))),
             ]
         }
