@@ -4,7 +4,7 @@ use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use monscope_core::input::{Assumed, Input, Instant, Reader, Window};
-use monscope_core::internal::is_file_refused;
+use monscope_core::internal::{finish_reading, is_file_refused};
 
 use crate::error::Error;
 use crate::input;
@@ -38,7 +38,7 @@ pub(crate) fn load(inputs: &[PathBuf], zone: i64, window: Window) -> Loaded {
             Err(error) => errors.push(Error::read(path, error)),
         }
     }
-    Loaded { input: reader.finish(), errors, files_read }
+    Loaded { input: finish_reading(reader), errors, files_read }
 }
 
 fn feed(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io::Result<()> {

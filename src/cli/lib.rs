@@ -10,6 +10,7 @@ mod list;
 mod output;
 mod picture;
 mod progress;
+mod report;
 mod run;
 mod site;
 mod sweep;

@@ -5,6 +5,7 @@ use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 
 use clap::builder::styling::{AnsiColor, Style};
+pub(crate) use textwrap::core::display_width as width;
 
 use crate::error::{Error, Result};
 
@@ -37,11 +38,6 @@ pub(crate) fn escape_lines(text: &str) -> String {
 
 pub(crate) fn pad(text: &str, columns: usize) -> String {
     format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
-}
-
-/// The number of terminal columns. East Asian scripts and emoji, which start at U+2E80, take two each.
-pub(crate) fn width(text: &str) -> usize {
-    text.chars().map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
 /// Styled lines for standard output. Styles are dropped outside a terminal and under `NO_COLOR`.

@@ -1,1 +1,121 @@
-//! Tests of agreement.
+//! Every output format renders the same report.
+
+use monscope_core::diagnosis::{Method, Options, QuorumState, Report};
+use monscope_core::internal::{ReportLine, findings_come_first, full_reports, log_lines, report_lines};
+use monscope_core::text::Lang;
+use serde_json::Value;
+
+use super::page::case;
+use super::{File, load, path, read};
+
+fn full_report(files: &[File]) -> Report {
+    let input = read(files);
+    let [report] = full_reports(&input, &Options::new(&input.evidence, Lang::En), [input.evidence.install.method]);
+    report
+}
+
+fn lines(report: &Report) -> Vec<String> {
+    let plain = |ReportLine { label, margin, text, .. }| format!("{label:margin$}{text}");
+    report_lines(report, Lang::En).into_iter().map(plain).collect()
+}
+
+/// The lines that `monscope why` prints into a pipe.
+pub fn text_report(files: &[File]) -> Vec<String> {
+    lines(&full_report(files))
+}
+
+/// The `finding` lines of `run --log`.
+fn json_findings(files: &[File]) -> Vec<Value> {
+    let (report, run, options) = (full_report(files), read(files).run, Options::default());
+    let parse = |line: String| serde_json::from_str::<Value>(&line).expect("JSON").get("finding").cloned();
+    log_lines(&report, &run, &options).filter_map(parse).collect()
+}
+
+fn only_logs(files: &[File]) -> Vec<File> {
+    files.iter().filter(|(name, _)| name.contains(".log")).cloned().collect()
+}
+
+fn assert_agreement(files: &[File], name: &str) {
+    let (report, case, json) = (full_report(files), case(files), json_findings(files));
+    let (verdict, text, page) = (&report.quorum.text, lines(&report), case.named.report(case.method));
+    assert_eq!(page.markdown, report.to_markdown(Lang::En), "{name}");
+    let markdown = page.markdown.replace('\\', "");
+    assert!(format!("{} {}", page.verdict, page.detail.clone().unwrap_or_default()).starts_with(verdict), "{name}");
+    assert!(markdown.contains(verdict) && json[0]["text"].as_str().is_some_and(|it| it.ends_with(verdict)), "{name}");
+
+    let is_verdict_first = !findings_come_first(page);
+    let count = report.findings.len();
+    assert!(!is_verdict_first || report.quorum.state != QuorumState::Unknown || count == 0, "{name}");
+    assert_eq!(&text[if is_verdict_first { 0 } else { count }], verdict, "{name}");
+    assert_eq!(markdown.starts_with("**"), is_verdict_first, "{name}");
+    assert_eq!(page.findings.len(), count, "{name}");
+    for finding in &report.findings {
+        assert!(text.iter().take(count + 3).any(|line| line.ends_with(&finding.title)), "{name}: {text:#?}");
+        assert!(json.iter().any(|line| line["cause"] == finding.cause), "{name}: {json:#?}");
+    }
+    let events: Vec<&str> = text.iter().filter_map(|line| line.strip_prefix("  - ")).collect();
+    assert_eq!(events, page.events.iter().map(|event| &event.title).collect::<Vec<_>>(), "{name}");
+}
+
+#[test]
+fn all_formats_agree_on_every_fixture() {
+    for folder in ["faults", "faults-20.2.4", "cases", "cases-2", "../logs/fragments", "../logs/field"] {
+        for entry in path(folder).read_dir().expect("a folder").flatten() {
+            let name = format!("{folder}/{}", entry.file_name().to_string_lossy());
+            let files = load(&name);
+            let mut inputs = vec![only_logs(&files), files];
+            inputs.dedup();
+            inputs.iter().filter(|it| !read(it).evidence.is_empty()).for_each(|it| assert_agreement(it, &name));
+        }
+    }
+}
+
+#[test]
+fn a_fault_is_reported_once() {
+    for (fault, cause) in [("partition", "partition"), ("port-blocked", "unreachable"), ("frozen", "hung")] {
+        let files = load(&format!("faults/{fault}"));
+        let json = json_findings(&files);
+        assert!(json.len() == 2 && json[1]["cause"] == cause, "{json:#?}");
+        let text = text_report(&files).join("\n");
+        assert!(text.matches("error: ").count() == 1 && !text.contains("\n  - "), "{text}");
+    }
+}
+
+#[test]
+fn rewritten_steps_equal_those_of_a_new_diagnosis() {
+    for name in ["faults/healthy", "faults/wrong-key", "faults/healthy/ceph.log.gz"] {
+        let input = read(&load(name));
+        let mut options = Options::new(&input.evidence, Lang::En);
+        for report in full_reports(&input, &options, Method::ALL) {
+            options.install.method = report.install;
+            assert_eq!(full_reports(&input, &options, [report.install]), [report], "{name}");
+        }
+    }
+}
+
+#[test]
+fn only_a_restart_plan_shows_guesses_and_simulated_times() {
+    let healthy = text_report(&load("faults/healthy/ceph-s.txt.gz")).concat();
+    assert!(healthy.contains("leader would be") && healthy.contains("5 s of downtime"), "{healthy}");
+    for (name, guess) in [("majority-killed", "In the simulation"), ("wrong-key/ceph-s.txt.gz", "leader would be")] {
+        let report = full_report(&load(&format!("faults/{name}")));
+        assert!(serde_json::to_string(&report).expect("JSON").contains(guess), "{name}");
+        let text = lines(&report).concat() + &report.to_markdown(Lang::En);
+        assert!(!text.contains(guess) && !text.contains("30 s"), "{text}");
+    }
+}
+
+#[test]
+fn a_report_on_trouble_outside_the_monitors_stops_there() {
+    for (name, start) in [("06-control-osd-slow", "note: "), ("10-control-no-osds", "Quorum: 3 of 3")] {
+        let text = text_report(&load(&format!("cases-2/{name}.txt"))).join("\n");
+        let unwanted = ["Checked", "Restart plan", "mon_status", "simulation", "leader would be"];
+        assert!(text.starts_with(start) && !unwanted.iter().any(|it| text.contains(it)), "{text}");
+    }
+}
+
+#[test]
+fn the_first_line_of_an_excerpt_is_not_the_start_of_a_state() {
+    let text = text_report(&load("cases-2/08-two-running-monitors-probe.txt")).join("\n");
+    assert!(text.contains("probing since at least 2025"), "{text}");
+}

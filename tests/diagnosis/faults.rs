@@ -1,9 +1,10 @@
-//! Faults injected into real monitors (Ceph 16.2.15). Each folder's `truth.json` says what was done.
+//! Faults injected into real monitors (Ceph 16.2.15 and 20.2.4). Each folder's `truth.json` says what was done.
 
 use monscope_core::diagnosis::{Confidence, QuorumState, Report, Severity};
 use serde_json::Value;
 
-use super::{File, commands, faults_in, load, report};
+use super::agreement::text_report;
+use super::{File, commands, faults_in, load, path, report};
 
 /// Each folder, its finding with all the evidence, and the other causes that are true of it.
 const FAULTS: [(&str, &str, &[&str]); 21] = [
@@ -28,6 +29,24 @@ const FAULTS: [(&str, &str, &[&str]); 21] = [
     ("wrong-key", "wrong_key c", &["other_errors"]),
     ("wrong-mtu", "mtu c", &[]),
     ("wrong-mtu-no-quorum", "mtu b", &["client_timeout"]),
+];
+
+/// Each recording of Ceph 20.2.4, and all its faults.
+const NEWER_FAULTS: [(&str, &[&str]); 14] = [
+    ("connectivity-cut", &["netsplit a,b"]),
+    ("connectivity-isolated", &["unreachable a"]),
+    ("fourth-added", &[]),
+    ("key-and-killed", &["stopped a", "wrong_key c"]),
+    ("leader-killed", &["stopped a"]),
+    ("one-allowed-leader", &["one_eligible_leader c"]),
+    ("one-way-storm", &["broken_link a,c"]),
+    ("past-outage", &["earlier_outage a,b"]),
+    ("quorum-exit", &["quorum_exit a"]),
+    ("rolling-restart", &["stopped a"]),
+    ("syncing", &["synchronizing c"]),
+    ("two-killed-and-cut", &["stopped d,e", "broken_link a,b"]),
+    ("upgraded", &[]),
+    ("wrong-key", &["wrong_key b"]),
 ];
 
 fn recording(name: &str) -> (Vec<File>, Value) {
@@ -57,6 +76,23 @@ fn every_fault_is_named_first_and_alone() {
                 "{name}"
             ),
             _ => assert!(matches!(report.quorum.state, QuorumState::Lost | QuorumState::Unstable), "{name}"),
+        }
+    }
+}
+
+#[test]
+fn the_first_eight_lines_name_every_affected_monitor_and_cause() {
+    let older = FAULTS.map(|(name, fault, _)| (name.to_owned(), fault.to_owned()));
+    let newer = NEWER_FAULTS.map(|(name, faults)| (format!("../faults-20.2.4/{name}"), faults.join("; ")));
+    let count = |folder| path(folder).read_dir().expect("a folder").flatten().filter(|it| it.path().is_dir()).count();
+    assert_eq!(["faults", "faults-20.2.4"].map(count), [older.len(), newer.len()]);
+    for (name, expected) in older.into_iter().chain(newer) {
+        let (files, truth) = recording(&name);
+        let (report, top) = (report(&files), text_report(&files)[..8].join("\n"));
+        assert_eq!(faults_in(&report).join("; "), expected, "{name}");
+        assert!(report.findings.iter().all(|finding| top.contains(&finding.title)), "{name}: {top}");
+        for victim in truth["victims"].as_array().expect("a list").iter().filter_map(Value::as_str) {
+            assert!(report.findings.iter().any(|it| it.title.contains(&format!("mon.{victim}"))), "{name}: {top}");
         }
     }
 }

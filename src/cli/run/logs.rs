@@ -3,16 +3,15 @@
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::{self, Options};
+use monscope_core::diagnosis::Options;
 use monscope_core::input::{Input, Window};
-use monscope_core::internal::log_warnings;
-use monscope_core::logs::json_lines;
+use monscope_core::internal::{full_reports, log_lines, log_warnings};
 use monscope_core::text::Lang;
 
 use super::{Args, Format};
 use crate::error::{Error, Result};
 use crate::evidence::{self, Loaded};
-use crate::output::{self, PLAIN, Report};
+use crate::{output, report};
 
 pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let zone = args.zone.unwrap_or_default();
@@ -31,19 +30,14 @@ pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
 }
 
 fn print(input: &Input, options: &Options, format: Format) -> Result<()> {
-    let findings = diagnosis::diagnose(&input.evidence, options).log_findings(&input.run, options);
+    let [report] = full_reports(input, options, [options.install.method]);
     match format {
         Format::Json => {
             let mut out = BufWriter::new(io::stdout().lock());
-            let findings = findings.iter().map(json_lines::finding);
-            let mut lines = json_lines::with_findings(&input.run, findings);
+            let mut lines = log_lines(&report, &input.run, options);
             let written = lines.try_for_each(|line| out.write_all(output::escape_lines(&line).as_bytes()));
             output::check(written.and_then(|()| out.flush()))
         }
-        Format::Text => {
-            let mut report = Report::default();
-            findings.iter().for_each(|finding| _ = report.line(PLAIN, &finding.text));
-            report.print()
-        }
+        Format::Text => report::print(&report, options.lang),
     }
 }

@@ -3,9 +3,37 @@
 pub use crate::input::Progress;
 pub use crate::input::logs::{
     Assumed, Clock, Election, File, Finding, Instant, Kind, Line, Mon, Outage, Reason, Run, State, Stretch, Sure,
-    Trouble, Vote, When, is_log, json_lines, like_this,
+    Trouble, Vote, When, is_log, like_this,
 };
 use crate::{diagnosis, input};
+
+/// A run as JSON lines.
+pub mod json_lines {
+    use super::Run;
+    pub use crate::diagnosis::render::json_lines::{finding, with_findings};
+    use crate::text::Lang;
+
+    #[derive(serde::Serialize)]
+    struct Line<'a> {
+        kind: &'static str,
+        monitors: Vec<&'a str>,
+        text: String,
+        from: String,
+        to: String,
+    }
+
+    /// Elections, outages and findings, then the summary. Each ends with a line break.
+    pub fn lines(run: &Run, lang: Lang) -> impl Iterator<Item = String> {
+        let lines = run.findings.iter().map(move |found| Line {
+            kind: found.kind.name(),
+            monitors: found.monitors.iter().map(|monitor| run.name(*monitor)).collect(),
+            text: found.text.text(lang),
+            from: found.when.from.to_string(),
+            to: found.when.to.to_string(),
+        });
+        with_findings(run, lines.map(|line| finding(&line)))
+    }
+}
 
 /// An [`input::Reader`] that returns only the timeline.
 #[derive(Default)]

@@ -1,1 +1,58 @@
-//! Released forms of the report.
+//! Released forms of the report, in which the timeline has findings of its own.
+
+use crate::diagnosis::events::{describe, first_step};
+use crate::diagnosis::render::json_lines;
+use crate::diagnosis::{Install, LogFinding, Options, Report};
+use crate::input::logs::{Episode, Finding, Kind, Run};
+use crate::input::reader::finish_reading;
+use crate::input::{Input, Reader};
+use crate::shell::Target;
+use crate::text::Phrase;
+
+impl Reader {
+    pub fn finish(self) -> Input {
+        let mut input = finish_reading(self);
+        input.run.findings = input.run.grouped_episodes().into_iter().map(|it| finding(&input.run, it)).collect();
+        input
+    }
+}
+
+impl Run {
+    /// One of [`Run::incidents`] in words, by its index.
+    pub fn incident(&self, place: usize) -> Option<Finding> {
+        self.episode(place).map(|episode| finding(self, episode))
+    }
+}
+
+fn finding(run: &Run, episode: Episode) -> Finding {
+    let text = describe(run, &episode);
+    let Episode { kind, monitors, when, certainty, lines, occurrences, count, .. } = episode;
+    let count = if occurrences > 1 { occurrences } else { count };
+    Finding { kind, monitors, when, is: certainty, count, text, next: None, lines }
+}
+
+impl Report {
+    /// The summary of the elections, then the causes, then the incidents.
+    pub fn log_findings(&self, run: &Run, options: &Options) -> Vec<LogFinding> {
+        let mut report = self.clone();
+        report.add_events(run, options.lang);
+        json_lines::log_findings(&report, run, options)
+    }
+}
+
+/// Fills in the `next` field of the timeline's findings, with one command each.
+pub fn add_next_steps(run: &mut Run, install: &Install) {
+    let Run { findings, monitors, .. } = run;
+    for finding in findings {
+        let (Some(first), Some(last)) = (finding.monitors.first(), finding.monitors.last()) else { continue };
+        let subject = if finding.kind == Kind::BrokenLink { last } else { first };
+        let (Some(first), Some(subject)) = (monitors.get(*first), monitors.get(*subject)) else { continue };
+        let Some((text, commands)) = first_step(finding.kind, install.method, &subject.name, &first.name) else {
+            continue;
+        };
+        let target = Target::new(install, &subject.name, None, subject.address.as_deref());
+        let command = commands.iter().flat_map(|command| command.lines(&target)).next();
+        finding.next =
+            command.map(|command| Phrase::verbatim("{text} `{command}`").with("text", text).with("command", command));
+    }
+}

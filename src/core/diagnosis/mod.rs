@@ -1,20 +1,21 @@
 //! Diagnoses a real cluster: observations → findings → report.
 //!
-//! `cluster` combines the observations, `rules` finds causes in them, and `report` puts the result into words. The
-//! simulator is used only in `prediction`, and nothing else depends on what it says.
+//! `cluster` combines the observations, `rules` finds causes in them, and `report` combines the findings with the
+//! `events` in the logs. `render` has the output formats. The simulator is used only in `prediction`, and nothing else
+//! depends on its results.
 
 mod cause;
 mod cluster;
 mod conflict;
+pub(crate) mod events;
 mod finding;
-pub(crate) mod markdown;
 mod monitor;
 pub(crate) mod observed;
 pub(crate) mod prediction;
 mod quorum;
+pub(crate) mod render;
 pub(crate) mod report;
 mod rules;
-mod timeline;
 pub(crate) mod tolerance;
 mod untested;
 mod verdict;
@@ -24,9 +25,10 @@ pub(crate) use cause::Cause;
 pub use finding::{Finding, LearnMore, NextStep, Occurrence, Quote};
 pub use prediction::Prediction;
 pub use quorum::QuorumState;
+pub use render::json_lines::LogFinding;
 pub use report::{MonitorStatus, Options, Report, RestartPlan, causes, collection_steps, diagnose};
 pub use rules::{Confidence, Severity};
-pub use timeline::{LogFinding, add_next_steps};
 pub use verdict::QuorumSummary;
 
+pub use crate::compat::report::add_next_steps;
 pub use crate::shell::{Install, Method};

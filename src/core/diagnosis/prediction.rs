@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::Cause;
 use super::quorum::QuorumState;
 use super::report::Report;
 use super::wording::{name, names};
@@ -10,7 +11,7 @@ use crate::mon::{MonId, Span};
 use crate::scenario::{Action, Origin, Scenario};
 use crate::text::{Lang, Phrase, Said};
 
-/// How long a restarted daemon is down.
+/// How long a restarted daemon is down. `PredictedRestart` and `DiagnosisRestart` state this.
 const RESTART_DOWNTIME: Span = Span::from_secs(5);
 /// An outage depends on where in the 3 s lease cycle it begins.
 const PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs(2)];
@@ -103,7 +104,7 @@ impl<'a> Simulator<'a> {
 /// The recovery of a lost quorum, or the cost of the restart plan.
 pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Vec<Prediction> {
     let Origin::Ceph { down, .. } = &scenario.origin else { return Vec::new() };
-    let stopped = || report.findings.iter().filter(|it| it.cause == "stopped").flat_map(|it| &it.monitors);
+    let stopped = || report.findings.iter().filter(|it| it.kind == Cause::Stopped).flat_map(|it| &it.monitors);
     let is_recoverable = report.quorum.state == QuorumState::Lost && stopped().next().is_some();
     if !is_recoverable && report.restart_plan.is_none() || scenario.monitors.len() > MAX_SWEPT_MONITORS {
         return Vec::new();

@@ -2,13 +2,15 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::Cause;
 use super::cluster::Cluster;
 use super::conflict::Conflict;
+use super::events::Event;
 use super::finding::{Finding, NextStep, Quote, Writer, next_step};
 use super::monitor::Monitor;
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
-use super::rules::{self, COLLECT, RESTART_PLAN, Severity};
+use super::rules::{self, COLLECT, Match, RESTART_PLAN, Severity};
 use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
@@ -53,6 +55,14 @@ pub struct Report {
     /// What was and was not checked, if no fault was found.
     #[serde(skip)]
     pub(crate) checks: Option<String>,
+    /// The one of `notes` that guesses the leader.
+    #[serde(skip)]
+    pub(crate) leader_guess: Option<String>,
+    /// The summary of the elections, and then the incidents, the most serious first.
+    #[serde(skip)]
+    pub(crate) events: Vec<Event>,
+    #[serde(skip)]
+    pub(super) has_logs: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -78,35 +88,99 @@ pub struct RestartPlan {
 }
 
 pub fn diagnose(evidence: &Evidence, options: &Options) -> Report {
-    let cluster = Cluster::new(&evidence.observations);
-    let writer = Writer { cluster: &cluster, files: &evidence.files, options };
-    let found = rules::apply(&cluster);
-    let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
-    let tolerance = quorum.and_then(|quorum| Tolerance::of(&cluster, quorum, &found));
-    let can_restart = tolerance.as_ref().is_some_and(Tolerance::allows_restart);
-    let findings: Vec<Finding> = found.iter().map(|found| writer.finding(found)).collect();
-    let named = || cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
-    let unasked: Vec<&str> = named().filter(|it| it.answer().is_none()).map(|it| it.name).collect();
-    let has_faults = findings.iter().any(|finding| finding.severity < Severity::Note);
-    let is_inconclusive = quorum.is_none() && (!has_faults || !cluster.verdict.conflicts.is_empty());
-    let mut report = Report {
-        quorum: verdict::summarize(&writer, tolerance),
-        install: options.install.method,
-        monitors: named().map(|monitor| status(monitor, &writer)).collect(),
-        next: if is_inconclusive { writer.steps(&COLLECT[..1], &unasked, &[]) } else { Vec::new() },
-        restart_plan: restart_plan(&writer).filter(|_| can_restart && !has_faults),
-        predictions: Vec::new(),
-        notes: notes(&cluster, evidence, is_inconclusive, options).iter().map(|note| note.text(options.lang)).collect(),
-        checks: (quorum.is_some() && !has_faults).then(|| checks(&cluster, options.lang)),
-        findings,
-    };
-    report.note_untested_commands(options.lang);
+    let [report] = diagnose_for(evidence, options, [options.install.method]);
     report
 }
 
-/// What a report without faults has checked, and what it has not.
-pub fn checks_made(report: &Report) -> Option<&str> {
-    report.checks.as_deref()
+/// Runs the rules once, and returns a report for each installation method.
+pub fn diagnose_for<const N: usize>(evidence: &Evidence, options: &Options, methods: [Method; N]) -> [Report; N] {
+    build(evidence, options, methods, &|_| {})
+}
+
+/// Like [`diagnose_for`], with the events in the logs, the predictions and the assumptions.
+pub fn full_reports<const N: usize>(input: &Input, options: &Options, methods: [Method; N]) -> [Report; N] {
+    build(&input.evidence, options, methods, &|report| {
+        report.complete(input, options.lang);
+        if input.evidence.is_anonymized {
+            report.add_anonymous_events(&input.run, options.lang);
+        } else {
+            report.add_events(&input.run, options.lang);
+        }
+    })
+}
+
+fn build<const N: usize>(
+    evidence: &Evidence,
+    options: &Options,
+    methods: [Method; N],
+    extend: &dyn Fn(&mut Report),
+) -> [Report; N] {
+    let cluster = Cluster::new(&evidence.observations);
+    let found = rules::apply(&cluster);
+    let writer = Writer { cluster: &cluster, files: &evidence.files, options };
+    let mut report = assemble(evidence, &found, &writer);
+    extend(&mut report);
+    methods.map(|method| {
+        let (mut report, mut options) = (report.clone(), options.clone());
+        if method != report.install {
+            options.install.method = method;
+            rewrite_steps(&mut report, &found, &Writer { options: &options, ..writer });
+        }
+        report.note_untested_commands(options.lang);
+        report
+    })
+}
+
+fn assemble(evidence: &Evidence, found: &[Match<'_>], writer: &Writer<'_>) -> Report {
+    let Writer { cluster, options, .. } = *writer;
+    let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
+    let tolerance = quorum.and_then(|quorum| Tolerance::of(cluster, quorum, found));
+    let can_restart = tolerance.as_ref().is_some_and(Tolerance::allows_restart);
+    let named = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
+    let guess = quorum.filter(|it| it.leader.is_none() && !cluster.is_stretched()).map(|it| name(&it.members[0]));
+    let mut report = Report {
+        quorum: verdict::summarize(writer, tolerance),
+        install: options.install.method,
+        findings: found.iter().map(|found| writer.finding(found)).collect(),
+        monitors: named.map(|monitor| status(monitor, writer)).collect(),
+        next: Vec::new(),
+        restart_plan: None,
+        predictions: Vec::new(),
+        notes: Vec::new(),
+        checks: None,
+        leader_guess: guess.map(|leader| Phrase::NoteLeaderAssumed.with("mon", leader).text(options.lang)),
+        events: Vec::new(),
+        has_logs: false,
+    };
+    let has_answer = report.has_faults() || report.is_trouble_elsewhere();
+    let is_inconclusive = quorum.is_none() && (!has_answer || report.quorum.has_conflict);
+    if is_inconclusive {
+        report.next = status_steps(writer);
+    }
+    report.restart_plan = restart_plan(writer).filter(|_| can_restart && !report.has_faults());
+    report.checks = (quorum.is_some() && !has_answer).then(|| checks(cluster, options.lang));
+    let notes = notes(cluster, evidence, is_inconclusive, options);
+    report.notes = notes.iter().map(|note| note.text(options.lang)).chain(report.leader_guess.clone()).collect();
+    report
+}
+
+fn rewrite_steps(report: &mut Report, found: &[Match<'_>], writer: &Writer<'_>) {
+    report.install = writer.options.install.method;
+    for (finding, found) in report.findings.iter_mut().zip(found) {
+        finding.next = writer.finding(found).next;
+    }
+    if !report.next.is_empty() {
+        report.next = status_steps(writer);
+    }
+    if report.restart_plan.is_some() {
+        report.restart_plan = restart_plan(writer);
+    }
+}
+
+/// Asks for `mon_status` from the monitors that have not answered.
+fn status_steps(writer: &Writer<'_>) -> Vec<NextStep> {
+    let unasked = writer.cluster.monitors.iter().filter(|it| !it.name.is_empty() && it.answer().is_none());
+    writer.steps(&COLLECT[..1], &unasked.map(|it| it.name).collect::<Vec<_>>(), &[])
 }
 
 fn checks(cluster: &Cluster<'_>, lang: Lang) -> String {
@@ -115,7 +189,7 @@ fn checks(cluster: &Cluster<'_>, lang: Lang) -> String {
         (Strings::CheckedQuorum, true),
         (Strings::CheckedHealth, has_health),
         (Strings::CheckedLogs, cluster.logs_end.is_some()),
-        (Strings::CheckedPast, false),
+        (Strings::CheckedPast, cluster.monitors.iter().any(|monitor| monitor.log_end().is_some())),
         (Strings::CheckedStores, false),
     ];
     let list = |is_checked: bool| {
@@ -137,7 +211,19 @@ impl Report {
 
     /// Whether the input shows a quorum, and nothing that is wrong.
     pub fn has_no_fault(&self) -> bool {
-        !self.quorum.members.is_empty() && self.findings.iter().all(|finding| finding.severity == Severity::Note)
+        !self.quorum.members.is_empty() && !self.has_faults()
+    }
+
+    pub(super) fn has_faults(&self) -> bool {
+        self.findings.iter().any(|finding| finding.severity < Severity::Note)
+    }
+
+    /// Whether the only trouble in the input is outside the monitors.
+    pub(crate) fn is_trouble_elsewhere(&self) -> bool {
+        self.findings.iter().any(|finding| finding.kind == Cause::OutsideMonitors)
+            && !self.has_faults()
+            && !self.quorum.has_conflict
+            && matches!(self.quorum.state, QuorumState::Shown | QuorumState::Unknown)
     }
 
     /// Adds what the simulator predicts for `scenario`, which was imported from the same input.
@@ -238,9 +324,6 @@ fn notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, opti
     }
     if evidence.is_outside_window {
         notes.push(Strings::NoteOutsideWindow.into());
-    }
-    if let Some(quorum) = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.leader.is_none()) {
-        notes.push(Phrase::NoteLeaderAssumed.with("mon", name(&quorum.members[0])));
     }
     let is_foreign = |it: &&Observation| {
         let fsid = it.monmap().and_then(|monmap| monmap.fsid.as_deref());

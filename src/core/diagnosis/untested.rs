@@ -5,11 +5,9 @@ use crate::shell::Method;
 use crate::text::{Lang, Strings};
 
 impl Report {
-    /// Adds the note for this report's commands, and removes the note for any other installation method.
-    pub(crate) fn note_untested_commands(&mut self, lang: Lang) {
-        let all = Method::ALL.map(|method| note(method, lang));
-        self.notes.retain(|note| !all.iter().flatten().any(|known| known == note));
-        let plan = self.restart_plan.iter().flat_map(|plan| &plan.steps);
+    /// Adds the note for this report's commands.
+    pub(super) fn note_untested_commands(&mut self, lang: Lang) {
+        let plan = self.shown_restart_plan().into_iter().flat_map(|plan| &plan.steps);
         let mut steps = self.findings.iter().flat_map(|finding| &finding.next).chain(&self.next).chain(plan);
         if steps.any(|step| !step.commands.is_empty()) {
             self.notes.extend(note(self.install, lang));

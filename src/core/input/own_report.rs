@@ -2,9 +2,13 @@
 
 use std::sync::LazyLock;
 
-use crate::text::{Lang, Phrase, Piece, Said, Strings};
+use crate::text::{Lang, PHRASES, Phrase, Piece, Said, Strings};
 
 const MAX_EXAMINED_BYTES: usize = 1_000;
+/// A line that is wrapped, or is a finding's title, must match this much fixed text.
+const MIN_FIXED_BYTES: usize = 14;
+/// The tables that have the titles of findings.
+const TITLE_TABLES: [&str; 6] = ["findings", "errors", "history", "peers", "diagnosis", "steps"];
 
 /// The fixed parts of each line with which a report or one of its findings can begin, in each language.
 static OPENINGS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
@@ -26,6 +30,22 @@ static OPENINGS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let others = [quorum, evidence, heading(Phrase::ReportError), heading(Phrase::ReportWarning)];
     let headlines: Vec<Said> = fixed.into_iter().map(Said::from).chain(others).collect();
     Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| fixed_parts(headline, *lang))).collect()
+});
+
+/// `error: ` and the other severities.
+static LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let labels = [Phrase::ReportError, Phrase::ReportWarning, Phrase::ReportNote];
+    Lang::ALL.iter().flat_map(|lang| labels.map(|label| format!("{}: ", lang.say(label)))).collect()
+});
+
+/// The fixed parts of what can follow a label. Other tools print `error: ` too.
+static TITLES: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
+    let phrases = PHRASES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
+    let subjects = [Phrase::verbatim("mon.{name}"), Phrase::ReportRank, Phrase::ReportUnnamed];
+    let titles = phrases.flat_map(|phrase| subjects.map(|subject| phrase.with("mons", subject)));
+    let mut titles: Vec<_> = titles.flat_map(|it| Lang::ALL.iter().map(move |lang| fixed_parts(&it, *lang))).collect();
+    titles.retain(|parts| parts.concat().len() >= MIN_FIXED_BYTES);
+    titles
 });
 
 fn fixed_parts(headline: &Said, lang: Lang) -> Vec<String> {
@@ -61,15 +81,29 @@ impl ReportFilter {
 
 fn begins_report(line: &str) -> bool {
     let line = line.trim_start_matches(['>', '*', ' ', '\t']).trim_end();
-    let matches = |parts: &Vec<String>| {
-        let rest = line.strip_prefix(parts[0].as_str());
-        rest.and_then(|rest| parts[1..].iter().try_fold(rest, |rest, part| Some(rest.split_once(part.as_str())?.1)))
-            .is_some()
-    };
+    let item = line.trim_start_matches(['-', '#', ' ']);
+    let title = LABELS.iter().find_map(|label| item.strip_prefix(label)).map(|title| title.replace('\\', ""));
     // In Ceph's JSON, `quorum` is a list. `jq --sort-keys` puts the findings first.
     ["\"quorum\": {", "\"findings\": ["].contains(&line)
         || ["{\"quorum\":{\"state\":", "{\"findings\":["].iter().any(|start| line.starts_with(start))
-        || OPENINGS.iter().any(matches)
+        || OPENINGS.iter().any(|parts| matches(line, parts))
+        || title.is_some_and(|title| TITLES.iter().any(|parts| matches(&title, parts)))
+}
+
+/// Whether the line has these parts in order, or is the first line of a wrapped text that does.
+fn matches(line: &str, parts: &[String]) -> bool {
+    let Some(mut rest) = line.strip_prefix(parts[0].as_str()) else {
+        return line.len() >= 2 * MIN_FIXED_BYTES && parts[0].starts_with(line);
+    };
+    let mut matched = parts[0].len();
+    for part in &parts[1..] {
+        let Some((_, after)) = rest.split_once(part.as_str()) else {
+            let cut = rest.char_indices().map(|(index, _)| &rest[index..]).find(|end| part.starts_with(end));
+            return matched + cut.map_or(0, str::len) >= MIN_FIXED_BYTES;
+        };
+        (rest, matched) = (after, matched + part.len());
+    }
+    true
 }
 
 /// Whether this is a shell prompt, or the start of Ceph's own output. No line of a report is.

@@ -1,7 +1,7 @@
 //! Reads any number of files in chunks.
 
 use super::collector::Collector;
-use super::decode::{Decoder, Sink};
+use super::decode::Decoder;
 use super::logs::{Assumed, Run, Window};
 use super::masked_copy::{Files, MaskedCopy};
 use super::observation::Evidence;
@@ -53,7 +53,7 @@ impl Opened {
         let mut reader = Reader::default();
         reader.begin(name);
         reader.feed(bytes);
-        reader.finish().evidence
+        finish_reading(reader).evidence
     }
 }
 
@@ -97,11 +97,6 @@ impl Reader {
         Progress { events: self.collector.logs.event_count(), ..self.collector.progress }
     }
 
-    pub fn finish(mut self) -> Input {
-        self.end();
-        self.collector.finish()
-    }
-
     /// Also keeps the decoded text, for [`Self::take_masked_copy`].
     pub(crate) fn keep_masked_copy(&mut self) {
         self.collector.copy = Some(MaskedCopy::default());
@@ -112,6 +107,12 @@ impl Reader {
         self.end();
         self.collector.copy.take()?.finish()
     }
+}
+
+/// Ends the last file, and combines all of them.
+pub fn finish_reading(mut reader: Reader) -> Input {
+    reader.end();
+    reader.collector.finish()
 }
 
 /// Whether the current file is not text, so that the rest of it need not be read.

@@ -47,4 +47,13 @@ phrases! {
     CliFindInterrupted = "interrupted after {done} of {runs} runs; the search is partial",
     CliFindUnshrunk = "interrupted while shrinking run {run}, in which the goal holds; repeat the command to get the \
         scenario",
+
+    @internal
+    CliScriptOnHosts = "No input was given. To collect evidence, paste this script into a root shell on each \
+        monitor's host. It does not change the cluster or print any keys.",
+    CliScriptOnce = "No input was given. To collect evidence, paste this script into a shell in which `kubectl` can \
+        reach the cluster. It does not change the cluster or print any keys.",
+    CliScriptThen = "The script writes `monscope-HOST.txt` in the current directory. Copy each such file to this \
+        machine, and run `monscope why monscope-*.txt`. For another installation method, add `--install` with \
+        packages, cephadm, rook, microceph or proxmox.",
 }

@@ -25,8 +25,8 @@ phrases! {
     SummaryLeadsAlone = "only the leader, {leader}",
     DiagnosisUnsaid = "The input does not show whether there is a quorum.",
     DiagnosisNoSpare = "If one more monitor fails, the cluster will lose quorum.",
-    DiagnosisSpareOne = "The cluster can tolerate the loss of one monitor.",
-    DiagnosisSpare = "The cluster can tolerate the loss of {spare} monitors.",
+    DiagnosisSpareOne = "The cluster can tolerate the loss of one monitor if the others can reach each other.",
+    DiagnosisSpare = "The cluster can tolerate the loss of {spare} monitors if the others can reach each other.",
 
     // Parts of a report.
     ReportError = "error",
@@ -65,7 +65,7 @@ phrases! {
     // The last known state of a monitor.
     StatusStopped = "not running",
     StatusSilent = "did not respond",
-    StatusSince = "{state} since {time}",
+    StatusSince = "{state} since at least {time}",
     StatusLogged = "{state} at {time}",
     StatusInQuorum = "in quorum",
     StatusOutOfQuorum = "out of quorum",
@@ -92,9 +92,9 @@ phrases! {
     DiagnosisCure = "In the simulation, starting {mons} restores the quorum in {range}, with {mon} as leader. On a \
         real cluster, this can take up to 30 s.",
     DiagnosisNoCure = "In the simulation, starting {mons} does not restore the quorum.",
-    PredictedRestart = "In the simulation, restarting {mon} blocks map updates for {range}.",
-    DiagnosisRestart = "In the simulation, a restart blocks map updates for {restart}. If the monitor stays down, \
-        updates are blocked for {stop}.",
+    PredictedRestart = "In the simulation, restarting {mon} with 5 s of downtime blocks map updates for {range}.",
+    DiagnosisRestart = "In the simulation, a restart with 5 s of downtime blocks map updates for {restart}. If the \
+        monitor stays down, updates are blocked for {stop}.",
     DiagnosisRestartFatal = "If this monitor stops, the cluster will have no quorum until the monitor is running \
         again.",
     DiagnosisOneHost = "{mons} are on the same host, {place}. If that host fails, the cluster will lose quorum.",
@@ -138,8 +138,8 @@ phrases! {
         are older or from another cluster, or collect all the output again, and repeat the diagnosis. If new output \
         conflicts too, the monitors may be holding repeated elections; their logs would show that.",
     StatusConflict = "unknown (the files conflict)",
-    ToleranceCounted = "The cluster can tolerate the loss of {spare} monitors if one of the others is allowed to lead; \
-        check with `ceph mon dump`.",
+    ToleranceCounted = "The cluster can tolerate the loss of {spare} monitors if one of the others is allowed to lead \
+        (see `ceph mon dump`) and they can reach each other.",
     ToleranceOneLeader = "The cluster cannot tolerate the loss of {mon}: no other monitor in the quorum is allowed to \
         lead.",
     ToleranceLink = "The cluster cannot tolerate the loss of {mons}: {ends} cannot reach each other.",
@@ -171,8 +171,8 @@ phrases! {
         allows one. List the disallowed leaders:",
     ToleranceDoubtful = "Some monitors cannot reach each other, so the cluster may not tolerate the loss of a \
         monitor.",
-    ToleranceCountedOne = "The cluster can tolerate the loss of one monitor if another is allowed to lead; check with \
-        `ceph mon dump`.",
+    ToleranceCountedOne = "The cluster can tolerate the loss of one monitor if one of the others is allowed to lead \
+        (see `ceph mon dump`) and they can reach each other.",
     ToleranceUnknownRules = "The leader does not have the lowest rank, so the other monitors may not be allowed to \
         lead. Before you stop a monitor, add the output of `ceph mon dump`.",
     ConflictStorm = "{first} shows a stable quorum, but {second} ends during repeated elections.",

@@ -21,14 +21,14 @@ phrases! {
     LogsOutageUnknown = "The logs do not show how long map updates were blocked.",
     LogsNoQuorumSince = "According to these logs, there has been no quorum since {at}.",
     LogsNormal = "Each election followed a monitor's start or stop, or a command. Not checked: why a monitor \
-        restarted, and whether there was a quorum while it was down.",
+        restarted.",
     LogsNotNormal = "This is not normal: a healthy cluster holds an election only when an operator starts or stops a \
         monitor, or changes the monmap.",
     LogsMaybeNormal = "The logs do not show the cause. An election is expected if an operator started or stopped a \
         monitor or changed the monmap; otherwise, it indicates a fault.",
-    LogsFaults = "The logs also show a fault: see the findings.",
-    LogsStillOut = "The elections were caused by monitors starting or stopping, or by commands. However, the last \
-        quorum does not include {mons}.",
+    LogsFaults = "The logs also show a fault.",
+    LogsStillOut = "The elections were caused by monitors starting or stopping, or by commands. However, in these \
+        logs the last quorum does not include {mons}.",
     LogsTo = "{from} to {to}",
     LogsAnd = "{names} and {last}",
 
@@ -112,4 +112,11 @@ phrases! {
     LogsLikeThis = "Simulation based on your logs ({mons} monitors)",
     LogsFull = "The logs contain too many events to fit in memory, so only the most recent period was analyzed: {from} \
         to {to}. Use `--until` to select an earlier period.",
+
+    @internal
+    LogsOpenOutage = "These logs record no quorum after {at}.",
+    LogsUnderOneSecond = "less than 1 s",
+    EventsOmitted = "Events not shown: {count}. `monscope run --log` prints all of them as JSON lines.",
+    EventsWithheld = "The individual events in the logs are omitted, because they name monitors.",
+    EventsDated = "{date}: {elections}",
 }

@@ -5,6 +5,8 @@ use std::io::{self, Read};
 use std::path::Path;
 use std::process::Stdio;
 
+use monscope_core::diagnosis::{Install, Method};
+use monscope_core::internal::collection_script;
 use tempfile::tempdir;
 
 use crate::{Output, capture, monscope};
@@ -18,6 +20,17 @@ fn why(args: &str, folder: &Path) -> Output {
 fn write(folder: &Path, name: &str, text: &str) {
     let path = folder.join(name);
     fs::create_dir_all(path.parent().expect("a folder")).and_then(|()| fs::write(path, text)).expect("a new file");
+}
+
+#[test]
+fn without_input_the_collection_script_goes_to_standard_error() {
+    for (args, method) in [("why", Method::Packages), ("why --install rook", Method::Rook)] {
+        let mut install = Install::default();
+        install.method = method;
+        let Output { status, stdout, stderr } = crate::run(args);
+        let script = format!("\n{}\n", collection_script(&install));
+        assert!(status == 2 && stdout.is_empty() && stderr.contains(&script), "{stderr}");
+    }
 }
 
 #[test]

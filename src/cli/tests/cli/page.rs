@@ -1,4 +1,4 @@
-//! The page shows the same report as `monscope why`.
+//! The page and `monscope run --log` show the same report as `monscope why`.
 
 use std::fs;
 use std::path::Path;
@@ -9,6 +9,16 @@ use monscope_core::view::case::{Outcome, Session};
 use serde_json::{Value, json};
 
 use super::{capture, monscope};
+
+#[test]
+fn run_prints_the_report_of_why_for_logs() {
+    let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
+    let recordings = ["faults", "faults-20.2.4"].map(|folder| fs::read_dir(fixtures.join(folder)).expect("a folder"));
+    for folder in recordings.into_iter().flatten().flatten().map(|it| it.path()).filter(|it| it.is_dir()) {
+        let [why, run] = ["why", "run --log --format text"].map(|args| capture(monscope(args).arg(&folder)).stdout);
+        assert!(!why.is_empty() && why == run, "{why}\n{run}");
+    }
+}
 
 #[test]
 fn the_case_has_the_report_of_why() {
@@ -30,7 +40,7 @@ fn the_case_has_the_report_of_why() {
         ] {
             let why = |format| capture(monscope(&format!("why --format {format} {options}")).args(&paths)).stdout;
             let markdown = why("markdown");
-            assert!(markdown.starts_with("**") && report.markdown.starts_with(&markdown), "{fault} {options}");
+            assert!(markdown.starts_with("**") && report.markdown == markdown, "{fault} {options}");
 
             let printed: Value = serde_json::from_str(&why("json")).expect("JSON");
             assert!(printed["quorum"]["text"].as_str().is_some_and(|text| text.starts_with(&report.verdict)));

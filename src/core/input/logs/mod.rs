@@ -12,7 +12,6 @@
 
 mod analysis;
 mod is_log;
-pub mod json_lines;
 mod like_this;
 pub(super) mod parse;
 mod reader;
@@ -20,6 +19,7 @@ mod remarks;
 mod run;
 
 pub use analysis::clocks::Clock;
+pub(crate) use analysis::episodes::{Assessment, Episode, EpisodeDetail};
 pub use analysis::merge::Mon;
 pub use analysis::votes::Vote;
 pub use is_log::is_log;

@@ -1,12 +1,13 @@
-//! What happened, as data that can be drawn or printed. Monitors are named by their places in [`Run::monitors`], lines
-//! of logs by theirs in [`Run::lines`].
+//! The timeline of the logs, as data. A monitor is an index into [`Run::monitors`], and a log line is an argument of
+//! [`Run::line`].
 
 use super::analysis::clocks::{self, Clock};
+use super::analysis::episodes::Episode;
 use super::analysis::incidents::{self, Incident};
 use super::analysis::merge::{self, Mon};
 use super::analysis::times::Times;
 use super::analysis::votes::{self, Vote};
-use super::analysis::{elections, findings, outages, skew, stalls, states, victories};
+use super::analysis::{elections, outages, skew, stalls, states, victories};
 use super::parse::event::{What, Who};
 use super::parse::found::Found;
 use super::parse::instant::Instant;
@@ -15,7 +16,7 @@ use super::parse::timebase::extent;
 use super::reader::Window;
 use super::remarks::{Notes, remarks};
 use crate::mon::named;
-use crate::text::Said;
+use crate::text::{Phrase, Said};
 
 /// A file as it was read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -251,9 +252,9 @@ pub struct Run {
     pub states: Vec<Vec<Stretch>>,
     /// In order of time.
     pub votes: Vec<Vote>,
-    /// What matters most first.
+    /// The most serious first. Only the public `finish` methods of the readers fill this in.
     pub findings: Vec<Finding>,
-    /// The same, each thing by itself, in order of time.
+    /// In order of time.
     incidents: Vec<Incident>,
     pub clocks: Vec<Clock>,
     /// The newest release that a monitor named when it started: `16.2.15`.
@@ -265,7 +266,7 @@ pub struct Run {
     pub(super) episodes: Vec<Incident>,
     pub(super) times: Times,
     /// Minutes east of UTC, for times in sentences.
-    pub(super) zone: i64,
+    pub(crate) zone: i64,
     window: Window,
 }
 
@@ -328,7 +329,6 @@ impl Run {
             window,
             ..Self::default()
         };
-        run.findings = findings::find(&run);
         run.remarks = remarks(&run, Notes { unsupported, zone_offsets, is_over_limit: dropped_until.is_some() });
         run
     }
@@ -339,7 +339,7 @@ impl Run {
     }
 
     /// The start of an outage that has not ended when the logs do.
-    pub(in crate::input) fn quorum_lost_at(&self) -> Option<Instant> {
+    pub(crate) fn quorum_lost_at(&self) -> Option<Instant> {
         self.outages.last().filter(|outage| outage.to.is_none()).map(|outage| outage.from)
     }
 
@@ -352,7 +352,15 @@ impl Run {
 
     /// `mon.c, mon.d and mon.e`
     pub fn names(&self, monitors: &[usize]) -> Said {
-        findings::names(self, monitors)
+        let name = |mon: &usize| format!("mon.{}", self.name(*mon));
+        match monitors {
+            [] => Phrase::verbatim("").into(),
+            [one] => Phrase::verbatim("{name}").with("name", name(one)),
+            [first @ .., last] => {
+                let first: Vec<String> = first.iter().map(name).collect();
+                Phrase::LogsAnd.with("names", first.join(", ")).with("last", name(last))
+            }
+        }
     }
 
     /// All that happened besides elections, in order of time: what the findings sum up.
@@ -360,9 +368,9 @@ impl Run {
         self.incidents.iter().map(|incident| (incident.kind, &incident.monitors[..], incident.when))
     }
 
-    /// One of [`Run::incidents`] in words, by its place.
-    pub fn incident(&self, place: usize) -> Option<Finding> {
-        self.incidents.get(place).map(|incident| findings::finding(self, incident))
+    /// One of [`Run::incidents`], by its index.
+    pub(crate) fn episode(&self, index: usize) -> Option<Episode> {
+        self.incidents.get(index).map(Episode::new)
     }
 
     /// Applies what later lines revealed about a file's year and zone to the time that `LogReader::line` returned.

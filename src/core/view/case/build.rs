@@ -4,10 +4,12 @@ use super::private::Private;
 use super::report::{CaseReport, Context};
 use super::simulations::{self, Simulation, cluster_key};
 use super::{Block, Case, Guide, Outcome, Variant};
+use crate::diagnosis::report::full_reports;
 use crate::diagnosis::{self, Method, Options, Report};
 use crate::experiment::as_printed;
 use crate::input::anonymize::name_mapping;
 use crate::input::logs::{Run, like_this};
+use crate::input::reader::finish_reading;
 use crate::input::warnings::file_warnings;
 use crate::input::{Assumed, Evidence, Input, Reader, Window};
 use crate::mon::rank::MONITORS_MAX;
@@ -56,7 +58,7 @@ impl Session {
     pub fn finish(self, guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
         let Self { mut reader, lang, first_new_file, mut warnings } = self;
         let masked_files = reader.take_masked_copy();
-        let input = reader.finish();
+        let input = finish_reading(reader);
         let is_empty = input.evidence.is_empty() && input.run.is_empty();
         if let Some(opened) = input.cluster.as_ref().ok().filter(|it| is_empty && it.scenario.origin == Origin::Written)
         {
@@ -95,12 +97,12 @@ fn refusal(input: &Input, first: usize, lang: Lang) -> Vec<String> {
 }
 
 fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phrase) -> Vec<Block>) -> Case {
-    let mut report = diagnosis::diagnose(&input.evidence, &Options::new(&input.evidence, lang));
-    report.complete(&input, lang);
+    let diagnose = |input: &Input| full_reports(input, &Options::new(&input.evidence, lang), Method::ALL);
+    let reports = diagnose(&input);
+    let report = &reports[0];
     let mut evidence = input.evidence.clone();
     let mut real_names = input.evidence.anonymize();
-    let mut anonymous_report = diagnosis::diagnose(&input.evidence, &Options::new(&input.evidence, lang));
-    anonymous_report.complete(&input, lang);
+    let anonymous_reports = diagnose(&input);
     std::mem::swap(&mut evidence, &mut input.evidence);
     let recorded = Recorded::new(std::mem::take(&mut input.run));
     let run = recorded.run();
@@ -119,8 +121,8 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
         like_logs: has_timeline.then(|| like_logs(run, lang)),
         is_anonymous: false,
     };
-    let mut anonymous = parts.anonymized(evidence, &mut real_names).into_variant(run, &anonymous_report, lang);
-    let mut named = parts.into_variant(run, &report, lang);
+    let mut anonymous = parts.anonymized(evidence, &mut real_names).into_variant(run, &anonymous_reports, lang);
+    let mut named = parts.into_variant(run, &reports, lang);
     named.private.real_names = name_mapping(&real_names);
     named.warnings = [warnings, file_warnings(&input.problems, lang)].concat();
     // Remarks about a file that the problems do not already cover.
@@ -130,8 +132,8 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
     named.warnings.extend(run.remarks.iter().filter(is_new).map(|remark| remark.text(lang)));
     named.warnings.extend(is_mixed.then(|| lang.owned(Phrase::CaseMixed)));
     anonymous.warnings.extend((!named.warnings.is_empty()).then(|| lang.owned(Phrase::CaseIncomplete)));
-    let guides = guides(&report).map(|title| Guide { title: lang.owned(title), blocks: guide(title) });
-    Case { method: report.install, named, anonymous, guides: guides.into() }
+    let guides = guides(report).map(|title| Guide { title: lang.owned(title), blocks: guide(title) });
+    Case { method: input.evidence.install.method, named, anonymous, guides: guides.into() }
 }
 
 /// Everything in a case that has names.
@@ -169,18 +171,16 @@ impl Parts {
         Self { evidence, timeline, imported, like_logs, is_anonymous: true }
     }
 
-    /// `complete` has the predictions and notes, which are the same for every method.
-    fn into_variant(self, run: &Run, complete: &Report, lang: Lang) -> Variant {
+    /// The `reports` differ only in their steps.
+    fn into_variant(self, run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
+        let complete = &reports[0];
         let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
-        let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status(), is_anonymous };
+        let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status() };
         let mut options = Options::new(&evidence, lang);
         let snapshot = Recording::of_report(&diagnosis::diagnose(&evidence, &options), &evidence);
-        let reports = Method::ALL.map(|method| {
-            options.install.method = method;
-            let mut report = diagnosis::diagnose(&evidence, &options);
-            (report.predictions, report.notes) = (complete.predictions.clone(), complete.notes.clone());
-            report.note_untested_commands(lang);
-            CaseReport::new(&report, &context, &options)
+        let reports = reports.each_ref().map(|report| {
+            options.install.method = report.install;
+            CaseReport::new(report, &context, &options)
         });
         let recording = match (timeline, snapshot) {
             (Some(mut timeline), Some(snapshot)) if evidence.has_status() => {

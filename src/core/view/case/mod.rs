@@ -5,7 +5,7 @@
 
 mod build;
 pub(crate) mod private;
-mod report;
+pub(crate) mod report;
 mod simulations;
 mod symptom;
 

@@ -1,18 +1,15 @@
-//! The report of `monscope why`, with the events that `monscope run --log` adds to it.
+//! The report as data for the page.
 
 use serde::{Deserialize, Serialize};
 
+use crate::diagnosis::events::Event;
 use crate::diagnosis::{
-    Confidence, Finding, LearnMore, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity, markdown,
+    Confidence, Finding, LearnMore, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity,
 };
 use crate::input::logs::{self, Line, Run};
 use crate::mon::Time;
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, Strings};
 use crate::view::Recording;
-use crate::view::wording::Role;
-
-const MAX_EVENTS: usize = 60;
-const MAX_QUOTES_PER_EVENT: usize = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CaseReport {
@@ -28,7 +25,7 @@ pub struct CaseReport {
     pub next: Vec<NextStep>,
     /// How many elections the logs show, and whether that is normal.
     pub elections: Option<String>,
-    /// Incidents in the logs, in order of time.
+    /// The incidents that no finding explains, in order of time.
     pub events: Vec<Entry>,
     pub monitors: Vec<MonitorStatus>,
     pub restart_plan: Option<RestartPlan>,
@@ -48,6 +45,8 @@ pub struct Entry {
     pub when: Option<String>,
     /// When it began in the recording, in microseconds.
     at_us: Option<u64>,
+    /// Not in [`CaseReport`], where a private field would break struct literals in released programs.
+    precedes_verdict: bool,
     pub evidence: Vec<Quote>,
     pub next: Vec<NextStep>,
     pub learn_more: Option<LearnMore>,
@@ -65,82 +64,46 @@ pub(super) struct Context<'a> {
     /// `None` unless it has a timeline.
     pub recording: Option<&'a Recording>,
     pub has_status: bool,
-    /// Events are free text with names, so an anonymous report has none.
-    pub is_anonymous: bool,
 }
 
 impl CaseReport {
     pub(super) fn new(report: &Report, context: &Context<'_>, options: &Options) -> Self {
         let lang = options.lang;
+        let predictions = report.predictions.iter().filter(|_| !report.is_trouble_elsewhere());
         let mut this = Self {
             verdict: report.quorum.headline.clone(),
             detail: [&report.quorum.detail, &report.checks].into_iter().flatten().cloned().reduce(|a, b| a + " " + &b),
             has_no_fault: report.has_no_fault(),
-            findings: report.findings.iter().map(|finding| context.finding(finding, lang)).collect(),
+            findings: report
+                .findings
+                .iter()
+                .map(|finding| context.finding(finding, report.findings_come_first(), lang))
+                .collect(),
             next: report.next.clone(),
             monitors: report.monitors.clone(),
-            restart_plan: report.restart_plan.clone(),
-            predictions: report.predictions.iter().map(|prediction| prediction.text.clone()).collect(),
+            restart_plan: report.shown_restart_plan().cloned(),
+            predictions: predictions.map(|prediction| prediction.text.clone()).collect(),
             notes: report.notes.clone(),
             markdown: report.to_markdown(lang),
             ..Self::default()
         };
-        if !context.run.is_empty() {
-            this.add_logs(report, context, options);
+        if let Some(list) = report.event_list(lang) {
+            let date = context.run.from.map(|from| dates(from, context.run.to, lang));
+            let dated = |phrase: Phrase| Some(phrase.with("date", date.as_ref()?).with("elections", list.elections));
+            let cause = this.findings.first().map_or("", |finding| &finding.title);
+            let headline = dated(Phrase::CaseHeadline).filter(|_| !context.has_status);
+            this.headline = headline.map(|it| it.with("cause", cause).text(lang).trim_end().to_owned());
+            this.elections = Some(dated(Strings::EventsDated).map_or(list.elections.to_owned(), |it| it.text(lang)));
+            this.events = list.events.iter().map(|event| context.event(event, options)).collect();
+            this.notes.extend(list.omitted);
         }
         this
     }
-
-    fn add_logs(&mut self, report: &Report, context: &Context<'_>, options: &Options) {
-        let (run, lang) = (context.run, options.lang);
-        let (_, incidents) = report.merge_with(run);
-        let Some((summary, incidents)) = incidents.split_first() else { return };
-        let summary = summary.text.line(lang);
-        let count = summary.0.iter().find(|part| part.role == Role::Strong);
-        let count = count.map_or_else(|| summary.text(), |part| part.text.clone());
-        // Without elections, the rest of the summary asks for evidence that status output has already given.
-        let is_brief = context.is_anonymous || context.has_status && run.elections.is_empty();
-        self.elections = Some(if is_brief { count.clone() } else { summary.text() });
-        if !context.is_anonymous {
-            self.add_events(report, incidents, context, options);
-        }
-        let lines = self.elections.iter().chain(self.events.iter().map(|event| &event.title)).cloned();
-        self.markdown += &markdown::section(lang.say(Phrase::CaseEvents), lines);
-        if let Some(date) = run.from.filter(|_| !context.has_status).map(|from| dates(from, run.to, lang)) {
-            let cause = self.findings.first().map(|finding| finding.title.as_str());
-            let headline = Phrase::CaseHeadline.with("date", date).with("elections", count);
-            self.headline = Some(headline.with("cause", cause.unwrap_or_default()).text(lang).trim().to_owned());
-        }
-    }
-
-    /// `incidents` are in order of importance, which decides which of them are kept.
-    fn add_events(&mut self, report: &Report, incidents: &[&logs::Finding], context: &Context<'_>, options: &Options) {
-        let worded = report.log_findings(context.run, options);
-        let worded = &worded[worded.len() - incidents.len()..];
-        let mut kept: Vec<_> = incidents.iter().zip(worded).take(MAX_EVENTS).collect();
-        kept.sort_by_key(|(incident, _)| (moment(incident), incident.lines.first()));
-        let events = kept.into_iter().map(|(incident, worded)| Entry {
-            severity: None,
-            confidence: worded.confidence,
-            title: worded.text.clone(),
-            likely: None,
-            when: None,
-            at_us: context.time(moment(incident)),
-            evidence: incident.lines.iter().take(MAX_QUOTES_PER_EVENT).map(|line| context.quote(*line)).collect(),
-            next: worded.next.clone(),
-            learn_more: None,
-        });
-        self.events = events.collect();
-        if incidents.len() > MAX_EVENTS {
-            let omitted = (incidents.len() - MAX_EVENTS) as u64;
-            self.notes.push(Phrase::RecordedOmitted.with("count", omitted).text(options.lang));
-        }
-    }
 }
 
-/// The first instant at which the stage shows an incident. A silent stop is known only by the end of its interval.
-fn moment(incident: &logs::Finding) -> logs::Instant {
-    if incident.kind == logs::Kind::Stop && incident.count <= 1 { incident.when.to } else { incident.when.from }
+/// Whether the findings are shown before the verdict.
+pub fn findings_come_first(report: &CaseReport) -> bool {
+    report.findings.first().is_some_and(|finding| finding.precedes_verdict)
 }
 
 /// `2026-11-23`, or `2026-11-23 to 2026-11-25`.
@@ -150,7 +113,7 @@ fn dates(from: logs::Instant, to: Option<logs::Instant>, lang: Lang) -> String {
 }
 
 impl Context<'_> {
-    fn finding(&self, finding: &Finding, lang: Lang) -> Entry {
+    fn finding(&self, finding: &Finding, precedes_verdict: bool, lang: Lang) -> Entry {
         Entry {
             severity: Some(finding.severity),
             confidence: finding.confidence,
@@ -158,9 +121,25 @@ impl Context<'_> {
             likely: finding.likely.clone(),
             when: finding.when.as_ref().map(|when| when.text.clone()),
             at_us: finding.when.as_ref().and_then(|when| self.time(when.span.from)),
+            precedes_verdict,
             evidence: finding.evidence.clone(),
             next: finding.next.clone(),
             learn_more: finding.learn_more.clone(),
+        }
+    }
+
+    fn event(&self, event: &Event, options: &Options) -> Entry {
+        Entry {
+            severity: None,
+            confidence: event.confidence(),
+            title: event.text.clone(),
+            likely: None,
+            when: None,
+            at_us: self.time(event.start()),
+            precedes_verdict: false,
+            evidence: event.episode.lines.iter().map(|line| self.quote(*line)).collect(),
+            next: event.steps(self.run, options),
+            learn_more: None,
         }
     }
 

@@ -117,8 +117,12 @@ impl Recorded {
         let lines: u64 = run.files.iter().map(|file| file.lines).sum();
         let read = Phrase::RecordedRead.with("files", lang.list(&files)).with("lines", lines);
         let read = read.with("from", self.clock(crate::mon::Time::ZERO)).with("to", self.clock(self.end()));
-        let report = diagnosis::diagnose(&self.evidence, &Options::new(&self.evidence, lang));
-        let (causes, incidents) = report.merge_with(run);
+        let mut report = diagnosis::diagnose(&self.evidence, &Options::new(&self.evidence, lang));
+        report.add_events(run, lang);
+        let causes = &report.findings;
+        let is_listed =
+            |index: usize| index == 0 || report.events.get(index).is_none_or(|it| it.explained_by.is_empty());
+        let incidents: Vec<_> = run.findings.iter().enumerate().filter(|it| is_listed(it.0)).map(|it| it.1).collect();
         let omitted = (causes.len() + incidents.len()).saturating_sub(FINDINGS_MAX + 1) as u64;
         let omitted = (omitted > 0).then(|| Phrase::RecordedOmitted.with("count", omitted).text(lang));
         let verdict = (!self.evidence.is_empty()).then(|| report.quorum.text.clone());

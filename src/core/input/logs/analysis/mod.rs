@@ -1,8 +1,8 @@
-//! What happened, from what many lines say.
+//! Reconstructs elections, outages and incidents from the events of all logs.
 
 pub(super) mod clocks;
 pub(super) mod elections;
-pub(super) mod findings;
+pub(super) mod episodes;
 pub(super) mod incidents;
 pub(super) mod links;
 pub(super) mod losses;
@@ -13,6 +13,5 @@ pub(super) mod skew;
 pub(super) mod stalls;
 pub(super) mod states;
 pub(super) mod times;
-pub(super) mod verdict;
 pub(super) mod victories;
 pub(super) mod votes;

@@ -1,19 +1,17 @@
 //! `monscope why`: diagnoses a cluster from its status output and logs.
 
-mod text;
-
-use std::io::{self, IsTerminal};
+use std::io::{self, BufRead, IsTerminal};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use monscope_core::diagnosis::{self, Method, Options, QuorumState};
+use monscope_core::diagnosis::{Method, Options, QuorumState};
 use monscope_core::input::{Input, Instant, Window};
-use monscope_core::internal::{Strings, file_warnings, name_mapping};
+use monscope_core::internal::{Strings, file_warnings, full_reports, name_mapping};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
 use crate::evidence::{self, Loaded};
-use crate::{output, values};
+use crate::{output, report, values};
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -21,7 +19,7 @@ Examples:
   monscope why mon_status.*.txt /var/log/ceph
   monscope why evidence.tar.gz --since '2026-03-01 14:00' --format markdown --anonymize
 
-Run `monscope why` without arguments to see what to collect.
+Run `monscope why` without arguments for a script that collects the input.
 
 Exit status: 0 if the input shows a quorum, 1 if it does not, 2 if a file cannot be opened or no input is usable.";
 
@@ -80,9 +78,8 @@ enum Install {
 pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     let zone = args.zone.unwrap_or_default();
     let window = window(args, zone)?;
-    if args.inputs.is_empty() && io::stdin().is_terminal() {
-        text::collection_guide(&diagnosis::collection_steps(&options(args, Options::default(), lang)?), lang)
-            .print()?;
+    if args.inputs.is_empty() && !has_piped_input() {
+        report::print_collection_script(&options(args, Options::default(), lang)?.install, lang);
         return Ok(ExitCode::from(Error::STATUS));
     }
     let stdin = [PathBuf::from("-")];
@@ -94,10 +91,9 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     let real_names = if args.anonymize { input.evidence.anonymize() } else { Vec::new() };
     let options = options(args, Options::new(&input.evidence, lang), lang)?;
-    let mut report = diagnosis::diagnose(&input.evidence, &options);
-    report.complete(&input, lang);
+    let [report] = full_reports(&input, &options, [options.install.method]);
     match args.format {
-        Format::Text => text::render(&report, lang).print()?,
+        Format::Text => report::print(&report, lang)?,
         Format::Markdown => output::print_raw(report.to_markdown(lang).as_bytes())?,
         Format::Json => {
             let json = serde_json::to_string_pretty(&report).unwrap_or_default() + "\n";
@@ -112,6 +108,11 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     }
     let has_quorum = report.quorum.state == QuorumState::Shown;
     Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::STATUS }))
+}
+
+/// Waits for the first byte without consuming it. The next read reports any error.
+fn has_piped_input() -> bool {
+    !io::stdin().is_terminal() && !io::stdin().lock().fill_buf().is_ok_and(<[u8]>::is_empty)
 }
 
 fn options(args: &Args, mut options: Options, lang: Lang) -> Result<Options> {

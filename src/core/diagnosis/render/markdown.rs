@@ -1,6 +1,7 @@
 //! A report for a ticket. Text from the input is escaped or fenced, so that it cannot add markup.
 
-use super::{Finding, NextStep, Report};
+use super::{facts, quote_line};
+use crate::diagnosis::{Finding, NextStep, Report};
 use crate::text::{Lang, Phrase};
 
 impl Report {
@@ -9,50 +10,40 @@ impl Report {
     }
 }
 
-/// A heading and a list, to append to a report.
-pub(crate) fn section(title: &str, items: impl Iterator<Item = String>) -> String {
-    format!("\n### {title}\n\n{}\n", list(items))
-}
-
 fn render(report: &Report, lang: Lang) -> String {
-    let heading = |phrase| format!("### {}", lang.say(phrase));
+    let heading = |text: &str| format!("### {}", prose(text));
+    let title = |finding: &Finding| format!("{}: {}", finding.severity.label(lang), finding.title);
     let mut blocks = vec![format!("**{}**", prose(&report.quorum.text))];
     blocks.extend(report.checks.as_deref().map(prose));
-    blocks.extend(report.findings.iter().flat_map(|finding| finding_blocks(finding, lang)));
+    let position = if report.findings_come_first() { 0 } else { blocks.len() };
+    match &report.findings[..] {
+        [] => {}
+        [only] => blocks.insert(position, heading(&title(only))),
+        several => blocks.insert(position, list(several.iter().map(title))),
+    }
+    for finding in &report.findings {
+        blocks.extend((report.findings.len() > 1).then(|| heading(&title(finding))));
+        blocks.push(list(facts(finding, lang).map(|(label, text)| format!("{label}: {text}"))));
+        blocks.push(fence("text", finding.evidence.iter().map(|quote| quote_line(quote, lang))));
+        blocks.extend(step_blocks(&finding.next));
+    }
     blocks.extend(step_blocks(&report.next));
-    if !report.monitors.is_empty() {
-        let items = report.monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text));
-        blocks.extend([heading(Phrase::ReportMonitors), list(items)]);
+    if let monitors @ [_, ..] = report.shown_monitors() {
+        let items = monitors.iter().map(|monitor| format!("{}: {}", monitor.label, monitor.text));
+        blocks.extend([heading(lang.say(Phrase::ReportMonitors)), list(items)]);
     }
-    if let Some(plan) = &report.restart_plan {
-        blocks.extend([heading(Phrase::ReportRestartPlan), prose(&plan.text)]);
+    if let Some(shown) = report.shown_events(lang) {
+        let events = shown.events.iter().map(|event| event.text.clone());
+        let items = [shown.elections.to_owned()].into_iter().chain(events).chain(shown.omitted);
+        blocks.extend([heading(lang.say(Phrase::CaseEvents)), list(items)]);
+    }
+    if let Some(plan) = report.shown_restart_plan() {
+        blocks.extend([heading(lang.say(Phrase::ReportRestartPlan)), prose(&plan.text)]);
         blocks.extend(step_blocks(&plan.steps));
+        blocks.extend(report.predictions.iter().map(|prediction| prose(&prediction.text)));
     }
-    if !report.predictions.is_empty() {
-        blocks.extend([heading(Phrase::ReportPredictions), list(report.predictions.iter().map(|it| it.text.clone()))]);
-    }
-    blocks.extend(report.notes.iter().map(|note| format!("> {}", prose(note))));
+    blocks.extend(report.shown_notes().map(|note| format!("> {}", prose(note))));
     blocks.join("\n\n") + "\n"
-}
-
-fn finding_blocks(finding: &Finding, lang: Lang) -> Vec<String> {
-    let facts = [
-        (Phrase::ReportLikely, finding.likely.as_deref()),
-        (Phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),
-        (Phrase::ReportConfidence, Some(finding.confidence.label(lang))),
-    ];
-    let quotes = finding.evidence.iter().map(|quote| {
-        format!("{}  {}  {}", quote.location(), quote.text, quote.repetitions(lang).unwrap_or_default())
-            .trim()
-            .to_owned()
-    });
-    let mut blocks = vec![
-        format!("### {}: {}", finding.severity.label(lang), prose(&finding.title)),
-        list(facts.into_iter().filter_map(|(label, text)| Some(format!("{}: {}", lang.say(label), text?)))),
-        fence("text", quotes),
-    ];
-    blocks.extend(step_blocks(&finding.next));
-    blocks
 }
 
 fn step_blocks(steps: &[NextStep]) -> impl Iterator<Item = String> {

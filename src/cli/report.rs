@@ -1,0 +1,138 @@
+//! Prints a diagnosis as text, wrapped to the terminal.
+
+use std::io;
+
+use monscope_core::diagnosis::{self, Install, Method, Severity};
+use monscope_core::internal::{LineRole, ReportLine, Strings, collection_script, report_lines};
+use monscope_core::text::Lang;
+use terminal_size::{Height, Width, terminal_size_of};
+use textwrap::core::Word;
+use textwrap::{Options, WordSeparator, WordSplitter};
+
+use crate::error::Result;
+use crate::output::{self, BAD, BOLD, LITERAL, PLAIN, Report, WARNING, escape, pad, width};
+
+/// With fewer columns, too little room is left beside the labels.
+const MIN_COLUMNS: usize = 40;
+/// A continuation line is always indented, so that it is not read as Ceph's output if the report is pasted.
+const MIN_INDENT: usize = 2;
+
+pub(crate) fn print(report: &diagnosis::Report, lang: Lang) -> Result<()> {
+    let columns = columns(terminal_size_of(io::stdout()));
+    let mut out = Report::default();
+    for line in report_lines(report, lang) {
+        let (label_style, style) = match line.role {
+            LineRole::Prose | LineRole::Quote => (PLAIN, PLAIN),
+            LineRole::Heading => (PLAIN, BOLD),
+            LineRole::Title(Severity::Error) => (BAD, BOLD),
+            LineRole::Title(Severity::Warning) => (WARNING, BOLD),
+            LineRole::Title(_) => (LITERAL, BOLD),
+            LineRole::Note => (LITERAL, PLAIN),
+            LineRole::Command => (PLAIN, LITERAL),
+        };
+        let (label, rows) = lay_out(&line, columns);
+        out.span(label_style, label);
+        rows.iter().for_each(|row| _ = out.line(style, row));
+    }
+    out.print()
+}
+
+/// Prints the script that collects evidence to standard error.
+pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
+    let columns = columns(terminal_size_of(io::stderr()));
+    let fill = |phrase| {
+        columns.map_or_else(|| lang.say(phrase).to_owned(), |it| textwrap::fill(lang.say(phrase), wrap_options(it)))
+    };
+    let before = fill(if install.method == Method::Rook { Strings::CliScriptOnce } else { Strings::CliScriptOnHosts });
+    let text = format!("{before}\n\n{}\n\n{}", collection_script(install).trim_end(), fill(Strings::CliScriptThen));
+    text.lines().for_each(output::detail);
+}
+
+/// `None` unless the output goes to a terminal.
+fn columns(size: Option<(Width, Height)>) -> Option<usize> {
+    size.map(|(Width(columns), _)| usize::from(columns).max(MIN_COLUMNS))
+}
+
+/// The padded label, and the rows of text, of which the first follows the label.
+fn lay_out(line: &ReportLine, columns: Option<usize>) -> (String, Vec<String>) {
+    let (label, text) = (pad(&escape(&line.label), line.margin), escape(&line.text));
+    let Some(columns) = columns.filter(|_| !matches!(line.role, LineRole::Command | LineRole::Quote)) else {
+        return (label, vec![text]);
+    };
+    let indent = " ".repeat(width(&label).max(MIN_INDENT));
+    let rows = textwrap::wrap(&text, wrap_options(columns.saturating_sub(indent.len())));
+    let indented = rows.iter().enumerate().map(|(index, row)| format!("{}{row}", if index > 0 { &indent } else { "" }));
+    (label, indented.collect())
+}
+
+fn wrap_options(columns: usize) -> Options<'static> {
+    let options = Options::new(columns).word_separator(WordSeparator::Custom(words));
+    options.word_splitter(WordSplitter::NoHyphenation).break_words(false)
+}
+
+/// Allows a break after a space and between Chinese characters. Unicode's rules would also break paths and `commands`.
+fn words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
+    let is_wide = |c: char| width(c.encode_utf8(&mut [0; 4])) > 1;
+    let (mut words, mut start, mut is_code) = (Vec::new(), 0, false);
+    for (previous, (index, next)) in text.chars().zip(text.char_indices().skip(1)) {
+        is_code ^= previous == '`';
+        let is_boundary = previous == ' ' || is_wide(previous) || is_wide(next);
+        if is_boundary && !is_code && !"（“".contains(previous) && !" ，。、：；？！）”".contains(next) {
+            words.push(Word::from(&text[start..index]));
+            start = index;
+        }
+    }
+    Box::new(words.into_iter().chain([Word::from(&text[start..])]))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use monscope_core::input::{Reader, Window};
+    use monscope_core::internal::{file_warnings, finish_reading, full_reports};
+
+    use super::*;
+
+    #[test]
+    fn a_wrapped_report_fits_keeps_its_commands_and_is_not_evidence() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/diagnosis");
+        let folders = ["cases", "cases-2", "faults-20.2.4"].map(|it| root.join(it).read_dir().expect("a folder"));
+        for path in folders.into_iter().flatten().flatten().map(|entry| entry.path()) {
+            let input = crate::evidence::load(&[path], 0, Window::default()).input;
+            for lang in [Lang::En, Lang::Zh] {
+                let options = diagnosis::Options::new(&input.evidence, lang);
+                let [report] = full_reports(&input, &options, [options.install.method]);
+                for columns in [None, Some(MIN_COLUMNS), Some(80)] {
+                    let text: String = report_lines(&report, lang).iter().map(|it| checked_text(it, columns)).collect();
+                    let mut reader = Reader::default();
+                    reader.feed(text.as_bytes());
+                    let read = finish_reading(reader);
+                    assert!(read.evidence.is_empty(), "{text}");
+                    assert!(file_warnings(&read.problems, Lang::En).concat().contains("monscope report"), "{text}");
+                }
+            }
+        }
+    }
+
+    fn checked_text(line: &ReportLine, columns: Option<usize>) -> String {
+        let (label, rows) = lay_out(line, columns);
+        let text = format!("{label}{}\n", rows.join("\n"));
+        match columns.filter(|_| !matches!(line.role, LineRole::Command | LineRole::Quote)) {
+            Some(columns) => {
+                for (printed, row) in text.lines().zip(&rows) {
+                    assert!(width(printed) <= columns || words(row.trim()).count() == 1, "{text}");
+                    assert!(row.matches('`').count().is_multiple_of(2), "{text}");
+                }
+                assert_eq!(rows.concat().replace(' ', ""), line.text.replace(' ', ""));
+            }
+            None => assert_eq!(rows, [escape(&line.text)]),
+        }
+        text
+    }
+
+    #[test]
+    fn chinese_is_wrapped_between_characters_but_not_before_punctuation() {
+        assert_eq!(textwrap::wrap("没有响应，请检查", wrap_options(8)), ["没有响", "应，请检", "查"]);
+    }
+}

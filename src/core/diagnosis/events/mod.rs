@@ -1,0 +1,147 @@
+//! The events in the logs, and the findings that explain them.
+
+mod sentences;
+
+use super::finding::{Finding, NextStep, Occurrence, next_step};
+use super::report::{Options, Report};
+use super::rules::{Confidence, for_incident};
+use super::wording::name;
+use crate::input::logs::{Episode, Instant, Kind, Run, Sure, When};
+use crate::shell::{Command, Method};
+use crate::text::{Lang, Phrase, Said, Strings};
+pub(crate) use sentences::describe;
+
+const MAX_LISTED_EVENTS: usize = 60;
+/// These last until the monitor is in a quorum again.
+const DEPARTURES: [Kind; 5] = [Kind::Shutdown, Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff];
+/// Both sides of a mismatch log it, so the event may name another monitor than the finding does.
+const MISMATCHES: [Kind; 3] = [Kind::ClockSkew, Kind::LateLease, Kind::OtherCluster];
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Event {
+    pub episode: Episode,
+    pub text: String,
+    /// The indices of the findings that report the same fault.
+    pub explained_by: Vec<usize>,
+}
+
+/// The part of a report that lists events.
+pub(crate) struct EventList<'a> {
+    pub elections: &'a str,
+    /// The events that no finding explains, in order of time.
+    pub events: Vec<&'a Event>,
+    /// Says how many more there are.
+    pub omitted: Option<String>,
+}
+
+impl Event {
+    pub const fn confidence(&self) -> Confidence {
+        match self.episode.certainty {
+            Sure::InLog => Confidence::Observed,
+            Sure::Concluded => Confidence::Inferred,
+            Sure::Unknown => Confidence::Possible,
+        }
+    }
+
+    /// When it first shows in the timeline. A silent stop is certain only at the end of its interval.
+    pub fn start(&self) -> Instant {
+        let Episode { kind, occurrences, when, .. } = self.episode;
+        if kind == Kind::Stop && occurrences == 1 { when.to } else { when.from }
+    }
+
+    pub fn monitors<'a>(&self, run: &'a Run) -> Vec<&'a str> {
+        self.episode.monitors.iter().map(|monitor| run.name(*monitor)).collect()
+    }
+
+    pub fn steps(&self, run: &Run, options: &Options) -> Vec<NextStep> {
+        let address = |name: &str| run.monitors.iter().find(|monitor| monitor.name == name)?.address.as_deref();
+        let write = |step| next_step(&step, &self.monitors(run), &[], None, &address, options);
+        for_incident(self.episode.kind).map(write).into_iter().collect()
+    }
+}
+
+impl Report {
+    pub(crate) fn add_events(&mut self, run: &Run, lang: Lang) {
+        let event = |episode: Episode| {
+            let text = match episode.kind {
+                // The findings rest on more evidence than the assessment of the elections.
+                Kind::Elections if self.has_faults() || episode.count == 0 => count_elections(run),
+                _ => describe(run, &episode),
+            };
+            let explained_by = explanations(&episode, &self.findings, run);
+            Event { text: text.text(lang).trim_end().to_owned(), explained_by, episode }
+        };
+        self.events = run.grouped_episodes().into_iter().map(event).collect();
+        self.has_logs = !run.is_empty();
+        // Status output has no timestamp, but the logs may show when the monitors left.
+        for (index, finding) in self.findings.iter_mut().enumerate().filter(|(_, it)| it.when.is_none()) {
+            let explained = self.events.iter().filter(|it| it.explained_by.contains(&index)).map(|it| &it.episode);
+            let times = explained.filter(|it| DEPARTURES.contains(&it.kind)).map(|it| it.latest);
+            let span = times.reduce(|a, b| When { from: a.from.min(b.from), to: a.to.max(b.to) });
+            finding.when = span.map(|span| Occurrence {
+                first: span.from.to_string(),
+                last: span.to.to_string(),
+                count: 1,
+                period_ms: None,
+                text: sentences::when(span, run.zone).text(lang),
+                span,
+            });
+        }
+    }
+
+    /// Adds only the summary of the elections, because the timeline has the real names.
+    pub(super) fn add_anonymous_events(&mut self, run: &Run, lang: Lang) {
+        let mut episodes = run.grouped_episodes().into_iter();
+        let text = count_elections(run).text(lang).trim_end().to_owned();
+        self.events.extend(episodes.next().map(|episode| Event { episode, text, explained_by: Vec::new() }));
+        self.notes.extend(episodes.next().map(|_| lang.owned(Strings::EventsWithheld)));
+        self.has_logs = !run.is_empty();
+    }
+
+    /// `None` without logs.
+    pub(crate) fn event_list(&self, lang: Lang) -> Option<EventList<'_>> {
+        let (elections, others) = self.events.split_first().filter(|_| self.has_logs)?;
+        let mut unexplained = others.iter().filter(|event| event.explained_by.is_empty());
+        let mut events: Vec<&Event> = unexplained.by_ref().take(MAX_LISTED_EVENTS).collect();
+        events.sort_by_key(|event| (event.start(), event.episode.lines.first()));
+        let omitted = unexplained.count() as u64;
+        let omitted = (omitted > 0).then(|| Strings::EventsOmitted.with("count", omitted).text(lang));
+        Some(EventList { elections: &elections.text, events, omitted })
+    }
+}
+
+fn count_elections(run: &Run) -> Said {
+    let is_quiet = run.elections.is_empty() && run.quorum_lost_at().is_none();
+    if is_quiet { Phrase::LogsNoElection.into() } else { sentences::elections(run) }
+}
+
+/// The step for an incident on `monitor`, before a language is chosen. `first` is the incident's first monitor.
+pub(crate) fn first_step(kind: Kind, method: Method, monitor: &str, first: &str) -> Option<(Said, &'static [Command])> {
+    let host = Phrase::ReportHost.with("mon", name(monitor));
+    for_incident(kind).map(|step| (step.describe(method, host, name(monitor), name(first)), step.commands))
+}
+
+/// A finding's monitors as the timeline names them: an unnamed monitor by its bare rank.
+pub(super) fn timeline_names(finding: &Finding) -> impl Iterator<Item = &str> {
+    finding.monitors.iter().map(|name| name.trim_start_matches("rank "))
+}
+
+/// Empty unless the findings account for all monitors of the episode.
+fn explanations(episode: &Episode, findings: &[Finding], run: &Run) -> Vec<usize> {
+    let covers_all = |finding: &Finding| finding.monitors.is_empty() || MISMATCHES.contains(&episode.kind);
+    let covers = |finding: &Finding, monitor: &usize| {
+        // The reason why a monitor is out of quorum now does not explain an earlier absence.
+        let is_over = || DEPARTURES.contains(&episode.kind) && has_rejoined(run, *monitor, episode.when.to);
+        timeline_names(finding).any(|name| name == run.name(*monitor)) && !(finding.is_explanation && is_over())
+    };
+    let related = findings.iter().enumerate().filter(|(_, it)| {
+        it.explains.contains(&episode.kind) && (covers_all(it) || episode.monitors.iter().any(|mon| covers(it, mon)))
+    });
+    let is_covered = |monitor| related.clone().any(|(_, it)| covers_all(it) || covers(it, monitor));
+    if episode.monitors.iter().all(is_covered) { related.map(|(index, _)| index).collect() } else { Vec::new() }
+}
+
+fn has_rejoined(run: &Run, monitor: usize, after: Instant) -> bool {
+    let later = run.elections.iter().rev().take_while(|election| election.at > after);
+    later.filter_map(|election| election.quorum.as_ref()).any(|quorum| quorum.contains(&monitor))
+}

@@ -1,0 +1,153 @@
+//! Describes the elections and incidents in the logs. Only the verdict says whether there is a quorum now.
+
+use crate::input::logs::{Assessment, Episode, EpisodeDetail, Instant, Kind, Run, Sure, When};
+use crate::text::{Phrase, Said, Strings};
+
+const SECOND: i64 = 1_000_000;
+
+pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
+    let time = when(episode.latest, run.zone);
+    let bind = |phrase: Phrase| {
+        let text = phrase.with("mons", run.names(&episode.monitors)).with("when", time.clone());
+        text.with("count", u64::from(episode.count))
+    };
+    let latest = match episode.detail {
+        None if episode.kind == Kind::Elections => elections(run).with("verdict", assessment(run)),
+        None => bind(phrase(episode)),
+        Some(EpisodeDetail::Added) => bind(Phrase::LogsJoined),
+        Some(EpisodeDetail::Removed) => bind(Phrase::LogsRemoved),
+        Some(EpisodeDetail::StartedAfterRemoval) => bind(Phrase::LogsNotInMap),
+        Some(EpisodeDetail::Command(command)) => bind(phrase(episode)).with("command", command),
+        Some(EpisodeDetail::Skew { ahead_us, has_direction, reference, is_measured }) => {
+            let phrase = match ahead_us {
+                _ if !has_direction => Phrase::LogsClockDiffers,
+                1.. => Phrase::LogsClockAhead,
+                _ => Phrase::LogsClockBehind,
+            };
+            let other = reference.map_or(Phrase::LogsOtherMonitors.into(), |monitor| run.names(&[monitor]));
+            let skew = bind(phrase).with("span", span(ahead_us.abs())).with("other", other);
+            if is_measured { bind(Phrase::LogsMeasured).with("skew", skew) } else { skew }
+        }
+    };
+    let repeated = match episode.interval_us {
+        _ if episode.occurrences == 1 => return latest,
+        Some(interval) => Phrase::LogsRepeatedEvery.with("period", span(interval)),
+        None => Phrase::LogsRepeated.into(),
+    };
+    let first = episode.when.from.in_zone(run.zone);
+    repeated.with("latest", latest).with("count", u64::from(episode.occurrences)).with("first", first)
+}
+
+fn phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
+    match kind {
+        Kind::Elections => Phrase::LogsElections,
+        Kind::NoMajority if count == 0 => Phrase::LogsQuorumLost,
+        Kind::NoMajority => Phrase::LogsNoMajority,
+        Kind::CrashLoop => Phrase::LogsCrashLoop,
+        Kind::BrokenLink => Phrase::LogsBrokenLink,
+        Kind::CutOff => Phrase::LogsCutOff,
+        Kind::OtherCluster => Phrase::LogsOtherCluster,
+        Kind::Outside => Phrase::LogsOutside,
+        Kind::OutOfMemory => Phrase::LogsOutOfMemory,
+        Kind::LateLease => Phrase::LogsLateLease,
+        Kind::ComesAndGoes => Phrase::LogsComesAndGoes,
+        Kind::LeftOut if count > 1 => Phrase::LogsLeftOutOften,
+        Kind::LeftOut => Phrase::LogsLeftOut,
+        Kind::Stop => Phrase::LogsStop,
+        Kind::Crash => Phrase::LogsCrash,
+        Kind::DiskFull => Phrase::LogsDiskFull,
+        Kind::Shutdown => Phrase::LogsShutdown,
+        Kind::Freeze => Phrase::LogsFreeze,
+        Kind::Lost => Phrase::LogsLost,
+        Kind::SlowStore => Phrase::LogsSlowStore,
+        Kind::ClockSkew => Phrase::LogsClockSkew,
+        Kind::Restart => Phrase::LogsRestart,
+        Kind::Back => Phrase::LogsBack,
+        Kind::QuorumExit => Phrase::LogsQuorumExit,
+        Kind::QuorumEnter => Phrase::LogsQuorumEnter,
+        Kind::Monmap if certainty == Sure::Unknown => Phrase::LogsMonmapRequested,
+        Kind::Monmap => Phrase::LogsMonmap,
+        Kind::Writes => Phrase::LogsWrites,
+    }
+}
+
+/// The number of elections and the length of the outages. `{verdict}` is left unbound.
+pub(super) fn elections(run: &Run) -> Said {
+    let open_outage = run.quorum_lost_at().map(|at| Strings::LogsOpenOutage.with("at", at.in_zone(run.zone)));
+    let count = match run.elections.len() {
+        0 => return open_outage.map_or(Phrase::LogsNone.into(), |it| Phrase::LogsNoneLost.with("outage", it)),
+        1 => Phrase::LogsOneElection.into(),
+        count => Phrase::LogsSomeElections.with("count", count as u64),
+    };
+    let outage = open_outage.unwrap_or_else(|| match run.outage_ms() {
+        0 if run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
+        0 if !run.outages.is_empty() => Phrase::LogsOutage.with("span", Strings::LogsUnderOneSecond),
+        0 => Phrase::LogsNoOutage.into(),
+        ms => outage_sentence(run, ms as i64 * 1_000),
+    });
+    let text = election_interval(run).map_or(Phrase::LogsElections.into(), |it| Phrase::LogsRhythm.with("pause", it));
+    let When { from, to } = run.period();
+    text.with("count", count).with("span", span(to.since(from))).with("outage", outage)
+}
+
+fn assessment(run: &Run) -> Said {
+    match run.assess_elections() {
+        Assessment::Abnormal => Phrase::LogsNotNormal.into(),
+        Assessment::OtherFault => Phrase::LogsFaults.into(),
+        Assessment::Unexplained => Phrase::LogsMaybeNormal.into(),
+        Assessment::Maintenance { absent } if absent.is_empty() => Phrase::LogsNormal.into(),
+        Assessment::Maintenance { absent } => Phrase::LogsStillOut.with("mons", run.names(&absent)),
+    }
+}
+
+/// An outage can begin before the first line, if that line is the timeout that detected it. This part is stated
+/// separately, because it is inferred and lies outside the period of the logs.
+fn outage_sentence(run: &Run, total_us: i64) -> Said {
+    let before_us = run.from.zip(run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
+    if before_us <= 0 || before_us >= total_us {
+        return Phrase::LogsOutage.with("span", span(total_us));
+    }
+    Phrase::LogsOutageAndBefore.with("span", span(total_us - before_us)).with("before", span(before_us))
+}
+
+/// The time between elections, if it is regular.
+fn election_interval(run: &Run) -> Option<Said> {
+    let starts: Vec<Instant> = run.elections.iter().map(|election| election.at).collect();
+    let intervals: Vec<i64> = starts.windows(2).map(|pair| pair[1].since(pair[0])).collect();
+    let (least, most) = (*intervals.iter().min()?, *intervals.iter().max()?);
+    if intervals.len() < 3 || least < SECOND || most > least * 3 / 2 {
+        return None;
+    }
+    let (least, most) = (span(least), span(most));
+    Some(
+        if least == most { Phrase::verbatim("{to}").into() } else { Phrase::LogsTo.with("from", least) }
+            .with("to", most),
+    )
+}
+
+/// `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h`, `2 days`
+fn span(micros: i64) -> Said {
+    // Rounded, so that a skew of 7.999 s is not printed as 7.9 s.
+    let micros = if (100_000..10 * SECOND).contains(&micros) { micros + 50_000 } else { micros };
+    let seconds = if micros < 10 * SECOND { micros / SECOND } else { (micros + SECOND / 2) / SECOND };
+    let (unit, amount) = match seconds {
+        0 if micros < 100_000 => (Phrase::Millis, (micros / 1_000).to_string()),
+        0..=9 => (Phrase::Seconds, format!("{}.{}", seconds, micros % SECOND / 100_000)),
+        10..=119 => (Phrase::Seconds, seconds.to_string()),
+        120..=7_199 => (Phrase::ReportMinutes, (seconds / 60).to_string()),
+        7_200..=172_799 => (Phrase::ReportHours, (seconds / 3_600).to_string()),
+        _ => (Phrase::ReportDays, (seconds / 86_400).to_string()),
+    };
+    unit.with("n", amount)
+}
+
+/// `between 2026-11-23 03:24:42 and 03:24:47 UTC`
+pub(super) fn when(when: When, zone: i64) -> Said {
+    let (from, to) = (when.from.in_zone(zone), when.to.in_zone(zone));
+    if from == to {
+        return Phrase::LogsAt.with("at", from);
+    }
+    let from = from.rsplit_once(' ').map_or(&*from, |(time, _zone)| time);
+    let to = to.split_once(' ').filter(|(date, _)| from.starts_with(date)).map_or(&*to, |(_, time)| time);
+    Phrase::LogsBetween.with("from", from).with("to", to)
+}

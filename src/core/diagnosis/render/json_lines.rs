@@ -1,0 +1,174 @@
+//! The JSON lines of `run --log`: `docs/logs.md` has every field.
+
+use serde::Serialize;
+
+use crate::diagnosis::events::{Event, timeline_names};
+use crate::diagnosis::{Cause, Confidence, Finding, NextStep, Options, Report};
+use crate::input::logs::{Election, Instant, Kind, Outage, Run};
+use crate::text::Phrase;
+
+/// These are effects of many faults, so they cannot stand for the finding that explains them.
+const EFFECTS: [Kind; 5] = [Kind::NoMajority, Kind::Outside, Kind::LeftOut, Kind::Restart, Kind::Back];
+
+/// A `finding` line of `run --log`.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct LogFinding {
+    /// A kind of the timeline, or a cause for which the timeline has none.
+    pub kind: &'static str,
+    pub monitors: Vec<String>,
+    pub text: String,
+    /// `None` if no line has a timestamp.
+    pub from: Option<String>,
+    pub to: Option<String>,
+    pub confidence: Confidence,
+    pub next: Vec<NextStep>,
+    /// The cause under which `why` reports it.
+    cause: Option<&'static str>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "snake_case")]
+enum Line<'a> {
+    Election {
+        at: String,
+        /// `null`: the log doesn't say.
+        called_by: Option<Vec<&'a str>>,
+        reason: &'static str,
+        won_by: Option<&'a str>,
+        quorum: Option<Vec<&'a str>>,
+        epoch: Option<u32>,
+        took_ms: Option<u64>,
+    },
+    Outage {
+        from: String,
+        to: Option<String>,
+    },
+    Summary {
+        elections: usize,
+        outage_ms: u64,
+        leader: Option<&'a str>,
+        quorum: Option<Vec<&'a str>>,
+    },
+}
+
+/// Elections, outages and findings, then the summary. Each ends with a line break.
+pub fn log_lines(report: &Report, run: &Run, options: &Options) -> impl Iterator<Item = String> {
+    with_findings(run, log_findings(report, run, options).into_iter().map(|line| finding(&line)))
+}
+
+/// The summary of the elections, then the causes, then the incidents. Programs select lines by the timeline's kinds, so
+/// a finding is merged into the line of the event that it explains.
+pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec<LogFinding> {
+    let join = |first: &str, second: &str| {
+        Phrase::ReportSentences.with("first", first).with("second", second).text(options.lang)
+    };
+    let is_replaced = |event: &Event| event.explained_by.iter().any(|it| fixed_kind(&report.findings[*it]).is_some());
+    let events: Vec<&Event> = report.events.iter().filter(|event| !is_replaced(event)).collect();
+    let mut lines: Vec<LogFinding> = events.iter().map(|event| event_line(event, run, options)).collect();
+    let mut causes = Vec::new();
+    for (index, finding) in report.findings.iter().enumerate() {
+        let is_same = |event: &Event| event.explained_by.contains(&index) && !EFFECTS.contains(&event.episode.kind);
+        let same = lines.iter_mut().zip(&events).filter(|(line, event)| is_same(event) && line.cause.is_none());
+        let mut same: Vec<&mut LogFinding> = same.map(|(line, _)| line).collect();
+        let is_covered =
+            timeline_names(finding).all(|name| same.iter().flat_map(|it| &it.monitors).any(|it| it == name));
+        same.iter_mut().for_each(|line| line.cause = Some(finding.cause));
+        match same.last_mut().filter(|_| is_covered) {
+            Some(line) => {
+                line.text = join(&line.text, &finding.sentences(options.lang));
+                line.next.clone_from(&finding.next);
+            }
+            None => causes.push(cause_line(finding, run, options)),
+        }
+    }
+    let mut lines = lines.into_iter();
+    let summary = lines.next().map(|line| LogFinding { text: join(&line.text, &report.quorum.text), ..line });
+    summary.into_iter().chain(causes).chain(lines).collect()
+}
+
+/// These causes have a kind even if the timeline has no such event.
+const fn fixed_kind(finding: &Finding) -> Option<Kind> {
+    match finding.kind {
+        Cause::ClockSkew | Cause::LeaderClockSkew => Some(Kind::ClockSkew),
+        Cause::ExpiredLeases => Some(Kind::LateLease),
+        Cause::WrongFsid => Some(Kind::OtherCluster),
+        _ => None,
+    }
+}
+
+fn event_line(event: &Event, run: &Run, options: &Options) -> LogFinding {
+    LogFinding {
+        kind: event.episode.kind.name(),
+        monitors: event.monitors(run).into_iter().map(str::to_owned).collect(),
+        text: event.text.clone(),
+        from: timestamp(run, event.episode.when.from),
+        to: timestamp(run, event.episode.when.to),
+        confidence: event.confidence(),
+        next: event.steps(run, options),
+        cause: None,
+    }
+}
+
+fn cause_line(finding: &Finding, run: &Run, options: &Options) -> LogFinding {
+    let when = finding.when.as_ref().map_or(run.period(), |when| when.span);
+    LogFinding {
+        kind: fixed_kind(finding).map_or(finding.cause, Kind::name),
+        monitors: timeline_names(finding).map(str::to_owned).collect(),
+        text: finding.sentences(options.lang),
+        from: timestamp(run, when.from),
+        to: timestamp(run, when.to),
+        confidence: finding.confidence,
+        next: finding.next.clone(),
+        cause: Some(finding.cause),
+    }
+}
+
+fn timestamp(run: &Run, at: Instant) -> Option<String> {
+    run.from.map(|_| at.to_string())
+}
+
+/// Elections and outages, then the lines that [`finding`] made, then the summary.
+pub fn with_findings(run: &Run, findings: impl Iterator<Item = String>) -> impl Iterator<Item = String> {
+    let elections = run.elections.iter().map(|election| print(&election_line(run, election)));
+    let outages = run.outages.iter().map(|outage| print(&outage_line(outage)));
+    elections.chain(outages).chain(findings).chain(std::iter::once_with(|| print(&summary(run))))
+}
+
+pub fn finding(finding: &impl Serialize) -> String {
+    print(&std::collections::BTreeMap::from([("finding", finding)]))
+}
+
+fn print(line: &impl Serialize) -> String {
+    serde_json::to_string(line).unwrap_or_default() + "\n"
+}
+
+fn names<'a>(run: &'a Run, monitors: &[usize]) -> Vec<&'a str> {
+    monitors.iter().map(|monitor| run.name(*monitor)).collect()
+}
+
+fn election_line<'a>(run: &'a Run, election: &Election) -> Line<'a> {
+    Line::Election {
+        at: election.at.to_string(),
+        called_by: Some(names(run, &election.called_by)).filter(|callers| !callers.is_empty()),
+        reason: election.reason.name(),
+        won_by: election.won_by.map(|winner| run.name(winner)),
+        quorum: election.quorum.as_deref().map(|quorum| names(run, quorum)),
+        epoch: election.epoch,
+        took_ms: election.took_ms(),
+    }
+}
+
+fn outage_line(outage: &Outage) -> Line<'_> {
+    Line::Outage { from: outage.from.to_string(), to: outage.to.map(|to| to.to_string()) }
+}
+
+fn summary(run: &Run) -> Line<'_> {
+    let last = run.last_quorum();
+    Line::Summary {
+        elections: run.elections.len(),
+        outage_ms: run.outage_ms(),
+        leader: last.map(|(leader, _)| run.name(leader)),
+        quorum: last.map(|(_, quorum)| names(run, quorum)),
+    }
+}

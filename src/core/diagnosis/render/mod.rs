@@ -1,0 +1,52 @@
+//! The output formats of a report, and the choices that they share. `why --format json` serializes the report itself.
+
+pub(crate) mod json_lines;
+mod markdown;
+pub(crate) mod text;
+
+use super::events::EventList;
+use super::{Finding, MonitorStatus, QuorumState, Quote, Report, RestartPlan};
+use crate::text::{Lang, Phrase};
+
+impl Report {
+    /// Whether the verdict says too little to be the first line.
+    pub(crate) fn findings_come_first(&self) -> bool {
+        self.quorum.state == QuorumState::Unknown && !self.findings.is_empty()
+            || self.is_trouble_elsewhere() && self.quorum.members.is_empty()
+    }
+
+    /// Restarting monitors does not help with trouble elsewhere.
+    pub(crate) fn shown_restart_plan(&self) -> Option<&RestartPlan> {
+        self.restart_plan.as_ref().filter(|_| !self.is_trouble_elsewhere())
+    }
+
+    fn shown_monitors(&self) -> &[MonitorStatus] {
+        if self.is_trouble_elsewhere() { &[] } else { &self.monitors }
+    }
+
+    /// `None` if nothing happened.
+    fn shown_events(&self, lang: Lang) -> Option<EventList<'_>> {
+        self.event_list(lang).filter(|list| !list.events.is_empty() || self.events[0].episode.count > 0)
+    }
+
+    /// Only the order of a restart plan depends on the guessed leader.
+    fn shown_notes(&self) -> impl Iterator<Item = &String> {
+        let unneeded = self.leader_guess.as_ref().filter(|_| self.shown_restart_plan().is_none());
+        self.notes.iter().filter(move |note| Some(*note) != unneeded)
+    }
+}
+
+/// The labeled facts below a finding's title.
+fn facts(finding: &Finding, lang: Lang) -> impl Iterator<Item = (&'static str, &str)> {
+    let facts = [
+        (Phrase::ReportLikely, finding.likely.as_deref()),
+        (Phrase::ReportWhen, finding.when.as_ref().map(|when| when.text.as_str())),
+        (Phrase::ReportConfidence, Some(finding.confidence.label(lang))),
+    ];
+    facts.into_iter().filter_map(move |(label, text)| Some((lang.say(label), text?)))
+}
+
+fn quote_line(quote: &Quote, lang: Lang) -> String {
+    let parts = [quote.location(), quote.text.clone(), quote.repetitions(lang).unwrap_or_default()];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("  ")
+}

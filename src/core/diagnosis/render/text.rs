@@ -1,0 +1,126 @@
+//! A report as lines of text. The CLI adds colors, and wraps the lines to the terminal.
+
+use super::{facts, quote_line};
+use crate::diagnosis::{Finding, NextStep, Quote, Report, Severity};
+use crate::text::{Lang, Phrase};
+
+const INDENT: usize = 2;
+/// The columns of the indent and the label, as in `  evidence  `.
+const DETAIL_MARGIN: usize = 12;
+
+#[derive(Clone, Debug, Default)]
+pub struct ReportLine {
+    /// Precedes the text, padded to at least `margin` columns.
+    pub label: String,
+    pub margin: usize,
+    pub text: String,
+    pub role: LineRole,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LineRole {
+    #[default]
+    Prose,
+    Heading,
+    Title(Severity),
+    Note,
+    /// A line of the input.
+    Quote,
+    Command,
+}
+
+pub fn report_lines(report: &Report, lang: Lang) -> Vec<ReportLine> {
+    let mut verdict = vec![line(0, LineRole::Heading, &report.quorum.text)];
+    verdict.extend(report.checks.iter().map(|checks| line(0, LineRole::Prose, checks)));
+    let titles: Vec<_> = report.findings.iter().map(|finding| title(finding, lang)).collect();
+    let section = |finding| [vec![title(finding, lang)], details(finding, lang)].concat();
+    let mut sections = match (&report.findings[..], report.findings_come_first()) {
+        ([only], false) => vec![verdict, section(only)],
+        ([only], true) => vec![[titles, verdict].concat(), details(only, lang)],
+        (all, false) => [verdict, titles].into_iter().chain(all.iter().map(section)).collect(),
+        (all, true) => [[titles, verdict].concat()].into_iter().chain(all.iter().map(section)).collect(),
+    };
+    let note = |text| ReportLine { label: severity_label(Severity::Note, lang), ..line(0, LineRole::Note, text) };
+    sections.extend([
+        labeled(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &report.next)),
+        headed(lang.say(Phrase::ReportMonitors), monitors(report)),
+        headed(lang.say(Phrase::CaseEvents), events(report, lang)),
+        headed(lang.say(Phrase::ReportRestartPlan), restart_plan(report)),
+        report.shown_notes().map(note).collect(),
+    ]);
+    sections.retain(|section| !section.is_empty());
+    sections.join(&ReportLine::default())
+}
+
+fn title(finding: &Finding, lang: Lang) -> ReportLine {
+    let label = severity_label(finding.severity, lang);
+    ReportLine { label, ..line(0, LineRole::Title(finding.severity), &finding.title) }
+}
+
+fn severity_label(severity: Severity, lang: Lang) -> String {
+    format!("{}: ", severity.label(lang))
+}
+
+fn details(finding: &Finding, lang: Lang) -> Vec<ReportLine> {
+    let row = |label, text: &str| labeled(label, [line(DETAIL_MARGIN, LineRole::Prose, text)]);
+    let quotes = finding.evidence.iter().map(|quote| line(DETAIL_MARGIN, LineRole::Quote, quote_line(quote, lang)));
+    let mut lines = labeled(lang.say(Phrase::ReportEvidence), quotes);
+    lines.extend(facts(finding, lang).flat_map(|(label, text)| row(label, text)));
+    lines.extend(labeled(lang.say(Phrase::ReportNext), steps(DETAIL_MARGIN, &finding.next)));
+    lines.extend(finding.learn_more.iter().flat_map(|more| row(lang.say(Phrase::ReportSeeAlso), &more.text(lang))));
+    lines
+}
+
+fn monitors(report: &Report) -> Vec<ReportLine> {
+    let monitors = report.shown_monitors();
+    let margin = monitors.iter().map(|monitor| monitor.label.chars().count()).max().unwrap_or_default() + 2 * INDENT;
+    let rows = monitors.iter().flat_map(|monitor| {
+        let source = monitor.source.as_ref().map(Quote::location).filter(|source| !source.is_empty());
+        let source = source.map(|source| format!("  ({source})")).unwrap_or_default();
+        labeled(&monitor.label, [line(margin, LineRole::Prose, format!("{}{source}", monitor.text))])
+    });
+    rows.collect()
+}
+
+fn events(report: &Report, lang: Lang) -> Vec<ReportLine> {
+    let Some(list) = report.shown_events(lang) else { return Vec::new() };
+    let mut lines = vec![line(INDENT, LineRole::Prose, list.elections)];
+    lines.extend(list.events.iter().flat_map(|event| labeled("-", [line(INDENT, LineRole::Prose, &event.text)])));
+    lines.extend(list.omitted.map(|omitted| line(INDENT, LineRole::Prose, omitted)));
+    lines
+}
+
+fn restart_plan(report: &Report) -> Vec<ReportLine> {
+    let Some(plan) = report.shown_restart_plan() else { return Vec::new() };
+    let mut lines = vec![line(INDENT, LineRole::Prose, &plan.text)];
+    lines.extend(steps(INDENT, &plan.steps));
+    lines.extend(report.predictions.iter().map(|prediction| line(INDENT, LineRole::Prose, &prediction.text)));
+    lines
+}
+
+fn steps(margin: usize, steps: &[NextStep]) -> impl Iterator<Item = ReportLine> {
+    steps.iter().flat_map(move |step| {
+        let commands = step.commands.iter().map(move |command| line(margin + INDENT, LineRole::Command, command));
+        [line(margin, LineRole::Prose, &step.text)].into_iter().chain(commands)
+    })
+}
+
+fn line(margin: usize, role: LineRole, text: impl Into<String>) -> ReportLine {
+    ReportLine { label: String::new(), margin, text: text.into(), role }
+}
+
+/// Puts the label in the margin of the first line.
+fn labeled(label: &str, lines: impl IntoIterator<Item = ReportLine>) -> Vec<ReportLine> {
+    let mut lines = Vec::from_iter(lines);
+    if let Some(first) = lines.first_mut() {
+        first.label = format!("{:INDENT$}{label} ", "");
+    }
+    lines
+}
+
+fn headed(heading: &str, mut lines: Vec<ReportLine>) -> Vec<ReportLine> {
+    if !lines.is_empty() {
+        lines.insert(0, line(0, LineRole::Heading, heading));
+    }
+    lines
+}

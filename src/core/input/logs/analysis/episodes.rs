@@ -1,0 +1,177 @@
+//! Groups repeated incidents, and assesses what caused the elections.
+
+use std::collections::BTreeMap;
+
+use super::clocks::Clock;
+use super::incidents::{Incident, JOINS, NOT_IN_MAP, REMOVED, Timeline};
+use crate::input::logs::parse::commands::OF_THE_MAP;
+use crate::input::logs::parse::instant::{Instant, SECOND};
+use crate::input::logs::run::{Election, Kind, Reason, Run, Sure, When};
+
+/// The default of `mon_clock_drift_allowed`.
+const MAX_DRIFT_US: i64 = 50_000;
+const MAX_LINES: usize = 50;
+/// A stopped monitor is detected as down within 13 s, and one that starts can take a few elections to get in.
+const MAINTENANCE_EFFECT: i64 = 30 * SECOND;
+const MAINTENANCE: [Kind; 5] = [Kind::Shutdown, Kind::Restart, Kind::QuorumExit, Kind::QuorumEnter, Kind::Monmap];
+
+/// One or more incidents of the same kind on the same monitors.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Episode {
+    pub kind: Kind,
+    pub monitors: Vec<usize>,
+    /// From the first occurrence to the last.
+    pub when: When,
+    pub certainty: Sure,
+    pub lines: Vec<u32>,
+    pub occurrences: u32,
+    /// The time between occurrences, if it is regular.
+    pub interval_us: Option<i64>,
+    /// The last occurrence, which `count` and `detail` describe.
+    pub latest: When,
+    /// The number of starts, rounds, elections or commands, depending on the kind.
+    pub count: u32,
+    pub detail: Option<EpisodeDetail>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum EpisodeDetail {
+    Added,
+    Removed,
+    StartedAfterRemoval,
+    Command(&'static str),
+    /// Without a `reference`, the offset is relative to all other monitors.
+    Skew {
+        ahead_us: i64,
+        has_direction: bool,
+        reference: Option<usize>,
+        is_measured: bool,
+    },
+}
+
+/// What caused the elections.
+pub(crate) enum Assessment {
+    /// At least one followed a timeout, or an outage did not end.
+    Abnormal,
+    /// None is known to be abnormal, but an incident is a fault.
+    OtherFault,
+    Unexplained,
+    /// Each followed a start, a stop or a command. The `absent` monitors are not in the last quorum.
+    Maintenance {
+        absent: Vec<usize>,
+    },
+}
+
+impl Episode {
+    pub(in crate::input) fn new(incident: &Incident) -> Self {
+        let detail = match (incident.kind, incident.number) {
+            (Kind::Monmap, JOINS) => Some(EpisodeDetail::Added),
+            (Kind::Monmap, REMOVED) => Some(EpisodeDetail::Removed),
+            (Kind::Monmap, NOT_IN_MAP) => Some(EpisodeDetail::StartedAfterRemoval),
+            (Kind::Monmap, command) => OF_THE_MAP.get(command as usize).copied().map(EpisodeDetail::Command),
+            _ => incident.skew.map(|skew| EpisodeDetail::Skew {
+                ahead_us: skew.micros,
+                has_direction: skew.has_direction,
+                reference: skew.reference,
+                is_measured: true,
+            }),
+        };
+        Self {
+            kind: incident.kind,
+            monitors: incident.monitors.clone(),
+            when: incident.when,
+            certainty: incident.is,
+            lines: incident.lines.iter().copied().take(MAX_LINES).collect(),
+            occurrences: 1,
+            interval_us: None,
+            latest: incident.when,
+            count: incident.number,
+            detail,
+        }
+    }
+
+    /// `incidents` are in order of time.
+    fn of_group(incidents: &[&Incident]) -> Option<Self> {
+        Some(Self {
+            when: When { from: incidents.first()?.when.from, to: incidents.iter().map(|it| it.when.to).max()? },
+            certainty: incidents.iter().map(|incident| incident.is).max()?,
+            lines: incidents.iter().rev().flat_map(|incident| &incident.lines).copied().take(MAX_LINES).collect(),
+            occurrences: incidents.len() as u32,
+            interval_us: regular_interval(incidents.iter().map(|incident| incident.when.from)),
+            ..Self::new(incidents.last()?)
+        })
+    }
+}
+
+impl Run {
+    /// One episode for all elections, and then the others, the most serious kind first.
+    pub(crate) fn grouped_episodes(&self) -> Vec<Episode> {
+        let mut groups: BTreeMap<_, Vec<&Incident>> = BTreeMap::new();
+        for incident in &self.episodes {
+            // Changes of the monmap differ by their command and its success.
+            let change = (incident.kind == Kind::Monmap).then_some((incident.number, incident.is));
+            groups.entry((incident.kind, &incident.monitors, change)).or_default().push(incident);
+        }
+        let mut episodes = vec![Episode {
+            count: self.elections.len() as u32,
+            lines: self.elections.iter().flat_map(|election| &election.lines).copied().take(MAX_LINES).collect(),
+            ..Episode::new(&Incident::new(Kind::Elections, Vec::new(), self.period(), Sure::InLog))
+        }];
+        episodes.extend(groups.values().filter_map(|incidents| Episode::of_group(incidents)));
+        episodes.extend(self.clocks.iter().filter_map(|clock| self.unreported_skew(clock)));
+        episodes.sort_by_key(|episode| (episode.kind, episode.when.from));
+        episodes
+    }
+
+    pub(crate) fn period(&self) -> When {
+        When { from: self.from.unwrap_or_default(), to: self.to.unwrap_or_default() }
+    }
+
+    /// Only a message that arrived before it was sent proves skew that Ceph did not report.
+    fn unreported_skew(&self, clock: &Clock) -> Option<Episode> {
+        let ahead_us = clock.ahead.filter(|ahead| clock.is_exact && ahead.abs() > MAX_DRIFT_US)?;
+        let reference = Some(self.clocks.first()?.monitor);
+        Some(Episode {
+            count: 1,
+            detail: Some(EpisodeDetail::Skew { ahead_us, has_direction: true, reference, is_measured: false }),
+            ..Episode::new(&Incident::new(Kind::ClockSkew, vec![clock.monitor], self.period(), Sure::Concluded))
+        })
+    }
+
+    pub(crate) fn assess_elections(&self) -> Assessment {
+        let incidents = &self.episodes;
+        let maintenance = Timeline::of(incidents, |incident| MAINTENANCE.contains(&incident.kind));
+        let is_maintenance = |election: &&Election| {
+            matches!(election.reason, Reason::Restart | Reason::QuorumExit | Reason::QuorumEnter | Reason::Monmap)
+                || !maintenance.ending(election.at.plus(-MAINTENANCE_EFFECT), election.at).is_empty()
+        };
+        let is_fault = |it: &Incident| !MAINTENANCE.contains(&it.kind) && !matches!(it.kind, Kind::Back | Kind::Writes);
+        let unexplained: Vec<&Election> = self.elections.iter().filter(|election| !is_maintenance(election)).collect();
+        if self.quorum_lost_at().is_some()
+            || unexplained.iter().any(|election| !matches!(election.reason, Reason::Unknown | Reason::Outsider))
+        {
+            return Assessment::Abnormal;
+        }
+        if incidents.iter().any(is_fault) {
+            return Assessment::OtherFault;
+        }
+        if !unexplained.is_empty() {
+            return Assessment::Unexplained;
+        }
+
+        let is_removed = |mon: &usize| incidents.iter().any(|it| it.is_removal() && it.monitors == [*mon]);
+        let is_out = |mon: &usize| self.last_quorum().is_some_and(|(_, quorum)| !quorum.contains(mon));
+        Assessment::Maintenance {
+            absent: self.members().into_iter().filter(|mon| is_out(mon) && !is_removed(mon)).collect(),
+        }
+    }
+}
+
+/// The median interval between the times, if most intervals are close to it.
+fn regular_interval(times: impl Iterator<Item = Instant> + Clone) -> Option<i64> {
+    let mut intervals: Vec<i64> = times.clone().zip(times.skip(1)).map(|(at, next)| next.since(at)).collect();
+    intervals.sort_unstable();
+    let median = *intervals.get(intervals.len() / 2)?;
+    let close = intervals.iter().filter(|interval| (*interval - median).abs() <= median / 4).count();
+    (intervals.len() >= 2 && median >= SECOND && 5 * close >= 4 * intervals.len()).then_some(median)
+}
