@@ -10,14 +10,18 @@ use crate::text::{Phrase, Said, Strings};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Tolerance {
-    /// Any this many monitors.
+    /// Any this many monitors, provided that the links between peons work. Status output does not show those.
     Any(usize),
+    /// The quorum is a bare majority, but a monitor outside it may be able to replace a member.
+    NoSpareInQuorum,
     /// By count only, because the input does not show which monitors may lead.
     Counted(usize),
     /// The leader is not the lowest rank, and the input does not show why.
     UnknownRules,
     /// Only this member may lead.
     OneLeader(String),
+    /// The same, but a monitor outside the quorum may be able to take over.
+    OneLeaderInQuorum(String),
     /// Without any one of the `critical` monitors, no leader reaches a majority.
     Critical { critical: Vec<String>, link: [String; 2] },
     /// A link is broken. Even if a possible leader would reach a majority, the election may not settle on it.
@@ -25,9 +29,18 @@ pub(crate) enum Tolerance {
 }
 
 impl Tolerance {
-    /// `None` if the size of the monmap is unknown.
+    /// `None` if the size of the monmap is unknown, or if a member appears to have failed already.
     pub(super) fn of(cluster: &Cluster<'_>, quorum: &Claim<'_>, found: &[Match<'_>]) -> Option<Self> {
-        let needed = quorum.size? / 2 + 1;
+        let size = quorum.size?;
+        let failures = found.iter().filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung));
+        if failures.flat_map(|(_, it)| &it.monitors).any(|name| quorum.contains(name)) {
+            return None;
+        }
+        // A monitor that is cut off only from the leader rejoins when the leader stops.
+        let absent = cluster.monitors.iter().filter(|it| !quorum.contains(it.name));
+        let stopped = absent.filter(|it| it.is_stopped() && cluster.is_member(it.name) == Some(true)).count();
+        let may_grow = quorum.members.len() + stopped < size;
+        let needed = size / 2 + 1;
         let spare = quorum.members.len().saturating_sub(needed);
         let eligible = cluster.eligible_leaders(quorum);
         let is_split = |(rule, it): &&Match<'_>| {
@@ -40,10 +53,14 @@ impl Tolerance {
         let links: Vec<[&str; 2]> = links.filter(|ends| ends.iter().all(|end| quorum.contains(end))).collect();
 
         Some(match eligible[..] {
+            _ if spare == 0 && may_grow => Self::NoSpareInQuorum,
             _ if spare == 0 => Self::Any(0),
+            [only] if may_grow => Self::OneLeaderInQuorum(only.to_owned()),
             [only] => Self::OneLeader(only.to_owned()),
             _ if splits().next().is_some() || !links.is_empty() => {
-                Self::critical(quorum.members, &eligible, &links, needed).unwrap_or(Self::Doubtful)
+                Self::critical(quorum.members, &eligible, &links, needed)
+                    .filter(|_| !may_grow)
+                    .unwrap_or(Self::Doubtful)
             }
             _ if cluster.barred_leaders().is_some() => Self::Any(spare.min(eligible.len().saturating_sub(1))),
             _ if quorum.leader.is_some_and(|leader| leader != quorum.members[0]) => Self::UnknownRules,
@@ -76,12 +93,14 @@ impl Tolerance {
     pub(super) fn describe(&self) -> Said {
         match self {
             Self::Any(0) => Phrase::DiagnosisNoSpare.into(),
+            Self::NoSpareInQuorum => Strings::ToleranceNoSpareInQuorum.into(),
             Self::Any(1) => Phrase::DiagnosisSpareOne.into(),
             Self::Any(spare) => Phrase::DiagnosisSpare.with("spare", *spare as u64),
             Self::UnknownRules => Strings::ToleranceUnknownRules.into(),
             Self::Counted(1) => Strings::ToleranceCountedOne.into(),
             Self::Counted(spare) => Strings::ToleranceCounted.with("spare", *spare as u64),
             Self::OneLeader(leader) => Strings::ToleranceOneLeader.with("mon", name(leader)),
+            Self::OneLeaderInQuorum(leader) => Strings::ToleranceOneLeaderInQuorum.with("mon", name(leader)),
             Self::Critical { critical, link } => {
                 Strings::ToleranceLink.with("mons", join(critical, Phrase::ListOr)).with("ends", names(link))
             }

@@ -4,4 +4,21 @@ use super::Phrase;
 
 phrases! {
     @internal
+    KeysDiffer = "the `mon.` keys of {mons} differ",
+    KeysMayDiffer = "the `mon.` keys of {mons} may differ",
+    KeysDifferFromPeer = "{mons} cannot authenticate with another monitor: their `mon.` keys probably differ",
+    KeysDifferLikely = "Both sides log the failure, so the input does not show which key is correct. A less common \
+        cause is that the monitors are running incompatible Ceph releases.",
+    FsidsDiffer = "the fsids of {mons} differ",
+    FsidsDifferFromPeer = "{mons} ignored another monitor because their fsids differ",
+    FsidsDifferLikely = "A monitor's store was created for another cluster, or with the wrong `ceph.conf`. The input \
+        does not show which fsid is correct.",
+    LinkFaultLikely = "There is a firewall, routing or MTU problem between these two monitors.",
+    NotJoinedSinceStart = "{mons} has not joined the quorum since it started: it may be unreachable or synchronizing",
+    NotJoinedSinceStartLikely = "A port is blocked, the network is down, or the monitor is still copying the store. \
+        Synchronization is not logged by default, but `mon_status` shows it.",
+    OneLeaderInQuorum = "{mons} is the only monitor in the quorum that is allowed to lead",
+    ToleranceNoSpareInQuorum = "If one more monitor fails, the cluster will lose quorum unless another rejoins.",
+    ToleranceOneLeaderInQuorum = "The cluster cannot tolerate the loss of {mon} unless another monitor rejoins: no \
+        other monitor in the quorum is allowed to lead.",
 }

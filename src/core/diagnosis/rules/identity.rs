@@ -7,6 +7,7 @@ use super::Severity::Warning;
 use super::steps::{ASK, ASK_PEERS, Applies, CONFIRM_QUORUM, KEEP_STORE, LOAD, READ_LOG, REBUILD, Scope, step};
 use super::{Context, Detect, Detection, Rule};
 use crate::diagnosis::Cause;
+use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::Monitor;
 use crate::diagnosis::quorum::own_cluster_evidence;
 use crate::diagnosis::wording::duration;
@@ -39,7 +40,7 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::WrongFsid,
         Phrase::WrongFsid,
-        Detect::Monitor(wrong_fsid),
+        Detect::Cluster(wrong_fsid),
         &[step(Phrase::StepFsid, &[MonStatus, MonDump]), KEEP_STORE, CONFIRM_QUORUM, REBUILD],
     )
     .explains(&[Kind::OtherCluster])
@@ -54,7 +55,7 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::WrongKey,
         Phrase::WrongKey,
-        Detect::Monitor(wrong_key),
+        Detect::Cluster(wrong_key),
         &[
             step(Phrase::StepKeys, &[QuorumKeyChecksum, KeyChecksum, Version]),
             step(Strings::StepKeyWithoutQuorum, &[]).only(Applies::WithoutQuorum),
@@ -125,26 +126,88 @@ fn answer<'a>(monitor: &Monitor<'a>) -> Option<&'a Observation> {
     monitor.answer().map(|(observation, _)| observation)
 }
 
-/// A rejection appears in the logs of both sides. If only the quorum's logs are given, the absent monitor is a suspect.
-fn rejected<'a>(
-    context: &Context<'a, '_>,
-    monitor: &Monitor<'a>,
-    kind: Message,
+/// A value that all monitors must share, and the texts for when the input does not prove which monitor is wrong.
+struct Mismatch {
+    message: Message,
     suspected: Phrase,
-) -> Option<Detection<'a>> {
-    let cluster = context.cluster;
-    let is_recent = |it: &&Observation| cluster.is_recent(it, MAX_RETRY_US);
-    let mut own: Vec<_> = monitor.current(&[kind]).into_iter().filter(is_recent).collect();
-    own.sort_by_key(|it| std::cmp::Reverse(it.count));
-    if !own.is_empty() {
-        return Some(Detection::of(monitor, Inferred, own)?.citing(answer(monitor)));
+    between_pair: Phrase,
+    with_unknown_peer: Phrase,
+    likely: Phrase,
+}
+
+const KEY: Mismatch = Mismatch {
+    message: Message::AuthFailed,
+    suspected: Phrase::WrongKeySuspected,
+    between_pair: Strings::KeysDiffer,
+    with_unknown_peer: Strings::KeysDifferFromPeer,
+    likely: Strings::KeysDifferLikely,
+};
+
+const FSID: Mismatch = Mismatch {
+    message: Message::ForeignFsid,
+    suspected: Phrase::WrongFsidSuspected,
+    between_pair: Strings::FsidsDiffer,
+    with_unknown_peer: Strings::FsidsDifferFromPeer,
+    likely: Strings::FsidsDifferLikely,
+};
+
+impl Mismatch {
+    /// Both sides log a rejection, so a monitor is blamed only if the others had a quorum without it.
+    fn detect<'a>(&self, cluster: &Cluster<'a>, candidates: &[&Monitor<'a>]) -> Vec<Detection<'a>> {
+        let logged = candidates.iter().filter_map(|monitor| self.in_own_log(cluster, monitor));
+        let (mut found, undecided): (Vec<_>, Vec<_>) = logged.partition(|it| is_outvoted(cluster, it));
+        if found.is_empty() {
+            found.extend(self.without_blame(cluster, undecided));
+        }
+        let others = candidates.iter().filter(|monitor| self.in_own_log(cluster, monitor).is_none());
+        found.extend(others.filter_map(|monitor| self.in_quorum_logs(cluster, monitor)));
+        found
     }
-    let members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
-    let theirs = members.flat_map(|it| it.messages(&[kind])).filter(is_recent).collect();
-    let is_suspect = monitor.in_quorum == Some(false)
-        && monitor.log_end().is_none()
-        && cluster.is_member(monitor.name) != Some(false);
-    Some(Detection::of(monitor, Possible, theirs).filter(|_| is_suspect)?.titled(suspected))
+
+    fn in_own_log<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+        let mut evidence = monitor.current(&[self.message]);
+        evidence.retain(|it| cluster.is_recent(it, MAX_RETRY_US));
+        evidence.sort_by_key(|it| std::cmp::Reverse(it.count));
+        Some(Detection::of(monitor, Inferred, evidence)?.citing(answer(monitor)))
+    }
+
+    /// The message does not name the peer, so an absent monitor without a log is only a suspect.
+    fn in_quorum_logs<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+        let members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
+        let evidence = members.flat_map(|it| it.messages(&[self.message]));
+        let evidence = evidence.filter(|it| cluster.is_recent(it, MAX_RETRY_US)).collect();
+        let is_suspect = monitor.in_quorum == Some(false)
+            && monitor.log_end().is_none()
+            && cluster.is_member(monitor.name) != Some(false);
+        Some(Detection::of(monitor, Possible, evidence).filter(|_| is_suspect)?.titled(self.suspected))
+    }
+
+    fn without_blame<'a>(&self, cluster: &Cluster<'a>, mut sides: Vec<Detection<'a>>) -> Option<Detection<'a>> {
+        // A monitor's standard error repeats its log without naming it.
+        if sides.len() > 1 {
+            sides.retain(|side| side.monitors != [""]);
+        }
+        // Two of three monitors would form a quorum if they agreed. Two of five may both be rejecting a third.
+        let (confidence, title) = match sides.len() {
+            0 => return None,
+            2 if cluster.size().is_some_and(|size| size <= 3) => (Inferred, self.between_pair),
+            _ => (Possible, self.with_unknown_peer),
+        };
+        let (names, strongest) = sides.iter().map(|side| (side.monitors[0], side.evidence[0])).unzip();
+        let rest = sides.into_iter().flat_map(|side| side.evidence.into_iter().skip(1));
+        Some(Detection::about(names, confidence, strongest).citing(rest).titled(title).because(self.likely))
+    }
+}
+
+/// Whether the other monitors had a quorum while this one was being rejected.
+fn is_outvoted(cluster: &Cluster<'_>, rejected: &Detection<'_>) -> bool {
+    let since = rejected.evidence.iter().filter_map(|it| Some(it.period?.first)).min();
+    let last = cluster.verdict.last.as_ref().filter(|it| !it.members.is_empty() && !it.contains(rejected.monitors[0]));
+    cluster.has_quorum() || last.is_some_and(|quorum| cluster.verdict.is_current || quorum.observation.at() >= since)
+}
+
+fn unexplained<'a, 'b>(context: &Context<'a, 'b>) -> Vec<&'b Monitor<'a>> {
+    context.cluster.monitors.iter().filter(|it| !context.is_explained(it.name)).collect()
 }
 
 /// The leader logs each attempt to join, so this monitor's network, fsid and key are known to work.
@@ -155,19 +218,27 @@ fn no_location<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<D
     Detection::of(monitor, Observed, evidence)
 }
 
-fn wrong_fsid<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+fn wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
-    let fsids =
-        own_monmap(monitor).and_then(|(_, own)| own.fsid.as_ref()).zip(cluster.monmap.and_then(|it| it.fsid.as_ref()));
-    match fsids {
-        Some((own, ours)) if own != ours => {
-            let detection = Detection::of(monitor, Observed, answer(monitor).into_iter().collect())?;
-            Some(Detection { evidence: monitor.current(&[Message::ForeignFsid]), ..detection }.citing(answer(monitor)))
-        }
-        // Its fsid is that of the quorum, so the other side is wrong.
-        Some(_) if cluster.quorum().is_some() || context.has_found(&[Cause::WrongFsid]) => None,
-        _ => rejected(context, monitor, Message::ForeignFsid, Phrase::WrongFsidSuspected),
+    let agrees = |monitor: &Monitor<'a>| Some(own_monmap(monitor)?.1.fsid.as_ref()? == cluster.monmap?.fsid.as_ref()?);
+    let (foreign, mut others): (Vec<_>, Vec<_>) =
+        unexplained(context).into_iter().partition(|it| agrees(it) == Some(false));
+    let agreeing: Vec<_> = others.iter().copied().filter(|it| agrees(it) == Some(true)).collect();
+    // A store with monmap epoch 0 has never been in a quorum, so it has no say in the cluster's fsid.
+    let votes = |side: &[&Monitor<'a>]| {
+        side.iter().filter_map(|it| own_monmap(it)).filter(|(_, own)| own.epoch != Some(0)).count()
+    };
+    let has_two_sides = !foreign.is_empty() && !agreeing.is_empty();
+    if has_two_sides && cluster.quorum().is_none() && votes(&agreeing) <= votes(&foreign) {
+        let (names, evidence) = agreeing.iter().chain(&foreign).filter_map(|it| Some((it.name, answer(it)?))).unzip();
+        return vec![Detection::about(names, Observed, evidence).titled(FSID.between_pair).because(FSID.likely)];
     }
+    if has_two_sides || cluster.quorum().is_some() {
+        others.retain(|it| agrees(it).is_none());
+    }
+    let blame =
+        |it: &Monitor<'a>| Detection::about(vec![it.name], Observed, it.current(&[FSID.message])).citing(answer(it));
+    foreign.into_iter().map(blame).chain(FSID.detect(cluster, &others)).collect()
 }
 
 fn own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -186,18 +257,15 @@ fn own_cluster<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<D
     })
 }
 
-fn wrong_key<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
-    let detection = rejected(context, monitor, Message::AuthFailed, Phrase::WrongKeySuspected)?;
+fn wrong_key<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     // A client with an old ticket causes this line too, but only a monitor rejects a monitor.
-    let may_be_client = detection
-        .evidence
-        .iter()
-        .all(|it| !it.is(Message::AuthFailed) || it.source.summary.starts_with("verify_authorizer"));
-    Some(if may_be_client {
-        Detection { confidence: Possible, ..detection }.titled(Phrase::WrongKeySuspected)
-    } else {
-        detection
-    })
+    let may_be_client = |it: &&Observation| !it.is(KEY.message) || it.source.summary.starts_with("verify_authorizer");
+    let mut found = KEY.detect(context.cluster, &unexplained(context));
+    for detection in found.iter_mut().filter(|it| it.evidence.iter().all(may_be_client)) {
+        detection.confidence = Possible;
+        detection.title = Some(if detection.monitors.len() == 1 { KEY.suspected } else { Strings::KeysMayDiffer });
+    }
+    found
 }
 
 fn ip(monmap: &Monmap, name: &str) -> Option<std::net::IpAddr> {

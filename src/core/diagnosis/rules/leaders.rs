@@ -23,8 +23,10 @@ fn one_eligible_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |quorum| {
         let eligible = cluster.eligible_leaders(quorum);
         let has_spare = 2 * (quorum.members.len() - 1) > quorum.size?;
-        let shown_by = cluster.barred_leaders()?.0;
-        (eligible.len() == 1 && has_spare).then(|| Detection::about(eligible, Observed, vec![shown_by]))
+        let (shown_by, barred) = cluster.barred_leaders()?;
+        let allowed = cluster.monmap?.members.iter().filter(|it| !barred.contains(&it.name)).count();
+        let title = if allowed > 1 { Strings::OneLeaderInQuorum } else { Strings::OneLeader };
+        (eligible.len() == 1 && has_spare).then(|| Detection::about(eligible, Observed, vec![shown_by]).titled(title))
     };
     quorum.and_then(detect).into_iter().collect()
 }

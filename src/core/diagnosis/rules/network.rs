@@ -8,13 +8,15 @@ use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::quorum::QuorumState;
 use crate::input::logs::Kind;
-use crate::input::observation::{Election, Fact, Message, Observation};
+use crate::input::observation::{Answer, Election, Fact, Message, Observation};
 use crate::mon::State;
 use crate::shell::Command::{QuorumEnter, ResumeOperator, Start, Stop};
 use crate::text::{Phrase, Strings};
 
 /// A monitor that starts normally joins its first election within this time.
 const MAX_JOIN_US: i64 = 60_000_000;
+/// A monitor sends its first probes within this time.
+const MAX_STARTUP_US: i64 = 2_000_000;
 /// A quorum that is younger than this and has already ended suggests repeated elections.
 const MAX_SHORT_QUORUM_SECS: u64 = 10;
 
@@ -78,15 +80,15 @@ pub(super) const RULES: &[Rule] = &[
 fn broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let mut found: Vec<Detection<'a>> = Vec::new();
-    for detection in
-        [by_pings(cluster), by_timeline(cluster), by_storm(cluster), by_status(cluster)].into_iter().flatten()
-    {
-        let is_open = |name: &&str| !context.is_explained(name) && !context.has_found_for(name, &[Cause::Netsplit]);
-        let is_known = |known: &Detection<'_>| {
-            detection.confidence == Possible || known.monitors.iter().all(|name| detection.monitors.contains(name))
-        };
-        if detection.monitors.iter().all(is_open) && !found.iter().any(is_known) {
-            found.push(detection);
+    let is_open = |name: &&str| !context.is_explained(name) && !context.has_found_for(name, &[Cause::Netsplit]);
+    for source in [by_pings(cluster), by_timeline(context), by_probes(cluster), by_storm(cluster), by_status(cluster)] {
+        let has_better = !found.is_empty();
+        for detection in source.into_iter().filter(|it| it.confidence != Possible || !has_better) {
+            let is_known = found.iter().any(|known| known.monitors.iter().all(|it| detection.monitors.contains(it)));
+            if detection.monitors.iter().all(is_open) && !is_known {
+                let likely = cluster.verdict.storm.is_empty().then_some(Strings::LinkFaultLikely);
+                found.push(Detection { likely, ..detection });
+            }
         }
     }
     found
@@ -117,7 +119,33 @@ fn by_pings<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     dead().filter_map(detect).collect()
 }
 
-fn by_timeline<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
+/// A probing monitor gets no reply from a running peer, although both are in contact with a third monitor.
+fn by_probes<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
+    let outside = || cluster.monitors.iter().filter(|it| it.outside_state().is_some());
+    let answers = || outside().filter_map(|it| Some((it.name, it.answer()?)));
+    let has_reached = |answer: &Answer, name: &str| answer.reached.iter().any(|it| it == name);
+    let election = |answer: &Answer| answer.epoch.filter(|_| answer.state == State::Electing);
+    let mut found = Vec::new();
+    for (name, (observation, own)) in answers().filter(|(_, (_, own))| own.state == State::Probing) {
+        let is_missed = |peer: &str| peer != name && own.monmap.member(peer).is_some() && !has_reached(own, peer);
+        for (peer, (reply, theirs)) in answers().filter(|(peer, _)| is_missed(peer)) {
+            let shares_election = answers().any(|(third, (_, its))| {
+                has_reached(own, third) && election(its).is_some() && election(its) == election(theirs)
+            });
+            let shares_peer = own.reached.iter().any(|third| has_reached(theirs, third));
+            if (shares_election || shares_peer) && !has_reached(theirs, name) {
+                found.push(link([name.min(peer), name.max(peer)], Possible, vec![observation, reply]));
+            }
+        }
+    }
+    found
+}
+
+fn by_timeline<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let cluster = context.cluster;
+    // Under the connectivity strategy, both ends of a broken link can be in the quorum.
+    let mut cited = context.found.iter().flat_map(|(_, it)| &it.evidence);
+    let has_unnamed_split = cited.any(|it| it.is_netsplit()) && !context.has_found(&[Cause::Netsplit]);
     let detect = |incident: &'a Observation| {
         let [one, other] = &incident.monitors[..] else { return None };
         let is_together = |it: &Observation| it.is_about(one) && it.is_about(other);
@@ -126,7 +154,7 @@ fn by_timeline<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
             || cluster.quorum().is_some_and(|it| is_together(it.observation));
         // Once the elections have stopped, one end may have been stopped too.
         let confidence = if cluster.verdict.storm.is_empty() { Possible } else { Inferred };
-        (!is_repaired)
+        (has_unnamed_split || !is_repaired)
             .then(|| link([one, other], confidence, vec![incident]).citing(cluster.verdict.storm.last().copied()))
     };
     cluster.all.iter().filter(|it| it.fact == Fact::Incident(Kind::BrokenLink)).filter_map(detect).collect()
@@ -159,18 +187,24 @@ fn by_storm<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     ]
 }
 
-/// The same from status output: a quorum without one running monitor has ended within seconds.
+/// Whether the status output was collected across an election: the quorum has ended, or a member had yet to join it.
+fn spans_election(cluster: &Cluster<'_>) -> bool {
+    let mut members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
+    !cluster.verdict.is_current || members.any(|it| it.answer().is_some_and(|(_, answer)| !answer.state.in_quorum()))
+}
+
+/// The same from status output: a quorum without one running monitor is within seconds of an election.
 fn by_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let is_short = |age: u64| age <= MAX_SHORT_QUORUM_SECS;
-    let ended =
-        cluster.verdict.last.as_ref().filter(|it| !cluster.verdict.is_current && it.age_secs.is_some_and(is_short));
+    let unstable =
+        cluster.verdict.last.as_ref().filter(|it| spans_election(cluster) && it.age_secs.is_some_and(is_short));
     let detect = |quorum: &crate::diagnosis::quorum::Claim<'a>| {
-        let mut left_out = cluster.monitors.iter().filter(|it| !quorum.contains(it.name));
+        let mut left_out = cluster.monitors.iter().filter(|it| !quorum.contains(it.name) && !it.is_stopped());
         let monitor = left_out.next().filter(|_| left_out.next().is_none())?;
         let (answer, _) = monitor.outside_state().filter(|(_, state)| *state == State::Electing)?;
         Some(link([quorum.leader?, monitor.name], Possible, vec![quorum.observation, answer]))
     };
-    ended.and_then(detect).into_iter().collect()
+    unstable.and_then(detect).into_iter().collect()
 }
 
 /// Probes are small and pass; the messages of an election are large and do not.
@@ -213,12 +247,18 @@ fn cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: State) -
 }
 
 fn unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let detection = cut_off(context, monitor, State::Probing)?;
+    // A monitor logs that it is probing when it starts, but not that it goes on to synchronize.
+    let start = latest(monitor.messages(&[Message::Started]).into_iter()).and_then(Observation::at);
+    if detection.evidence[0].at().zip(start).is_some_and(|(seen, start)| seen.since(start) <= MAX_STARTUP_US) {
+        return Some(detection.titled(Strings::NotJoinedSinceStart).because(Strings::NotJoinedSinceStartLikely));
+    }
     // A wrong key would show in its log.
     let (causes, likely) = match monitor.log_end() {
         Some(_) => (Phrase::UnreachableCauses, Phrase::UnreachableLikely),
         None => (Phrase::UnreachableOrKeyCauses, Phrase::UnreachableOrKey),
     };
-    Some(cut_off(context, monitor, State::Probing)?.with("causes", causes).because(likely))
+    Some(detection.with("causes", causes).because(likely))
 }
 
 /// Enough monitors are running for a quorum, and there is none, or the files disagree about it.
