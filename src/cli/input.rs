@@ -5,10 +5,8 @@ use std::fs::{self, File};
 use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::Evidence;
-use monscope_core::internal::source_errors;
-use monscope_core::logs;
-use monscope_core::paste::{self, FILE_MAX, Opened};
+use monscope_core::input::{self, Evidence};
+use monscope_core::internal::{self, FILE_MAX, Opened, source_errors};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
 use monscope_core::text::{Lang, Phrase};
@@ -77,7 +75,7 @@ pub(crate) fn warn_about(scenario: &Scenario, label: &str, lang: Lang) {
 }
 
 pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Opened> {
-    paste::open(bytes).map_err(|error| Error::in_source(label, &source_errors(bytes, error), lang))
+    input::open(bytes).map_err(|error| Error::in_source(label, &source_errors(bytes, error), lang))
 }
 
 /// Reads a whole input of at most [`FILE_MAX`] bytes.
@@ -112,7 +110,7 @@ fn read_prefix(path: &Path, limit: u64) -> Result<Vec<u8>> {
 }
 
 pub(crate) fn is_log(path: &Path) -> Result<bool> {
-    read_prefix(path, SNIFF_BYTES).map(|bytes| !bytes.is_empty() && logs::is_log(&bytes))
+    read_prefix(path, SNIFF_BYTES).map(|bytes| !bytes.is_empty() && internal::is_log(&bytes))
 }
 
 /// The files in a folder and its subfolders, sorted by path. Any other path expands to itself. A subfolder that cannot

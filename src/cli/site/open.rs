@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use monscope_core::input::Reader;
-use monscope_core::logs;
+use monscope_core::internal::is_log;
 use monscope_core::text::Lang;
 
 use super::routes::{Routes, UserFile};
@@ -77,7 +77,7 @@ fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     for path in paths {
         let buffered = buffer_pipe(&path, lang)?;
         has_logs |= match &buffered {
-            Some(bytes) => logs::is_log(bytes),
+            Some(bytes) => is_log(bytes),
             None => input::is_log(&path)?,
         };
         files.push(UserFile { path, buffered: buffered.map(Into::into) });
