@@ -82,7 +82,6 @@ fn monmap_surgery_and_mon_add_are_never_suggested() {
 fn a_quorum_is_never_guessed() {
     let files = [
         "mon_dump.txt",
-        "advice/mon_stat-folded.txt",
         "advice/one-outsider.json",
         "advice/rook-crash-loop.json",
         "advice/rook-scaled-to-zero.txt",
@@ -108,7 +107,7 @@ fn a_quorum_is_never_guessed() {
 #[test]
 fn a_reported_quorum_counts_without_a_named_leader() {
     let saved = "monitors 3\nimported \"ceph status\"".to_owned();
-    for input in [fixture("mon_dump.json"), fixture("status.txt"), saved] {
+    for input in [fixture("mon_dump.json"), fixture("status.txt"), fixture("advice/mon_stat-folded.txt"), saved] {
         assert!(diagnosis(&input).quorum, "{input}");
     }
 }

@@ -159,7 +159,7 @@ fn what_is_guessed_or_left_out_is_said() {
             vec![
                 "The input does not show which monitors are in the quorum, so the simulated quorum may differ from \
                  the real one.",
-                "The input describes 2 clusters; only the first is used.",
+                "The input describes 2 clusters; only one of them is simulated.",
             ],
         ),
         (

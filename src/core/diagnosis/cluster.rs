@@ -6,7 +6,7 @@ use super::conflict::{self, Conflict};
 use super::monitor::{Monitor, is_cleared, latest};
 use super::quorum::{self, Claim, Inputs, QuorumState, Verdict};
 use crate::input::cluster::{choose_monmap, is_unrelated};
-use crate::input::logs::Instant;
+use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation, unnamed_rank};
 
 /// Damaged input can name any number of monitors.
@@ -101,7 +101,7 @@ impl<'a> Cluster<'a> {
 
     /// Whether the input shows stretch mode, in which connection scores decide the leader.
     pub fn is_stretched(&self) -> bool {
-        self.all.iter().any(|it| it.is(Message::NoLocation))
+        self.all.iter().any(|it| it.fact == Fact::StretchMode || it.is(Message::NoLocation))
     }
 
     pub fn fsid(&self) -> Option<&'a str> {
@@ -140,7 +140,9 @@ fn own_membership(monitor: &Monitor<'_>, all: &[Observation]) -> Option<bool> {
     let is_over = |mark: &Observation| {
         is_cleared(all, mark, "MON_DOWN") || monitor.last_joined.is_some_and(|election| election.is_after(mark))
     };
-    match monitor.state() {
+    // The log of a killed monitor simply ends, with the monitor still in quorum.
+    let losses = monitor.observations.iter().filter(|it| matches!(it.fact, Fact::Incident(Kind::Stop | Kind::Lost)));
+    match monitor.state().filter(|(seen, _)| !losses.clone().any(|loss| loss.is_after(seen))) {
         Some((seen, state)) if state.in_quorum() && mark.is_none_or(|mark| !mark.is_after(seen)) => Some(true),
         _ => mark.filter(|mark| !is_over(mark)).map(|mark| mark.is(Message::BackInQuorum)),
     }

@@ -55,7 +55,7 @@ phrases! {
     GivenQuorum = "The input does not show which monitors are in the quorum, so the simulated quorum may differ from \
         the real one.",
     GivenPastQuorum = "A log shows only past quorums. To see the elections in the log, use `monscope run --log`.",
-    GivenClusters = "The input describes {count} clusters; only the first is used.",
+    GivenClusters = "The input describes {count} clusters; only one of them is simulated.",
     GivenHalves = "The monitors are split into two groups that report no contact with each other: ({some}) and \
         ({others}). Test the network between the two groups.",
     GivenRanks = "The input does not show ranks, so monscope assigned them in address order.",
@@ -66,6 +66,9 @@ phrases! {
     GivenNoSeat = "mon.{name} responded, but is not in the latest monmap.",
 
     @internal
+    GivenErrorOnly = "this line appears to report an error, but the input does not list the monitors",
+    GivenOtherMembers = "The outputs list different monitors or addresses. The simulation uses the list that appears \
+        to be current, and assumes its monmap epoch.",
     GivenProseLine = "Line {lines} was skipped because it does not look like part of the scenario.",
     GivenProseLines = "Lines {lines} were skipped because they do not look like part of the scenario.",
 }

@@ -33,6 +33,13 @@ impl<'a> Claim<'a> {
         self.members.len() == other.members.len() && self.members.iter().all(|member| other.contains(member))
     }
 
+    /// Whether a member's `mon_status` shows that it has since left this quorum.
+    pub fn is_ended_by(&self, status: &Observation) -> bool {
+        let Fact::Answer(answer) = &status.fact else { return false };
+        let is_newer = answer.epoch.zip(self.epoch).map(|(answer, claim)| answer >= claim);
+        !answer.state.in_quorum() && is_newer.unwrap_or(self.is_logged() || !self.observation.is_after(status))
+    }
+
     fn is_from_health(&self) -> bool {
         matches!(self.observation.fact, Fact::Quorum(Quorum { is_from_health: true, .. }))
     }

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use super::import::ClusterState;
+use super::import::Listing;
 use crate::input::observation::{Answer, Evidence, Fact, Member, Monmap, Observation, Quorum, Source};
 use crate::mon::{MonId, Rank};
 use crate::scenario::{Led, MonSpec, Origin, Scenario, Strategy, default_addr};
@@ -21,8 +21,8 @@ pub(super) fn member(name: &str, address: &str) -> Member {
     Member { name: name.to_owned(), address: is_usable.then(|| address.to_owned()) }
 }
 
-impl ClusterState {
-    pub(super) fn monmap(&self) -> Monmap {
+impl Listing {
+    pub fn monmap(&self) -> Monmap {
         // Releases whose `ceph status` prints the monmap have no other strategy.
         let is_classic = (!self.is_summary || self.command == "ceph status") && self.strategy == Strategy::Classic;
         let barred = [&self.disallowed, &self.tiebreaker, &self.marked_down];
@@ -41,9 +41,13 @@ impl ClusterState {
     }
 
     pub(super) fn facts(&self) -> Vec<Observation> {
-        let Some(ranks) = self.quorum.filter(|ranks| !ranks.is_empty() && !self.no_quorum && !self.is_quorum_assumed)
-        else {
-            return vec![observed(Fact::Monmap(self.monmap()), Vec::new())];
+        let stretch_mode = self.stretch.then(|| observed(Fact::StretchMode, Vec::new()));
+        [self.membership()].into_iter().chain(stretch_mode).collect()
+    }
+
+    fn membership(&self) -> Observation {
+        let Some(ranks) = self.quorum.filter(|ranks| !ranks.is_empty() && !self.no_quorum) else {
+            return observed(Fact::Monmap(self.monmap()), Vec::new());
         };
         let members = self.mons.iter().enumerate().filter(|(rank, _)| ranks.contains(Rank(*rank as u8)));
         let quorum = Quorum {
@@ -54,7 +58,7 @@ impl ClusterState {
             monmap: Some(self.monmap()),
             is_from_health: false,
         };
-        vec![observed(Fact::Quorum(quorum), members.map(|(_, mon)| mon.name.clone()).collect())]
+        observed(Fact::Quorum(quorum), members.map(|(_, mon)| mon.name.clone()).collect())
     }
 }
 
@@ -101,6 +105,7 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
         };
         found.push(observed(Fact::Quorum(quorum), names(&members)));
     }
+    found.extend(scenario.tiebreaker.map(|_| observed(Fact::StretchMode, Vec::new())));
     for mon in &scenario.monitors {
         found.extend(mon.release.map(|release| observed(Fact::Release(release.0), vec![mon.name.clone()])));
         let Some(state) = mon.state else { continue };
@@ -125,11 +130,10 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
     found.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
 }
 
-/// An import of a summary assumes the `classic` strategy, which is then no evidence.
+/// An import of a summary assumes that every monitor may lead, which is then no evidence.
 fn barred_leaders(scenario: &Scenario, command: &str) -> Option<Vec<String>> {
     let barred = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
     let barred = barred.filter(|_| scenario.strategy != Strategy::Classic);
-    let has_monmap = ["ceph mon dump", "ceph quorum_status", "ceph tell mon.X mon_status"].contains(&command);
-    (has_monmap || scenario.strategy != Strategy::Classic)
-        .then(|| barred.map(|id| scenario.monitors[id.index()].name.clone()).collect())
+    let barred: Vec<String> = barred.map(|id| scenario.monitors[id.index()].name.clone()).collect();
+    (MONMAP_COMMANDS.contains(&command) || !barred.is_empty()).then_some(barred)
 }

@@ -75,7 +75,7 @@ pub(super) fn gather(text: &str, depth: usize, into: &mut Outputs) {
     }
     let lines: Vec<&str> = rest.lines().collect();
     for at in 0..lines.len() {
-        if !["mon", "epoch ", "=", "uorum", "MicroCeph"].iter().any(|word| lines[at].contains(word)) {
+        if !["mon", "epoch ", "=", "{", "uorum", "MicroCeph"].iter().any(|word| lines[at].contains(word)) {
             continue;
         }
         let found = FORMS.iter().find_map(|(command, form)| {

@@ -1,20 +1,17 @@
 //! Reads the output of Ceph's commands, also inside a mail, a ticket or another tool's log.
 //!
 //! ```text
-//! text --surroundings--> bare text --gather--> outputs --merge--> cluster to simulate
-//!                                   commands/          \-facts--> observations
+//! text --surroundings--> bare text --gather, commands/--> outputs: observations and listings
 //! ```
 
 mod commands;
 pub(super) mod facts;
 mod gather;
 pub(super) mod import;
-mod merge;
 mod named;
 mod objects;
 mod opened;
 mod outputs;
-mod own_maps;
 pub(super) mod prose;
 pub(super) mod refusal;
 pub(super) mod surroundings;
@@ -23,7 +20,7 @@ mod xml;
 mod yaml;
 
 pub use super::decode::encoding::FILE_MAX;
-pub(super) use import::plain_addr as plain_address;
+pub(super) use import::{Listing, plain_addr as plain_address};
 pub use opened::{Installed, Opened, View};
 pub(super) use outputs::Outputs;
 
@@ -41,6 +38,5 @@ pub(super) fn json_values(text: &str) -> Vec<(Value, Range<usize>)> {
 
 /// `monmap e3: 3 mons at {a=…,b=…,c=…}`
 pub(super) fn logged_monmap(line: &str) -> Option<Monmap> {
-    let state = import::stat(line)?.ok()?;
-    Some(state.monmap())
+    Some(import::stat(&[line], 0)?.ok()?.monmap())
 }

@@ -1,12 +1,12 @@
-//! A cluster of which only some things are said: who its monitors are, perhaps where, perhaps who runs.
+//! Builds the result for output that names the monitors, but may omit their addresses, ranks or states.
 
-use super::commands::{Answer, Found};
+use super::commands::{Found, Parsed};
 use super::facts::{self, observed};
 use crate::input::observation::{Fact, Monmap, Observation, Quorum};
-use crate::input::status::import::{ClusterState, Member, plain_addr};
+use crate::input::status::import::{Listing, Member, plain_addr};
 use crate::mon::{Rank, RankSet};
 use crate::scenario::format::keywords::{COMMANDS, OTHER_TOOLS};
-use crate::scenario::{Edition, addr_key, default_addr};
+use crate::scenario::{Edition, addr_key, limits};
 use crate::text::{Phrase, Said};
 
 #[derive(Default)]
@@ -18,7 +18,7 @@ pub(super) struct Named {
     pub(super) fsid: Option<String>,
     pub(super) monmap_epoch: Option<u64>,
     pub(super) election_epoch: Option<u64>,
-    /// Does the form tell that this is nautilus or later?
+    /// Whether the format is that of Nautilus or a later release.
     pub(super) is_modern: bool,
     /// `is_up` comes from a process list or a log, neither of which shows the current quorum.
     pub(super) is_quorum_assumed: bool,
@@ -30,7 +30,7 @@ pub(super) struct Mon {
     pub(super) name: String,
     pub(super) addr: Option<String>,
     pub(super) rank: Option<usize>,
-    /// Is it in the quorum, or does it run? `None`: not said.
+    /// Whether it is in quorum or, in a process list, running.
     pub(super) is_up: Option<bool>,
     /// What a process list says, where it is unambiguous.
     pub(super) is_running: Option<bool>,
@@ -57,43 +57,36 @@ impl Mon {
 }
 
 impl Named {
-    pub(super) fn answer(mut self) -> Option<Found> {
-        let tells_who_is_up = self.mons.iter().any(|mon| mon.is_up.is_some());
-        let is_guessed = self.mons.iter().any(|mon| mon.addr.is_none());
+    pub(super) fn finish(mut self) -> Option<Found> {
         if self.mons.is_empty() {
             return None;
         }
+        let has_states = self.mons.iter().any(|mon| mon.is_up.is_some());
+        let has_addresses = self.mons.iter().all(|mon| mon.addr.is_some());
+        let member = |mon: &Mon| Member::new(&mon.name, mon.addr.as_deref().unwrap_or_default());
         let facts = self.facts();
-        self.as_numbered();
-        let ranked = self.mons.iter().all(|mon| mon.rank.is_some());
+        self.sort_naturally();
         let mut remarks: Vec<Said> = Vec::new();
-        if is_guessed {
-            remarks.push(Phrase::PrintedNoAddresses.with("command", self.command));
-        } else if !ranked {
-            self.mons
-                .sort_by_cached_key(|mon| addr_key(&Member::new("", mon.addr.as_deref().unwrap_or_default()).addr));
-            remarks.push(if tells_who_is_up { Phrase::GivenRanks } else { Phrase::PrintedRanksGuessed }.into());
+        if has_addresses && self.mons.iter().any(|mon| mon.rank.is_none()) {
+            self.mons.sort_by_cached_key(|mon| addr_key(&member(mon).addr));
+            remarks.push(if has_states { Phrase::GivenRanks } else { Phrase::PrintedRanksGuessed }.into());
         }
-        self.by_rank();
-        let known = COMMANDS.iter().find(|command| **command == self.command);
-        let mut import = ClusterState { command: known.unwrap_or(&OTHER_TOOLS), remarks, ..ClusterState::default() };
-        let mut made_up =
-            (0..).map(default_addr).filter(|addr| self.mons.iter().all(|mon| mon.addr.as_ref() != Some(addr)));
-        let mut addr = |mon: &Mon| mon.addr.clone().or_else(|| made_up.next()).unwrap_or_default();
-        import.mons = self.mons.iter().map(|mon| Member::new(&mon.name, &addr(mon))).collect();
-        let runs = |(place, mon): (usize, &Mon)| (mon.is_up != Some(false)).then_some(Rank(place as u8));
-        if tells_who_is_up && self.mons.len() <= 64 {
-            import.quorum = Some(self.mons.iter().enumerate().filter_map(runs).collect::<RankSet>());
-        }
-        if self.is_modern {
-            import.edition = Edition::Modern;
-        }
-        import.is_quorum_assumed = self.is_quorum_assumed || self.mons.iter().any(|mon| mon.is_up.is_none());
-        import.leader = self.leader;
-        import.fsid = self.fsid;
-        import.monmap_epoch = self.monmap_epoch;
-        import.election_epoch = self.election_epoch;
-        Some(Answer::of(import, |error| error).map(|answer| Answer { tells_who_is_up, is_guessed, facts, ..answer }))
+        self.sort_by_rank();
+        let running = (0..limits::MONS_MAX as u8).zip(&self.mons).filter(|(_, mon)| mon.is_up != Some(false));
+        let listing = Listing {
+            command: COMMANDS.iter().find(|command| **command == self.command).unwrap_or(&OTHER_TOOLS),
+            monmap_epoch: self.monmap_epoch,
+            fsid: self.fsid,
+            edition: if self.is_modern { Edition::Modern } else { Edition::Luminous },
+            election_epoch: self.election_epoch,
+            quorum: has_states.then(|| running.map(|(rank, _)| Rank(rank)).collect::<RankSet>()),
+            is_summary: true,
+            omits_addresses: (!has_addresses).then_some(self.command),
+            mons: self.mons.iter().map(member).collect(),
+            remarks,
+            ..Listing::default()
+        };
+        Some(Parsed::of(listing, |error| error).map(|parsed| Parsed { facts, ..parsed }))
     }
 
     fn facts(&self) -> Vec<Observation> {
@@ -141,8 +134,8 @@ impl Named {
         observed(Fact::Quorum(self.quorum(size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
     }
 
-    /// Where a quorum is in the order in which people number hosts, the others have their place there, too.
-    fn as_numbered(&mut self) {
+    /// If the quorum's ranks follow the numbers in the names, the other ranks probably do too.
+    fn sort_naturally(&mut self) {
         let is_up = |mon: &&Mon| mon.is_up == Some(true);
         let is_unsaid = self.mons.iter().all(|mon| mon.rank.is_none() && mon.addr.is_none());
         if is_unsaid && self.mons.iter().filter(is_up).is_sorted_by_key(|mon| numbered(&mon.name)) {
@@ -150,8 +143,8 @@ impl Named {
         }
     }
 
-    /// Those with a rank stand there, the others wherever is room.
-    fn by_rank(&mut self) {
+    /// Monitors without a known rank fill the gaps.
+    fn sort_by_rank(&mut self) {
         let mut places: Vec<Option<Mon>> = vec![None; self.mons.len()];
         let mut others = Vec::new();
         for mon in self.mons.drain(..) {

@@ -1,5 +1,6 @@
-//! What was found in what somebody brought along: the cluster, and what each monitor said of it.
+//! The result of opening a document: the scenario, and what each monitor reported.
 
+use super::commands::Parsed;
 use crate::scenario::Scenario;
 use crate::shell::Method;
 
@@ -49,4 +50,24 @@ pub struct View {
     pub outside_quorum: Vec<String>,
     /// The release that it runs, such as `squid`.
     pub release: Option<String>,
+}
+
+/// The last answer of each monitor, with its release from any output.
+pub(super) fn latest_views<'a>(outputs: impl Iterator<Item = &'a Parsed>) -> Vec<View> {
+    const MAX_VIEWS: usize = 64;
+    let mut views: Vec<View> = Vec::new();
+    for (view, listing) in outputs.flat_map(|parsed| parsed.views.iter().map(|view| (view, &parsed.listing))) {
+        let mut view = view.clone();
+        if let Some(mut listing) = listing.as_ref().filter(|_| !view.state.is_empty()).cloned() {
+            listing.assign_placeholders();
+            view.members = listing.mons.into_iter().map(|mon| (mon.name, mon.addr)).collect();
+        }
+        match views.iter().position(|known| known.mon == view.mon) {
+            Some(index) if view.state.is_empty() => views[index].release = view.release,
+            Some(index) => views[index] = View { release: views[index].release.take(), ..view },
+            None if views.len() < MAX_VIEWS => views.push(view),
+            None => {}
+        }
+    }
+    views
 }

@@ -1,20 +1,26 @@
 //! The outputs of commands that were found in one text.
 
-use super::commands::Found;
+use super::commands::{Found, Parsed};
 use super::gather;
-use super::merge::Merged;
-use super::opened::Opened;
+use super::opened::{Opened, latest_views};
+use super::refusal::then_run;
+use crate::input::cluster::derive_scenario;
 use crate::input::messages::excerpt;
-use crate::input::observation::{Observation, Source};
-use crate::scenario::DocError;
+use crate::input::observation::{Fact, Observation, Source};
 use crate::scenario::syntax::{Node, Value};
+use crate::scenario::{DocError, Place};
+use crate::text::Phrase;
 
+/// The health checks of stretch mode have these words.
+const STRETCH_CHECKS: [&str; 2] = ["stretch mode buckets", "Stretch mode buckets"];
 /// An operator's log can quote the same output any number of times.
 const MAX_OUTPUTS: usize = 1_000;
 
 #[derive(Default)]
 pub(in crate::input) struct Outputs {
     list: Vec<Output>,
+    /// A health check that shows stretch mode, which `ceph status` does not show otherwise.
+    stretch_check: Option<Source>,
     /// The first output that is truncated or malformed.
     damage: Option<DocError>,
     /// While a quoted text is searched, the line of the quotation: the text's own line numbers mean nothing.
@@ -23,6 +29,8 @@ pub(in crate::input) struct Outputs {
 
 struct Output {
     command: &'static str,
+    /// Counts only the files that have outputs.
+    file: usize,
     line: u32,
     text: String,
     found: Found,
@@ -32,6 +40,12 @@ impl Outputs {
     pub fn in_text(text: &str) -> Self {
         let mut outputs = Self::default();
         gather::gather(text, 0, &mut outputs);
+        if !outputs.list.is_empty() {
+            outputs.stretch_check = (1..).zip(text.lines()).find_map(|(line, text)| {
+                let summary = STRETCH_CHECKS.into_iter().find(|words| text.contains(words))?;
+                Some(Source { file: 0, line, text: excerpt(text), summary })
+            });
+        }
         outputs
     }
 
@@ -45,7 +59,7 @@ impl Outputs {
         if self.list.len() == MAX_OUTPUTS {
             self.list.remove(MAX_OUTPUTS / 2);
         }
-        self.list.push(Output { command, line: self.outer_line.unwrap_or(line), text: excerpt(text), found });
+        self.list.push(Output { command, file: 0, line: self.outer_line.unwrap_or(line), text: excerpt(text), found });
     }
 
     pub(super) fn damaged(&mut self, error: DocError) {
@@ -53,16 +67,45 @@ impl Outputs {
     }
 
     /// Adds the outputs of another file.
-    pub fn append(&mut self, mut other: Self) {
-        self.list.append(&mut other.list);
+    pub fn append(&mut self, other: Self) {
+        let file = self.list.last().map_or(0, |last| last.file + 1);
+        self.list.extend(other.list.into_iter().map(|output| Output { file, ..output }));
+        self.stretch_check = self.stretch_check.take().or(other.stretch_check);
         self.damage = self.damage.take().or(other.damage);
     }
 
     /// The cluster that the outputs describe together, or why they describe none.
     pub fn merge(&self) -> Result<Opened, Option<DocError>> {
-        let mut merged = Merged::default();
-        self.list.iter().for_each(|output| merged.add(output.command, &output.found));
-        merged.finish(self.damage.clone())
+        let (mut all, mut ranges, mut found) = (Vec::new(), Vec::new(), Vec::new());
+        for (output, parsed) in self.parsed() {
+            let start = all.len();
+            all.extend(output.observations(output.file));
+            ranges.extend(parsed.listing.as_ref().map(|listing| (listing, start..all.len())));
+            if parsed.obstacle.is_none() && !found.iter().any(|command| command == output.command) {
+                found.push(output.command.to_owned());
+            }
+        }
+        all.extend(self.stretch_mode(0));
+        let listings = ranges.into_iter().map(|(listing, range)| (listing, &all[range])).collect();
+        let mut scenario = derive_scenario(&all, listings).ok_or_else(|| self.error(&all))?;
+        let skipped = self.damage.as_ref().map(|error| Phrase::GivenLeftOut.with("line", u64::from(error.line)));
+        scenario.import_remarks.extend(skipped);
+        Ok(Opened { scenario, views: latest_views(self.parsed().map(|(_, it)| it)), found, ..Opened::default() })
+    }
+
+    fn parsed(&self) -> impl Iterator<Item = (&Output, &Parsed)> {
+        self.list.iter().filter_map(|output| Some((output, output.found.as_ref().ok()?)))
+    }
+
+    /// Why the outputs describe no cluster.
+    fn error(&self, all: &[Observation]) -> Option<DocError> {
+        let first = self.list.iter().find_map(|it| it.found.as_ref().map_or_else(Some, |it| it.obstacle.as_ref()));
+        self.damage.as_ref().or(first).cloned().or_else(|| {
+            let answer = all.iter().rfind(|it| matches!(it.fact, Fact::Answer(_)));
+            let single = answer.or_else(|| all.iter().rfind(|it| matches!(it.fact, Fact::Release(_))))?;
+            let phrase = if answer.is_some() { Phrase::GivenEmptyMap } else { Phrase::GivenOneMon };
+            Some(DocError::new(Place::NOWHERE, then_run(phrase.with("name", single.monitors.first()?.as_str()))))
+        })
     }
 
     /// Whether no output was found, not even a damaged one.
@@ -75,11 +118,18 @@ impl Outputs {
     }
 
     pub fn observations(&self, file: usize) -> Vec<Observation> {
-        let observe = |output: &Output| {
-            let source = Source { file, line: output.line.into(), text: output.text.clone(), summary: output.command };
-            let facts = output.found.iter().flat_map(|answer| answer.facts.clone());
-            facts.map(|fact| Observation { source: source.clone(), ..fact }).collect::<Vec<_>>()
-        };
-        self.list.iter().flat_map(observe).collect()
+        self.list.iter().flat_map(|output| output.observations(file)).chain(self.stretch_mode(file)).collect()
+    }
+
+    fn stretch_mode(&self, file: usize) -> Option<Observation> {
+        Some(Observation::new(Fact::StretchMode, Vec::new(), Source { file, ..self.stretch_check.clone()? }))
+    }
+}
+
+impl Output {
+    fn observations(&self, file: usize) -> impl Iterator<Item = Observation> {
+        let source = Source { file, line: self.line.into(), text: self.text.clone(), summary: self.command };
+        let facts = self.found.iter().flat_map(|parsed| &parsed.facts);
+        facts.map(move |fact| Observation { source: source.clone(), ..fact.clone() })
     }
 }

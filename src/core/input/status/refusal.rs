@@ -1,12 +1,12 @@
-//! What can't be read: what it is, why that isn't enough, and which command to run instead.
+//! Explains input that describes no cluster, and says which command to run instead.
 
 use super::gather::end_of;
 use crate::input::status::import::{self, hint};
 use crate::scenario::syntax::Value;
 use crate::scenario::{DocError, Place};
-use crate::text::{Lang, Phrase, Said};
+use crate::text::{Lang, Phrase, Said, Strings};
 
-/// What a text is that has no cluster in it, by words of which one stands there; and what to do instead.
+/// Words that identify a kind of output, its description, and the advice. The first row that matches is used.
 const KINDS: &[(&[&str], Phrase, Phrase)] = &[
     (
         &[
@@ -44,6 +44,24 @@ const KINDS: &[(&[&str], Phrase, Phrase)] = &[
     (&["(probing", "(electing", "(leader", "(peon"], Phrase::GivenLog, Phrase::GivenInstead),
 ];
 
+/// The kinds of output that error messages are a part of.
+const KINDS_WITH_ERRORS: [Phrase; 5] =
+    [Phrase::GivenNoAnswer, Phrase::GivenNoSocket, Phrase::GivenNotYet, Phrase::GivenProcess, Phrase::GivenLog];
+
+const ERROR_WORDS: [&str; 10] =
+    ["error", "failed", "fatal", "cannot", "unable", "denied", "aborted", "terminate", "exception", "traceback"];
+
+/// The first line with an error message. Comments, JSON fields and health checks use the same words for other things.
+fn error_line(text: &str) -> Option<u32> {
+    let is_error = |word: &str| ERROR_WORDS.iter().any(|error| word.eq_ignore_ascii_case(error));
+    let mut lines = (1..).zip(text.lines()).take_while(|(_, line)| !line.contains("HEALTH_"));
+    let (number, _) = lines.find(|(_, line)| {
+        !line.trim_start().starts_with(['#', ';', '"', '{'])
+            && line.split(|c: char| !c.is_alphanumeric() && c != '_').any(is_error)
+    })?;
+    Some(number)
+}
+
 /// Says what this is, and then what to run.
 pub(in crate::input) fn then_run(what: impl Into<Said>) -> Said {
     Phrase::GivenThen.with("what", what.into()).with("instead", Phrase::GivenInstead)
@@ -66,18 +84,21 @@ pub(in crate::input) fn explain(text: &str, known: Option<DocError>, json: Optio
         let said = if names_a_command(&error) { error.said.clone() } else { then_run(error.said.clone()) };
         return DocError::new(Place { line: error.line, column: error.column }, said).with_path(error.path.clone());
     }
-    let has = |words: &&[&str]| words.iter().any(|word| text.contains(word));
-    match KINDS.iter().find(|(words, ..)| has(words)) {
-        Some((_, what, instead)) => {
-            DocError::new(Place::NOWHERE, Phrase::GivenThen.with("what", *what).with("instead", *instead))
-        }
-        None => {
-            let of_json =
-                json.map(import::refusal).filter(|it| it.said != hint::instead(Phrase::PrintedNeither.into()));
-            let of_text =
-                || Some(DocError::new(Place { line: 1, column: 1 }, hint::of_text(text).filter(|_| json.is_none())?));
-            of_json.or_else(of_text).unwrap_or_else(|| DocError::new(Place::NOWHERE, then_run(Phrase::GivenNothing)))
-        }
+    let error_line = error_line(text);
+    let mut kinds = KINDS.iter().filter(|(words, ..)| words.iter().any(|word| text.contains(word)));
+    let has_kind = kinds.clone().next().is_some();
+    // People paste a text for its error, so a description of the routine output around that error would mislead.
+    if let Some((_, what, advice)) = kinds.find(|(_, what, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(what))
+    {
+        return DocError::new(Place::NOWHERE, Phrase::GivenThen.with("what", *what).with("instead", *advice));
+    }
+    let hint = match json {
+        Some(json) => Some(import::refusal(json)).filter(|it| it.said != hint::instead(Phrase::PrintedNeither.into())),
+        None => hint::of_text(text).map(|hint| DocError::new(Place { line: 1, column: 1 }, hint)),
+    };
+    match error_line.filter(|_| has_kind || hint.is_some()) {
+        Some(line) => DocError::new(Place { line, column: 1 }, then_run(Strings::GivenErrorOnly)),
+        None => hint.unwrap_or_else(|| DocError::new(Place::NOWHERE, then_run(Phrase::GivenNothing))),
     }
 }
 

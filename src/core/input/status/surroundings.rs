@@ -10,8 +10,13 @@ pub(in crate::input) fn without(text: &str) -> String {
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|part| text.contains(part)) {
         text = without_html(&text);
     }
-    let has = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
-    if text.contains("=\n") && has(&["=22", "=20", "quoted-printable"]) || text.contains("=3D") {
+    // `a=203.0.113.1` is an address, not an encoded space.
+    let is_address =
+        |rest: &str| rest.split('.').take(3).filter(|it| it.replace('\n', "").parse::<u8>().is_ok()).count() == 3;
+    let has_code = |code: &str| {
+        text.match_indices(code).any(|(at, _)| !is_address(&text[at + 1..].chars().take(24).collect::<String>()))
+    };
+    if text.contains("=\n") && ["=22", "=20", "quoted-printable"].into_iter().any(has_code) || text.contains("=3D") {
         text = without_soft_breaks(&text);
     }
     if ["\\_", "\\["].iter().any(|mark| text.contains(mark)) {

@@ -1,7 +1,7 @@
 //! `connection scores dump`: each monitor's report of which peers answer its pings.
 
 use super::super::facts::observed;
-use super::{Answer, Found, whole_of};
+use super::{Found, Parsed, whole_of};
 use crate::input::observation::{Fact, Observation, unnamed};
 use crate::scenario::syntax::{Node, Value};
 
@@ -18,7 +18,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
             facts.push(Observation { reporter: Some(unnamed(rank)), ..ping });
         }
     }
-    Some(Ok(Answer { facts, ..Answer::default() }))
+    Some(Ok(Parsed { facts, ..Parsed::default() }))
 }
 
 /// Older releases repeat one key in an object, and newer ones print a list.

@@ -32,5 +32,5 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
             before = [before[1], word];
         }
     }
-    named.answer()
+    named.finish()
 }

@@ -3,7 +3,7 @@
 use super::super::facts::observed;
 use super::super::named::{Mon, Named};
 use super::super::refusal::then_run;
-use super::{Answer, Found, Lines, text_of};
+use super::{Found, Lines, Parsed, text_of};
 use crate::input::observation::{Fact, Quorum};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
@@ -36,7 +36,7 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     // Monitors also write these lines to their logs.
     named.is_quorum_assumed = ["cluster [WRN]", "log [WRN]"].iter().any(|prefix| lines.this().contains(prefix))
         || lines.above(LENGTH).any(|line| line.contains("Health detail: "));
-    named.answer()
+    named.finish()
 }
 
 fn down(line: &str) -> Option<Mon> {
@@ -64,7 +64,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
 }
 
 /// Only a quorum answers `ceph health`.
-fn without_monitors(node: &Node<'_>) -> Answer {
+fn without_monitors(node: &Node<'_>) -> Parsed {
     let quorum = observed(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), Vec::new());
-    Answer::without_scenario(vec![quorum], node.error(then_run(Phrase::GivenHealth)))
+    Parsed::without_listing(vec![quorum], node.error(then_run(Phrase::GivenHealth)))
 }

@@ -3,7 +3,7 @@
 
 use super::super::facts::observed;
 use super::super::named::{Mon, Named};
-use super::{Answer, Found, Lines, text_of};
+use super::{Found, Lines, Parsed, text_of};
 use crate::input::observation::{Fact, Message};
 use crate::scenario::syntax::Node;
 
@@ -14,7 +14,7 @@ const COMMAND: &str = "kubectl get";
 /// `rook-ceph-mon-a  ClusterIP  10.96.11.231  <none>  6789/TCP,3300/TCP  5d`
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let mons = lines.rows(row)?;
-    Named { command: COMMAND, mons, is_quorum_assumed: true, ..Named::default() }.answer()
+    Named { command: COMMAND, mons, is_quorum_assumed: true, ..Named::default() }.finish()
 }
 
 fn row(line: &str) -> Option<Mon> {
@@ -67,7 +67,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
             faults.extend(fault.map(|fault| observed(Fact::Message(fault, None), vec![name.to_owned()])));
         }
     }
-    Some(named.answer()?.map(|answer| Answer { facts: [answer.facts, faults].concat(), ..answer }))
+    Some(named.finish()?.map(|parsed| Parsed { facts: [parsed.facts, faults].concat(), ..parsed }))
 }
 
 /// A pod's phase stays `Running` in a crash loop. Only the state of its `mon` container tells.

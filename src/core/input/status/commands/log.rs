@@ -1,7 +1,7 @@
 //! The cluster's log, which names the quorum after each election.
 
 use super::super::named::{Mon, Named};
-use super::{Answer, Found, Lines};
+use super::{Found, Lines, Parsed};
 use crate::text::Phrase;
 
 /// `mon.a is new leader, mons a,c in quorum (ranks 0,2)`
@@ -27,10 +27,10 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
         is_unnamed |= known.is_none();
         named.mons.push(mon(known.unwrap_or(&(rank, &unnamed)), false));
     }
-    let mut found = named.answer()?;
-    if let Ok(Answer { scenario: Some(scenario), .. }) = &mut found {
-        scenario.import_remarks.push(Phrase::GivenPastQuorum.into());
-        scenario.import_remarks.extend(is_unnamed.then(|| Phrase::GivenUnnamed.into()));
+    let mut found = named.finish()?;
+    if let Ok(Parsed { listing: Some(listing), .. }) = &mut found {
+        listing.remarks.push(Phrase::GivenPastQuorum.into());
+        listing.remarks.extend(is_unnamed.then(|| Phrase::GivenUnnamed.into()));
     }
     Some(found)
 }

@@ -16,5 +16,5 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
             named.mons.push(Mon::new(name, None).at(addr));
         }
     }
-    named.answer()
+    named.finish()
 }

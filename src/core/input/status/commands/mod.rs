@@ -1,5 +1,4 @@
-//! What each command prints. A form is recognised by what stands in it, and has its own reader: one file for a command,
-//! one row for each of its forms.
+//! The parsers for command output: one file for each command, and one row of `FORMS` for each of its formats.
 
 mod connection_scores;
 mod dashboard;
@@ -19,48 +18,41 @@ mod quorum_status;
 mod rook;
 mod status;
 mod time_sync_status;
-pub(super) mod unplaced;
 
-use super::import::{self, ClusterState};
+use super::import::{self, Listing};
 use super::opened::View;
 use crate::input::observation::Observation;
-use crate::scenario::Scenario;
 use crate::scenario::syntax::{DocError, Node, Place};
 use crate::text::Phrase;
 
 /// What one command printed.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Answer {
-    /// The cluster as this output has it; `None`: it says something of single monitors only.
-    pub(super) scenario: Option<Scenario>,
-    /// Does it say who is in the quorum, or runs?
-    pub(super) tells_who_is_up: bool,
-    /// Were addresses made up, as none are printed?
-    pub(super) is_guessed: bool,
-    pub(super) views: Vec<View>,
+#[derive(Default)]
+pub(super) struct Parsed {
     pub(super) facts: Vec<Observation>,
-    /// Why there is no scenario, although the output is informative.
+    /// The details that a simulation needs. `None` if the output does not list all monitors.
+    pub(super) listing: Option<Listing>,
+    /// Only for the released field `Opened::views`.
+    pub(super) views: Vec<View>,
+    /// Why this output alone cannot be simulated, although it is informative.
     pub(super) obstacle: Option<DocError>,
 }
 
-impl Answer {
+impl Parsed {
     /// `locate` adds the position to an error.
-    pub(super) fn of(mut state: ClusterState, locate: impl Fn(DocError) -> DocError) -> Found {
-        let (facts, tells_who_is_up) = (state.facts(), state.quorum.is_some());
-        if let Some(obstacle) = state.obstacle.take() {
-            return Ok(Self::without_scenario(facts, locate(DocError::new(Place::NOWHERE, obstacle))));
-        }
-        let scenario = import::build(unplaced::placed(state)).map_err(locate)?;
-        Ok(Self { scenario: Some(scenario), tells_who_is_up, facts, ..Self::default() })
+    pub(super) fn of(listing: Listing, locate: impl Fn(DocError) -> DocError) -> Found {
+        let error = |message| locate(DocError::new(Place::NOWHERE, message));
+        listing.validate().map_err(error)?;
+        let obstacle = listing.obstacle.clone().map(error);
+        Ok(Self { facts: listing.facts(), listing: Some(listing), views: Vec::new(), obstacle })
     }
 
-    fn without_scenario(facts: Vec<Observation>, obstacle: DocError) -> Self {
+    fn without_listing(facts: Vec<Observation>, obstacle: DocError) -> Self {
         Self { facts, obstacle: Some(obstacle), ..Self::default() }
     }
 }
 
 /// An error says why this output isn't enough.
-pub(super) type Found = Result<Answer, DocError>;
+pub(super) type Found = Result<Parsed, DocError>;
 
 pub(super) enum Form {
     /// An object of JSON, YAML or XML that has these fields, or a list of such objects.
@@ -94,8 +86,8 @@ pub(super) const FORMS: &[(&str, Form)] = &[
     ("ceph mon dump", Line(&["epoch "], mon_dump::text)),
     ("ceph mon dump", Line(&["fsid ", " 0: ", " mon."], mon_dump::joined)),
     ("ceph mon dump", Line(&["0: ", " mon."], mon_dump::headless)),
-    ("ceph status", Line(&["monmap e", " mons at"], mon_stat::text)),
-    ("ceph mon stat", Line(&[" mons at"], mon_stat::text)),
+    ("ceph status", Line(&["{"], mon_stat::in_status)),
+    ("ceph mon stat", Line(&["{"], mon_stat::text)),
     ("ceph status", Line(&["mon: ", " daemon"], status::text)),
     ("ceph log last", Line(&[" is new leader, mons "], log::text)),
     ("ceph health detail", Line(&["(rank ", "is down (out of quorum)"], health_detail::text)),
@@ -159,7 +151,7 @@ fn map_of(node: &Node<'_>) -> Found {
         }
     }
     let map = node.get("monmap");
-    Answer::of(import::state(node)?, |error| map.as_ref().unwrap_or(node).locate(error))
+    Parsed::of(import::state(node)?, |error| map.as_ref().unwrap_or(node).locate(error))
 }
 
 pub(super) fn text_of(node: &Node<'_>, name: &str) -> Option<String> {

@@ -1,10 +1,9 @@
 //! `ceph mon dump`, and the same map as `monmaptool --print` has it.
 
-use super::{Answer, Found, Lines, map_of};
+use super::{Found, Lines, Parsed, map_of};
 use crate::input::status::import::one_dump;
 use crate::scenario::format::keywords::MAPS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Place};
-use crate::scenario::{Origin, Scenario};
 use crate::text::Phrase;
 
 /// A map has a line for each monitor, and a few of its own; some copy it with more in between.
@@ -23,7 +22,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
 /// The monitors alone, as `jq .monmap.mons` leaves them.
 pub(super) fn list(node: &Node<'_>) -> Option<Found> {
     let map = Data::Object(vec![Field::new("mons", node.is_list().then(|| node.value.clone())?)]).into();
-    Some(map_of(&Node::root(&map)).map(|answer| Answer { is_guessed: true, ..answer }))
+    Some(map_of(&Node::root(&map)))
 }
 
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
@@ -37,8 +36,8 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
 pub(super) fn tool(lines: &Lines<'_>) -> Option<Found> {
     let first = lines.on(8).iter().position(|line| begins(line))?;
     let mut found = map(lines, first)?;
-    if let Ok(Answer { scenario: Some(Scenario { origin: Origin::Ceph { command, .. }, .. }), .. }) = &mut found {
-        *command = MAPS[0];
+    if let Ok(Parsed { listing: Some(listing), .. }) = &mut found {
+        listing.command = MAPS[0];
     }
     Some(found)
 }
@@ -105,7 +104,7 @@ fn map(lines: &Lines<'_>, first: usize) -> Option<Found> {
         return Some(Err(DocError::new(place, Phrase::PrintedCutOff)));
     }
     let state = one_dump(&plain.join("\n"))?.map_err(|said| DocError::new(place, said));
-    Some(state.and_then(|state| Answer::of(state, |error| error.at(place))))
+    Some(state.and_then(|state| Parsed::of(state, |error| error.at(place))))
 }
 
 fn rank_of(line: &str) -> Option<usize> {

@@ -3,7 +3,7 @@
 use super::super::facts::observed;
 use super::super::named::{Mon, Named};
 use super::super::opened::View;
-use super::{Answer, Found, text_of};
+use super::{Found, Parsed, text_of};
 use crate::input::observation::Fact;
 use crate::mon::Release;
 use crate::scenario::syntax::Node;
@@ -33,8 +33,8 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
         Some(observed(Fact::Release(release.0), vec![view.mon.clone()]))
     };
     let releases: Vec<_> = views.iter().filter_map(release).collect();
-    let found = if node.is_list() { named.answer()? } else { Ok(Answer::default()) };
-    Some(found.map(|answer| Answer { views, facts: [answer.facts, releases].concat(), ..answer }))
+    let found = if node.is_list() { named.finish()? } else { Ok(Parsed::default()) };
+    Some(found.map(|parsed| Parsed { views, facts: [parsed.facts, releases].concat(), ..parsed }))
 }
 
 /// `ceph version 16.2.10 (45fa1a0…) pacific (stable)`

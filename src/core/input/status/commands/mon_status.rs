@@ -1,9 +1,9 @@
 //! `mon_status`, from `ceph daemon`, `ceph tell` or `ceph-deploy`: one monitor's view of its cluster.
 
 use super::super::facts::observed;
-use super::super::import::{self, Member};
+use super::super::import::Listing;
 use super::super::opened::View;
-use super::{Answer, Found, map_of, text_of, whole_of};
+use super::{Found, Parsed, map_of, text_of, whole_of};
 use crate::input::observation::{self, Fact, Monmap};
 use crate::mon::State;
 use crate::scenario::syntax::Node;
@@ -13,7 +13,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let mons = map.get("mons")?;
     let names = node.get("outside_quorum");
     let names = names.iter().flat_map(|names| names.items_or_one());
-    let mut view = View {
+    let view = View {
         mon: text_of(node, "name")?,
         // A monitor that is not in the monmap prints -1.
         rank: whole_of(node, "rank").and_then(|rank| u8::try_from(rank).ok()),
@@ -24,29 +24,19 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
         outside_quorum: names.filter_map(|name| name.as_text().map(str::to_owned)).collect(),
         ..View::default()
     };
-    let found = map_of(node);
-    view.members = match &found {
-        Ok(Answer { scenario: Some(scenario), .. }) => {
-            scenario.monitors.iter().map(|mon| (mon.name.clone(), mon.addr.clone())).collect()
-        }
-        _ => {
-            let addr = |mon: &Node<'_>| text_of(mon, "addr").or_else(|| text_of(mon, "public_addr"));
-            let member = |mon: Node<'_>| Some((text_of(&mon, "name")?, Member::new("", &addr(&mon)?).addr));
-            mons.items_or_one().filter_map(member).collect()
-        }
-    };
     // An empty monmap describes no cluster, but may be what is wrong with the monitor.
-    let found = if view.members.is_empty() { Ok(Answer::default()) } else { found };
-    Some(found.map(|mut answer| {
+    let found =
+        if mons.items_or_one().any(|mon| mon.get("name").is_some()) { map_of(node) } else { Ok(Parsed::default()) };
+    Some(found.map(|mut parsed| {
         if let Some(state) = State::ALL.into_iter().find(|state| state.name() == view.state && *state != State::Down) {
             let empty = || Monmap { epoch: view.monmap_epoch, fsid: view.fsid.clone(), ..Monmap::default() };
-            let monmap = import::state(node).map_or_else(|_| empty(), |state| state.monmap());
+            let monmap = parsed.listing.as_ref().map_or_else(empty, Listing::monmap);
             let own =
                 observation::Answer { state, epoch: view.election_epoch, reached: view.outside_quorum.clone(), monmap };
-            answer.facts.retain(|_| state.in_quorum());
-            answer.facts.push(observed(Fact::Answer(own), vec![view.mon.clone()]));
+            parsed.facts.retain(|it| state.in_quorum() || it.fact == Fact::StretchMode);
+            parsed.facts.push(observed(Fact::Answer(own), vec![view.mon.clone()]));
         }
-        answer.facts.iter_mut().for_each(|fact| fact.reporter = Some(view.mon.clone()));
-        Answer { tells_who_is_up: answer.scenario.is_some(), views: vec![view], ..answer }
+        parsed.facts.iter_mut().for_each(|fact| fact.reporter = Some(view.mon.clone()));
+        Parsed { views: vec![view], ..parsed }
     }))
 }

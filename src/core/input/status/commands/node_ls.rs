@@ -11,7 +11,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
         let names: Option<Vec<Mon>> = host.value.items().iter().map(|name| mon(&Node::root(name))).collect();
         named.mons.extend(names?);
     }
-    named.answer()
+    named.finish()
 }
 
 fn mon(node: &Node<'_>) -> Option<Mon> {

@@ -12,7 +12,7 @@ const PS: &str = "ceph orch ps";
 /// `mon.host1  host1  running (5d)  3m ago  5d  500M  2048M  17.2.5  cc65afd6173a  a2b5b8e0c1d2`
 pub(super) fn ps_text(lines: &Lines<'_>) -> Option<Found> {
     let mons = lines.rows(daemon)?;
-    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.answer()
+    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.finish()
 }
 
 fn daemon(line: &str) -> Option<Mon> {
@@ -49,7 +49,7 @@ pub(super) fn ps_json(node: &Node<'_>) -> Option<Found> {
     if mons.is_empty() {
         return Some(Err(node.error(then_run(Phrase::GivenNoMons.with("command", PS)))));
     }
-    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.answer()
+    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.finish()
 }
 
 /// `mon    3/5  2m ago  4w  host1;host2;host3`
@@ -82,5 +82,5 @@ fn hosts_of(hosts: &[&str]) -> Option<Found> {
         return None;
     }
     let mons = hosts.iter().map(|host| Mon::new(host, None)).collect();
-    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.answer()
+    Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.finish()
 }

@@ -20,7 +20,7 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
         let mon = Mon::new(&name, is_up).at(label(line, "public_addr").unwrap_or_default());
         named.mons.push(Mon { rank: label(line, "rank").and_then(|rank| rank.parse().ok()), ..mon });
     }
-    named.answer()
+    named.finish()
 }
 
 fn is_in(line: &str) -> Option<(String, bool)> {

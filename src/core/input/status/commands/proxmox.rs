@@ -11,7 +11,7 @@ const COMMAND: &str = "pvesh get ceph/mon";
 /// `mon.pve1  pve1  running  10.0.0.1:6789/0  17.2.6  Yes`
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let mons = lines.rows(row)?;
-    Named { command: COMMAND, mons, is_modern: true, ..Named::default() }.answer()
+    Named { command: COMMAND, mons, is_modern: true, ..Named::default() }.finish()
 }
 
 fn row(line: &str) -> Option<Mon> {
@@ -48,7 +48,7 @@ pub(super) fn table(lines: &Lines<'_>) -> Option<Found> {
         let is_up = cell(line, "quorum").as_deref() == Some("1");
         named.mons.push(Mon { rank, ..Mon::new(&name, Some(is_up)).at(&addr) });
     }
-    named.answer()
+    named.finish()
 }
 
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
@@ -59,5 +59,5 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
         let addr = text_of(&mon, "addr").unwrap_or_default();
         named.mons.push(Mon { rank, ..Mon::new(&text_of(&mon, "name")?, Some(is_up)).at(&addr) });
     }
-    named.answer()
+    named.finish()
 }

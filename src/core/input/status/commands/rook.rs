@@ -16,7 +16,7 @@ pub(super) fn go(lines: &Lines<'_>) -> Option<Found> {
         let mon = Mon::new(name, Some(quorum.contains(&rank))).at(rest.split(['}', ' ']).next()?);
         named.mons.push(Mon { rank: Some(rank), ..mon });
     }
-    named.answer()
+    named.finish()
 }
 
 /// `d=10.96.11.203:6789,a=10.96.11.231:6789`
@@ -44,5 +44,5 @@ pub(super) fn endpoints(lines: &Lines<'_>) -> Option<Found> {
     if !missed.is_empty() {
         mons.iter_mut().for_each(|mon| mon.is_up = Some(!missed.contains(&mon.name.as_str())));
     }
-    Named { command: "rook-ceph-mon-endpoints", mons, is_quorum_assumed: true, ..Named::default() }.answer()
+    Named { command: "rook-ceph-mon-endpoints", mons, is_quorum_assumed: true, ..Named::default() }.finish()
 }

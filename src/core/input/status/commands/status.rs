@@ -1,7 +1,7 @@
 //! `ceph status`, or `ceph -s`. Since luminous it names the monitors, but doesn't say where they are.
 
 use super::super::named::{Mon, Named};
-use super::{Answer, Found, Lines, map_of, text_of, whole_of};
+use super::{Found, Lines, Parsed, map_of, text_of, whole_of};
 use crate::input::status::import::hint;
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
@@ -33,7 +33,7 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     }
     let id = lines.above(40).find_map(|line| line.trim_start().strip_prefix("id: "));
     named.fsid = id.map(|id| id.trim().to_owned());
-    named.answer()
+    named.finish()
 }
 
 fn members(line: &str) -> Named {
@@ -84,7 +84,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     named.quorum_age = whole_of(node, "quorum_age");
     let size = whole_of(&map, "num_mons")? as usize;
     if size != named.mons.len() {
-        return Some(Ok(Answer::without_scenario(vec![named.partial_quorum(size)], node.error(hint::of_json(node)))));
+        return Some(Ok(Parsed::without_listing(vec![named.partial_quorum(size)], node.error(hint::of_json(node)))));
     }
-    named.answer()
+    named.finish()
 }

@@ -1,7 +1,7 @@
 //! `ceph time-sync-status`: the skew of each monitor's clock against the leader's.
 
 use super::super::facts::observed;
-use super::{Answer, Found, text_of};
+use super::{Found, Parsed, text_of};
 use crate::input::observation::{Fact, Message, Quorum};
 use crate::scenario::syntax::Node;
 
@@ -24,5 +24,5 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     }
     // The leader measures every member of its quorum, including itself.
     facts.push(observed(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), members));
-    Some(Ok(Answer { facts, ..Answer::default() }))
+    Some(Ok(Parsed { facts, ..Parsed::default() }))
 }

@@ -1,6 +1,6 @@
 //! Ceph's JSON. It has many fields; only those that matter here are read.
 
-use super::{ClusterState, Location, Member, hint, strategy};
+use super::{Listing, Location, Member, hint, strategy};
 use crate::mon::{Rank, RankSet};
 use crate::scenario::Edition;
 use crate::scenario::syntax::{Data, DocError, Node, Number, Value};
@@ -30,7 +30,7 @@ pub(crate) fn refusal(value: &Value) -> DocError {
     DocError::new(value.at, hint::of_json(&Node::root(value)))
 }
 
-pub(crate) fn state(doc: &Node<'_>) -> Result<ClusterState, DocError> {
+pub(crate) fn state(doc: &Node<'_>) -> Result<Listing, DocError> {
     if doc.get("mons").is_some() {
         return monmap(doc, doc, "ceph mon dump");
     }
@@ -44,48 +44,48 @@ pub(crate) fn state(doc: &Node<'_>) -> Result<ClusterState, DocError> {
     monmap(doc, &doc.need("monmap")?, command)
 }
 
-fn monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<ClusterState, DocError> {
-    let mut import = ClusterState { command, ..ClusterState::default() };
-    import.monmap_epoch = import.whole(map, "epoch");
-    import.election_epoch = import.whole(doc, "election_epoch");
+fn monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<Listing, DocError> {
+    let mut listing = Listing { command, ..Listing::default() };
+    listing.monmap_epoch = listing.whole(map, "epoch");
+    listing.election_epoch = listing.whole(doc, "election_epoch");
     if let Some(node) = map.get("election_strategy") {
-        import.edition = Edition::Modern;
+        listing.edition = Edition::Modern;
         let number = node.whole(Phrase::PrintedStrategy, 0, u64::from(u32::MAX))?;
-        import.strategy = strategy(number).map_err(|said| node.error(said))?;
+        listing.strategy = strategy(number).map_err(|said| node.error(said))?;
     }
     // The key of some releases ends in a colon and a blank.
-    let disallowed = import.names(map, "disallowed_leaders: ");
-    import.disallowed = disallowed + &import.names(map, "disallowed_leaders");
-    import.tiebreaker = import.names(map, "tiebreaker_mon");
-    import.marked_down = import.names(map, "stretch_marked_down_mons");
-    import.min_release = import.whole(map, "min_mon_release").unwrap_or_default();
-    import.stretch = match map.get("stretch_mode").map(|node| node.bool()) {
+    let disallowed = listing.names(map, "disallowed_leaders: ");
+    listing.disallowed = disallowed + &listing.names(map, "disallowed_leaders");
+    listing.tiebreaker = listing.names(map, "tiebreaker_mon");
+    listing.marked_down = listing.names(map, "stretch_marked_down_mons");
+    listing.min_release = listing.whole(map, "min_mon_release").unwrap_or_default();
+    listing.stretch = match map.get("stretch_mode").map(|node| node.bool()) {
         Some(Err(_)) => {
-            import.unread("stretch_mode");
+            listing.unread("stretch_mode");
             false
         }
         told => told.is_some_and(|told| told.is_ok_and(|yes| yes)),
     };
-    import.fsid = import.text(map, "fsid");
-    import.as_now = doc.get("as_now").map(|as_now| as_now.bool()).transpose()?;
-    import.mons = members(&map.need("mons")?, &mut import)?;
+    listing.fsid = listing.text(map, "fsid");
+    listing.as_now = doc.get("as_now").map(|as_now| as_now.bool()).transpose()?;
+    listing.mons = members(&map.need("mons")?, &mut listing)?;
     if let Some(quorum) = doc.get("quorum") {
-        import.quorum = Some(ranks(&quorum, import.mons.len())?);
+        listing.quorum = Some(ranks(&quorum, listing.mons.len())?);
     }
-    import.no_quorum = import.quorum.is_some_and(RankSet::is_empty);
-    let leads = import.text(doc, "state").as_deref() == Some("leader");
-    let leader = import.text(doc, "quorum_leader_name").or_else(|| import.text(doc, "name").filter(|_| leads));
-    import.leader = leader.unwrap_or_default();
+    listing.no_quorum = listing.quorum.is_some_and(RankSet::is_empty);
+    let leads = listing.text(doc, "state").as_deref() == Some("leader");
+    let leader = listing.text(doc, "quorum_leader_name").or_else(|| listing.text(doc, "name").filter(|_| leads));
+    listing.leader = leader.unwrap_or_default();
     // A monitor that looks for others says whom it has found: the rest doesn't answer.
-    let looks = import.text(doc, "state").as_deref() == Some("probing") && import.monmap_epoch != Some(0);
-    if import.as_now.unwrap_or(looks) && import.quorum.is_none_or(RankSet::is_empty) {
-        import.quorum = Some(seen(doc, &mut import));
+    let looks = listing.text(doc, "state").as_deref() == Some("probing") && listing.monmap_epoch != Some(0);
+    if listing.as_now.unwrap_or(looks) && listing.quorum.is_none_or(RankSet::is_empty) {
+        listing.quorum = Some(seen(doc, &mut listing));
     }
-    import.quorum_age = doc.get("quorum_age").and_then(|age| age.as_number()?.as_whole());
-    Ok(import)
+    listing.quorum_age = doc.get("quorum_age").and_then(|age| age.as_number()?.as_whole());
+    Ok(listing)
 }
 
-impl ClusterState {
+impl Listing {
     fn text(&mut self, of: &Node<'_>, name: &str) -> Option<String> {
         let text = of.get(name)?.as_text().map(str::to_owned);
         self.if_read(name, text)
@@ -106,15 +106,15 @@ impl ClusterState {
 }
 
 /// Whom a monitor without a quorum has seen, itself included.
-fn seen(doc: &Node<'_>, import: &mut ClusterState) -> RankSet {
-    let mut names = import.names(doc, "outside_quorum");
+fn seen(doc: &Node<'_>, listing: &mut Listing) -> RankSet {
+    let mut names = listing.names(doc, "outside_quorum");
     names.push(',');
-    names += &import.text(doc, "name").unwrap_or_default();
-    let place = |name| import.mons.iter().position(|mon| mon.name == name);
+    names += &listing.text(doc, "name").unwrap_or_default();
+    let place = |name| listing.mons.iter().position(|mon| mon.name == name);
     names.split(',').filter_map(place).map(|place| Rank(place as u8)).collect()
 }
 
-fn members(mons: &Node<'_>, import: &mut ClusterState) -> Result<Vec<Member>, DocError> {
+fn members(mons: &Node<'_>, listing: &mut Listing) -> Result<Vec<Member>, DocError> {
     let Data::List(list) = &mons.value.data else {
         return Err(mons.expected(Phrase::PrintedMons));
     };
@@ -130,8 +130,8 @@ fn members(mons: &Node<'_>, import: &mut ClusterState) -> Result<Vec<Member>, Do
         let location = mon.get("crush_location");
         members[rank] = Some(Member {
             location: location.map_or_else(Location::default, |node| Location::of_json(&node)),
-            priority: import.whole(&mon, "priority").unwrap_or_default(),
-            weight: import.whole(&mon, "weight").unwrap_or_default(),
+            priority: listing.whole(&mon, "priority").unwrap_or_default(),
+            weight: listing.whole(&mon, "weight").unwrap_or_default(),
             of_nautilus: mon.get("public_addrs").is_some(),
             ..Member::new(mon.need("name")?.text()?, &address(&mon)?)
         });

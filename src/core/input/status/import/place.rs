@@ -5,7 +5,7 @@ use crate::scenario::syntax::Node;
 
 /// Kinds of places and their names, from the map of the cluster's hardware.
 #[derive(Clone, Default)]
-pub(super) struct Location {
+pub(crate) struct Location {
     pairs: Vec<(String, String)>,
     /// It says something in a form that isn't known here.
     unread: bool,
@@ -32,7 +32,7 @@ impl Location {
     }
 
     /// The site: its data centre, by which stretch mode divides a cluster as a rule, else the first place named.
-    pub(super) fn site(&self) -> Option<String> {
+    pub(crate) fn site(&self) -> Option<String> {
         let mut pairs = self.pairs.iter();
         let centre = pairs.find(|(kind, _)| kind == "datacenter");
         let (kind, name) = centre.or_else(|| self.pairs.first())?;
@@ -44,7 +44,7 @@ impl Location {
     }
 
     /// Does it say something of which no site can be made?
-    pub(super) fn is_lost(&self) -> bool {
+    pub(crate) fn is_lost(&self) -> bool {
         self.unread || !self.pairs.is_empty() && self.site().is_none()
     }
 }

@@ -1,0 +1,113 @@
+//! Starts each monitor that answered `mon_status` with its own state and monmap.
+
+use super::members::find;
+use super::{Model, differ, is_same_member};
+use crate::input::observation::{Answer, Monmap};
+use crate::mon::MonId;
+use crate::scenario::format::read::check_name;
+use crate::scenario::{Led, MonSpec, Origin, Scenario, Starts, addr_key, default_addr, limits};
+use crate::text::{Phrase, Said};
+
+/// `monmap` is that of the scenario, without placeholder addresses.
+pub(super) fn apply(model: &Model<'_>, monmap: &Monmap, scenario: &mut Scenario) {
+    if model.answers.len() > 1 {
+        add_remarks(model, scenario);
+    }
+    // Monitors outside the monmap are added in the order in which the scenario parser would add them.
+    for index in 0.. {
+        if index == scenario.monitors.len() {
+            let outsider = model.answers.iter().find(|(_, name, _)| find(scenario, name).is_none());
+            if outsider.and_then(|(_, name, answer)| find_or_add(scenario, name, &answer.monmap)).is_none() {
+                return;
+            }
+        }
+        if let Some(answer) = model.answer(&scenario.monitors[index].name) {
+            apply_answer(scenario, index, answer, monmap);
+        }
+    }
+}
+
+fn apply_answer(scenario: &mut Scenario, index: usize, answer: &Answer, common: &Monmap) {
+    let (own, mon) = (&answer.monmap, &scenario.monitors[index]);
+    let epoch = own.epoch.filter(|epoch| *epoch <= limits::EPOCH_MAX).map_or(scenario.monmap_epoch, |it| it as u32);
+    let fsid = own.fsid.clone().filter(|_| differ(&own.fsid, &scenario.fsid));
+    let has_same_members = own.members.len() == common.members.len()
+        && own.members.iter().zip(&common.members).all(|(one, other)| is_same_member(one, other));
+    let expected = address(common, &mon.name).unwrap_or(&mon.addr);
+    let moved_to = address(own, &mon.name).filter(|it| *it != expected).cloned();
+    let is_member = mon.seat;
+    let is_alone = own.members.len() == 1 && scenario.seats() > 1;
+    if is_member && (fsid.is_some() || is_alone || moved_to.is_some()) {
+        run_out_of_quorum(scenario, MonId(index as u8));
+    }
+    let has_own_monmap =
+        !is_member || !has_same_members && !own.members.is_empty() || epoch != scenario.monmap_epoch || fsid.is_some();
+    if has_own_monmap {
+        let members = own.members.iter().filter(|_| !has_same_members || !is_member);
+        let members = members.filter_map(|member| find_or_add(scenario, &member.name, own)).collect();
+        let mon = &mut scenario.monitors[index];
+        (mon.own_map, mon.monmap_epoch, mon.fsid, mon.public_addr) = (members, Some(epoch), fsid, moved_to);
+    }
+    // The recorded quorum already implies the state of its members.
+    scenario.monitors[index].state = Some(answer.state).filter(|state| has_own_monmap || !state.in_quorum());
+}
+
+/// For a monitor whose own monmap keeps it out of the simulated quorum too.
+fn run_out_of_quorum(scenario: &mut Scenario, mon: MonId) {
+    scenario.monitors[mon.index()].starts = Starts::Up;
+    if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
+        if let Err(index) = down.binary_search(&mon) {
+            down.insert(index, mon);
+        }
+        if *led == Led::Mon(mon) {
+            *led = Led::Nobody;
+        }
+    }
+}
+
+fn address<'a>(monmap: &'a Monmap, name: &str) -> Option<&'a String> {
+    monmap.member(name)?.address.as_ref()
+}
+
+/// `None` if the scenario is full or the name is invalid.
+fn find_or_add(scenario: &mut Scenario, name: &str, monmap: &Monmap) -> Option<MonId> {
+    let (known, index) = (find(scenario, name), scenario.monitors.len());
+    if known.is_some() || index as u64 >= limits::MONS_MAX || check_name(name).is_err() {
+        return known;
+    }
+    let is_free = |addr: &String| scenario.monitors.iter().all(|mon| addr_key(&mon.addr) != addr_key(addr));
+    let addr = address(monmap, name).cloned().into_iter().chain((index..).map(default_addr)).find(is_free)?;
+    scenario.monitors.push(MonSpec { name: name.to_owned(), addr, seat: false, ..MonSpec::nth(index) });
+    Some(MonId(index as u8))
+}
+
+/// Lists the answers, and how each differs from the cluster's monmap.
+fn add_remarks(model: &Model<'_>, scenario: &mut Scenario) {
+    let states: Vec<_> = model.answers.iter().map(|(_, name, it)| format!("mon.{name} {}", it.state.name())).collect();
+    let summary = Phrase::GivenAnswers.with("count", states.len() as u64).with("states", states.join(", "));
+    scenario.import_remarks.extend([summary].into_iter().chain(partition(model)));
+    for (_, name, answer) in &model.answers {
+        let epoch = answer.monmap.epoch.unwrap_or_default();
+        let phrase = if differ(&answer.monmap.fsid, &scenario.fsid) {
+            Phrase::GivenOtherCluster
+        } else if find(scenario, name).is_none() {
+            Phrase::GivenNoSeat
+        } else if epoch != u64::from(scenario.monmap_epoch) {
+            Phrase::GivenOtherMap
+        } else {
+            continue;
+        };
+        scenario.import_remarks.push(phrase.with("name", *name).with("epoch", epoch));
+    }
+}
+
+/// Two disjoint groups of probing monitors.
+fn partition(model: &Model<'_>) -> Option<Said> {
+    let mut groups = model.answers.iter().filter_map(|(_, name, Answer { reached, .. })| {
+        (reached.len() > 1 && reached.iter().any(|it| it == name)).then_some(reached)
+    });
+    let first = groups.next()?;
+    let second = groups.find(|group| group.iter().all(|mon| !first.contains(mon)))?;
+    let list = |names: &[String]| format!("mon.{}", names.join(", mon."));
+    Some(Phrase::GivenHalves.with("some", list(first)).with("others", list(second)))
+}

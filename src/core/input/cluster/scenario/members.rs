@@ -1,0 +1,78 @@
+//! Turns a listing into a scenario in which every monitor is running.
+
+use crate::input::status::Listing;
+use crate::mon::{MonId, Release};
+use crate::scenario::{Edition, Led, MonSpec, Origin, RankOrder, Scenario, Session, limits, rank_order};
+use crate::text::Phrase;
+
+pub(super) fn build(mut listing: Listing) -> Scenario {
+    listing.guess_edition();
+    listing.assign_placeholders();
+    if listing.fsid.take_if(|fsid| fsid.len() > limits::NAME_MAX).is_some() {
+        listing.unread("fsid");
+    }
+    let mut scenario = Scenario::of(0);
+    scenario.origin = Origin::Ceph { command: listing.command, down: Vec::new(), led: Led::Unsaid };
+    scenario.edition = listing.edition;
+    scenario.strategy = listing.strategy;
+    scenario.network.session = Session::Messenger;
+    scenario.monmap_epoch = listing.monmap_epoch.unwrap_or(1) as u32;
+    scenario.fsid = listing.fsid;
+    scenario.import_remarks = listing.remarks;
+    for (index, member) in listing.mons.into_iter().enumerate() {
+        if member.location.is_lost() {
+            scenario.import_remarks.push(Phrase::PrintedNoSite.with("name", member.name.as_str()));
+        }
+        scenario.monitors.push(MonSpec {
+            name: member.name,
+            addr: member.addr,
+            epoch: listing.election_epoch.map(|epoch| epoch as u32),
+            location: member.location.site(),
+            priority: u16::try_from(member.priority).unwrap_or(u16::MAX),
+            weight: u16::try_from(member.weight).unwrap_or(u16::MAX),
+            ..MonSpec::nth(index)
+        });
+    }
+    scenario.rank_order = scenario.usual_rank_order();
+    if scenario.by_rank() != rank_order(&scenario.monitors, RankOrder::AsListed) {
+        scenario.rank_order = RankOrder::AsListed;
+    }
+    scenario.tiebreaker = resolve(&mut scenario, &listing.tiebreaker).first().copied();
+    scenario.disallowed = resolve(&mut scenario, &listing.disallowed);
+    scenario.marked_down = resolve(&mut scenario, &listing.marked_down);
+    scenario.marked_down.sort();
+    if listing.edition == Edition::Modern && listing.min_release > 0 {
+        set_min_release(&mut scenario, listing.min_release);
+    }
+    if listing.stretch && scenario.tiebreaker.is_none() {
+        scenario.import_remarks.push(Phrase::PrintedNoTiebreaker.into());
+    }
+    scenario
+}
+
+pub(super) fn find(scenario: &Scenario, name: &str) -> Option<MonId> {
+    scenario.monitors.iter().position(|mon| mon.name == name).map(|index| MonId(index as u8))
+}
+
+/// Looks up a list of names, and adds a remark for each that is not in the monmap.
+pub(super) fn resolve(scenario: &mut Scenario, names: &str) -> Vec<MonId> {
+    let mut ids = Vec::new();
+    for name in names.split([',', ' ']).filter(|name| !name.is_empty()) {
+        match find(scenario, name) {
+            Some(id) => ids.push(id),
+            None => scenario.import_remarks.push(Phrase::PrintedStranger.with("name", name)),
+        }
+    }
+    ids
+}
+
+/// A release that is newer than monscope is simulated as the newest known one.
+fn set_min_release(scenario: &mut Scenario, number: u64) {
+    scenario.min_release = Release::find(&number.to_string());
+    let remark = match scenario.min_release {
+        Some(release) if u64::from(release.0) == number => return,
+        Some(release) => Phrase::PrintedNewer.with("known", release.name()),
+        None => Phrase::PrintedNoRelease.into(),
+    };
+    scenario.import_remarks.push(remark.with("number", number));
+}

@@ -1,0 +1,157 @@
+//! `e1: 3 mons at {a=…,b=…,c=…}, election epoch 6, leader 0 a, quorum 0,1,2 a,b,c`
+//!
+//! Terminals wrap this long line inside words, and mail programs between words. A line break therefore may or may not
+//! stand for a space, so the parser ignores spaces, and uses the monmap's names to tell where a name ends.
+
+use super::hint::instead;
+use super::{Listing, Member};
+use crate::mon::{Rank, RankSet};
+use crate::scenario::{Edition, addr_key, limits};
+use crate::text::{Phrase, Said};
+
+/// Enough for `monmap e1000000000: 31 mons at`.
+const HEAD_CHARS: usize = 32;
+/// Enough for the largest monmap with IPv6 addresses.
+const MAX_BYTES: usize = 16 << 10;
+/// The fixed words and the numbers after the monmap are shorter than this.
+const FIELD_BYTES: usize = 160;
+
+/// A text without its whitespace.
+#[derive(Default)]
+struct Joined {
+    text: String,
+    word_ends: Vec<usize>,
+}
+
+impl Joined {
+    /// Joins the lines from the first member to the farthest point at which the quorum can end.
+    fn new<'a>(lines: impl Iterator<Item = &'a str>) -> Self {
+        let (mut joined, mut limit) = (Self::default(), MAX_BYTES);
+        for word in lines.take(MAX_BYTES).flat_map(|line| unquoted(line).split_whitespace()) {
+            joined.text.push_str(word);
+            joined.word_ends.push(joined.text.len());
+            if word.contains('}') {
+                limit = limit.min(3 * joined.text.len() + FIELD_BYTES);
+            }
+            if joined.text.len() > limit || ["monsat", "osdmap"].iter().any(|next| joined.text.ends_with(next)) {
+                break;
+            }
+        }
+        joined
+    }
+
+    /// Whether a word ends before `rest`, which is a suffix of the text.
+    fn is_boundary(&self, rest: &str) -> bool {
+        rest.starts_with(',') || self.word_ends.binary_search(&(self.text.len() - rest.len())).is_ok()
+    }
+
+    /// The indices of the `count` members that `rest` begins with.
+    fn names(&self, mut rest: &str, count: usize, members: &[Member]) -> Option<Vec<usize>> {
+        let mut indices = Vec::new();
+        while indices.len() < count {
+            let start = if indices.is_empty() { rest } else { rest.strip_prefix(',')? };
+            let matches = members.iter().enumerate().filter_map(|(i, it)| Some((i, start.strip_prefix(&it.name)?)));
+            let matches = matches.filter(|(index, after)| self.is_boundary(after) && !indices.contains(index));
+            let (index, after) = matches.min_by_key(|(_, after)| after.len())?;
+            indices.push(index);
+            rest = after;
+        }
+        Some(indices)
+    }
+
+    /// Parses `0,2 a,c` into pairs of a rank and an index of `members`. `None` if it is truncated.
+    fn ranked_names(&self, rest: &str, members: &[Member]) -> Option<Vec<(usize, usize)>> {
+        // Names can begin with digits too.
+        let length = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b',').count();
+        (1..=length).filter(|end| self.is_boundary(&rest[*end..])).find_map(|end| {
+            let rank = |rank: &str| rank.parse().ok().filter(|rank| *rank < members.len());
+            let ranks: Vec<usize> = rest[..end].split(',').map(rank).collect::<Option<_>>()?;
+            let indices = self.names(&rest[end..], ranks.len(), members)?;
+            ranks.is_sorted_by(|one, next| one < next).then(|| ranks.into_iter().zip(indices).collect())
+        })
+    }
+}
+
+fn unquoted(line: &str) -> &str {
+    line.trim_start_matches(['>', ' '])
+}
+
+/// Parses the output whose opening brace is in `lines[at]`.
+pub(crate) fn stat(lines: &[&str], at: usize) -> Option<Result<Listing, Said>> {
+    let line = lines[at];
+    let brace = line.find("mons at {").map(|start| start + "mons at ".len()).or_else(|| line.find('{'))?;
+    let before = lines[at.saturating_sub(HEAD_CHARS)..at].iter().copied().chain([&line[..brace]]);
+    let before = before.flat_map(|line| unquoted(line).chars()).filter(|c| !c.is_whitespace());
+    let reversed: String = before.rev().take(HEAD_CHARS).collect();
+    let head: String = reversed.chars().rev().collect();
+    let head = parse_head(head.strip_suffix("monsat")?);
+
+    let joined = Joined::new([&line[brace + 1..]].into_iter().chain(lines[at + 1..].iter().copied()));
+    let Some((entries, fields)) = joined.text.split_once('}') else { return Some(Err(Phrase::PrintedCutOff.into())) };
+    let mut listing = Listing {
+        command: head.map_or("ceph mon stat", |(command, ..)| command),
+        monmap_epoch: head.map(|(_, epoch, _)| epoch),
+        is_summary: true,
+        ..Listing::default()
+    };
+    for entry in split_outside_brackets(entries) {
+        let Some((name, addr)) = entry.split_once('=') else {
+            let found = Phrase::DocWord.with("word", entry);
+            return Some(Err(Phrase::DocExpected.with("expected", Phrase::PrintedMember).with("found", found)));
+        };
+        listing.mons.push(Member::new(name, addr));
+    }
+    if head.is_some_and(|(.., count)| count > listing.mons.len()) {
+        return Some(Err(Phrase::PrintedCutOff.into()));
+    }
+    if listing.mons.len() as u64 <= limits::MONS_MAX {
+        parse_fields(&mut listing, &joined, fields);
+    }
+    Some(Ok(listing))
+}
+
+/// The command, the epoch and the number of monitors. Older releases print the line in `ceph status` too.
+fn parse_head(head: &str) -> Option<(&'static str, u64, usize)> {
+    let (before, numbers) = head.rsplit_once('e')?;
+    let (epoch, count) = numbers.split_once(':')?;
+    let command = if before.ends_with("monmap") { "ceph status" } else { "ceph mon stat" };
+    Some((command, epoch.parse().ok()?, count.parse().ok()?))
+}
+
+fn parse_fields(listing: &mut Listing, joined: &Joined, fields: &str) {
+    let field = |label: &str| fields.split_once(label).map(|(_, rest)| rest);
+    let ranked = |label: &str| joined.ranked_names(field(label)?, &listing.mons);
+    let (quorum, leader) = (ranked(",quorum"), ranked(",leader").and_then(|it| it.first().copied()));
+    listing.election_epoch = field("electionepoch").and_then(|rest| rest.split(',').next()?.parse().ok());
+    listing.disallowed = field("disallowed_leaders:{").and_then(|it| it.split('}').next()).unwrap_or_default().into();
+    listing.leader = leader.map(|(_, index)| listing.mons[index].name.clone()).unwrap_or_default();
+    listing.quorum = quorum.as_ref().map(|it| it.iter().map(|(rank, _)| Rank(*rank as u8)).collect::<RankSet>());
+    let quorum = quorum.unwrap_or_default();
+    sort_by_rank(&mut listing.mons, &quorum);
+    if !listing.disallowed.is_empty() || leader.zip(quorum.first()).is_some_and(|(leader, first)| leader != *first) {
+        listing.obstacle = Some(instead(Phrase::PrintedNotClassic.into()));
+    }
+    if fields.starts_with("removed_ranks") {
+        listing.edition = Edition::Modern;
+    }
+    listing.guess_edition();
+    if listing.edition == Edition::Modern {
+        listing.remarks.push(Phrase::PrintedGuessed.with("command", listing.command));
+    }
+}
+
+/// The members are printed by name. Those out of quorum get the remaining ranks by address, as in Luminous.
+fn sort_by_rank(members: &mut Vec<Member>, quorum: &[(usize, usize)]) {
+    let mut order: Vec<usize> = (0..members.len()).filter(|i| quorum.iter().all(|(_, index)| index != i)).collect();
+    order.sort_by_cached_key(|index| addr_key(&members[*index].addr));
+    quorum.iter().for_each(|(rank, index)| order.insert(*rank, *index));
+    *members = order.into_iter().map(|index| members[index].clone()).collect();
+}
+
+fn split_outside_brackets(text: &str) -> impl Iterator<Item = &str> {
+    let mut depth = 0;
+    text.split(move |c| {
+        depth += i32::from(c == '[') - i32::from(c == ']');
+        c == ',' && depth == 0
+    })
+}

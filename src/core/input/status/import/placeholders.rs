@@ -1,0 +1,37 @@
+//! Addresses for the simulation, where the output has none that can be used.
+
+use super::Listing;
+use crate::scenario::{addr_key, default_addr};
+use crate::text::Phrase;
+
+/// In a new cluster, the monitors that have never joined have these addresses.
+const UNASSIGNED: [&str; 2] = ["0.0.0.0:0", "[::]:0"];
+
+impl Listing {
+    /// Gives every monitor a valid and distinct address, and adds a remark if that changes any.
+    pub fn assign_placeholders(&mut self) {
+        let omitted = self.indices(str::is_empty);
+        if let Some(command) = self.omits_addresses.filter(|_| !omitted.is_empty()) {
+            self.remarks.insert(0, Phrase::PrintedNoAddresses.with("command", command));
+            omitted.into_iter().for_each(|index| self.assign(index, 0));
+        }
+        // People redact addresses: `x.x.x.11:6789/0`, `<ip>`, or the same one for every monitor.
+        let is_repeated = |addr: &str| self.indices(|other| addr_key(other) == addr_key(addr)).len() > 1;
+        let unusable = self.indices(|it| UNASSIGNED.contains(&it) || addr_key(it).1 == u128::MAX || is_repeated(it));
+        if !unusable.is_empty() {
+            let is_new = unusable == self.indices(|addr| UNASSIGNED.contains(&addr));
+            self.remarks.push(if is_new { Phrase::GivenUnplaced } else { Phrase::GivenHidden }.into());
+            unusable.into_iter().for_each(|index| self.assign(index, index));
+        }
+    }
+
+    fn indices(&self, has_address: impl Fn(&str) -> bool) -> Vec<usize> {
+        (0..self.mons.len()).filter(|index| has_address(&self.mons[*index].addr)).collect()
+    }
+
+    /// Assigns the first free default address, counting from number `first`.
+    fn assign(&mut self, index: usize, first: usize) {
+        let is_free = |addr: &String| self.mons.iter().all(|mon| addr_key(&mon.addr) != addr_key(addr));
+        self.mons[index].addr = (first..).map(default_addr).find(is_free).unwrap_or_default();
+    }
+}
