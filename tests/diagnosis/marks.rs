@@ -1,1 +1,128 @@
-//! Tests of marks.
+//! The picture of a case: it shows the findings, and agrees with the text.
+
+use std::fs;
+
+use monscope_core::diagnosis::{Confidence, Method, QuorumState, Severity};
+use monscope_core::mon::{State, Time};
+use monscope_core::text::Lang;
+use monscope_core::view::case::Outcome;
+use monscope_core::view::{Layout, Recording, Room, StagePicture};
+
+use super::page::{case, outcome};
+use super::{File, load, path, report};
+
+/// The files of a fixture whose names contain `part`.
+fn files(fixture: &str, part: &str) -> Vec<File> {
+    load(fixture).into_iter().filter(|(name, _)| name.contains(part) && name != "truth.json").collect()
+}
+
+fn recording(fixture: &str, part: &str) -> Recording {
+    case(&files(fixture, part)).named.recording.expect("a recording")
+}
+
+fn picture(recording: &Recording, at: Time) -> StagePicture {
+    let scene = recording.scene(at);
+    let layout = Layout::new(&Room { width: 760.0, height: 560.0, text: 0.9, clear: Vec::new() }, &scene, Lang::En);
+    StagePicture::with_provenance(&scene, &recording.provenance(at), &layout, Lang::En)
+}
+
+/// The accessible names of all monitors and links.
+fn names(recording: &Recording, at: Time) -> String {
+    let StagePicture { discs, links, .. } = picture(recording, at);
+    discs.into_iter().map(|it| it.name).chain(links.into_iter().map(|it| it.name)).collect::<Vec<_>>().join("\n")
+}
+
+fn disagreements(files: &[File]) -> Vec<String> {
+    let Outcome::Case(case) = outcome(&[], files) else { return Vec::new() };
+    let Some(recording) = &case.named.recording else { return Vec::new() };
+    let (report, scene, picture) =
+        (report(files), recording.scene(recording.end()), picture(recording, recording.end()));
+    let mut found = Vec::new();
+    for row in &case.named.report(Method::Packages).monitors {
+        let mon =
+            scene.monitors.iter().find(|it| it.name == row.name.trim_start_matches("rank ")).expect("it is drawn");
+        let drawn = &picture.discs.iter().find(|disc| disc.id == mon.id).expect("a disc").name;
+        let allowed: &[&str] = match mon.state {
+            _ if drawn.contains(", out of quorum") => &["out of quorum", "not in the monmap", "did not respond"],
+            None if drawn.contains(", in quorum") => &["in quorum"],
+            None if drawn.contains(", running") => &["running", "in quorum", "did not respond"],
+            None => &["unknown", "not in the monmap", "did not respond"],
+            Some(State::Down) => &["not running"],
+            Some(state) if state.in_quorum() => &[state.name(), "in quorum"],
+            Some(state) => &[state.name()],
+        };
+        if !allowed.iter().any(|start| row.text.starts_with(start)) {
+            found.push(format!("{drawn} / {}", row.text));
+        }
+        for finding in report.findings.iter().filter(|it| it.monitors.contains(&row.name)) {
+            let says =
+                |state: &str| ["is", "are"].iter().any(|verb| finding.title.contains(&format!("{verb} {state}")));
+            let mut marks = scene.focus.findings.iter().filter(|it| it.is_active && it.monitor == mon.id.0);
+            let is_marked = marks.any(|it| it.is_possible == (finding.confidence == Confidence::Possible));
+            let is_down = mon.state == Some(State::Down);
+            if says("running") && (is_down || drawn.contains(", unknown"))
+                || says("not running") && !is_down
+                || finding.severity == Severity::Error && !is_marked
+            {
+                found.push(format!("{drawn} / {}", finding.title));
+            }
+        }
+    }
+    let leader = scene.leader.and_then(|id| scene.mon(id)).map(|mon| mon.name.as_str());
+    let reported = report.quorum.leader.as_deref().map(|name| name.trim_start_matches("rank "));
+    if (reported.is_some() || report.quorum.state != QuorumState::Shown) && leader != reported {
+        found.push(format!("{leader:?} leads / {}", report.quorum.text));
+    }
+    found
+}
+
+#[test]
+fn the_last_picture_agrees_with_the_text() {
+    let mut found = Vec::new();
+    for folder in ["faults", "faults-20.2.4", "cases", "cases-2"] {
+        let parts: &[&str] = if folder.starts_with("faults") { &["", ".log"] } else { &[""] };
+        for entry in fs::read_dir(path(folder)).expect("a folder").flatten() {
+            let fixture = format!("{folder}/{}", entry.file_name().display());
+            for part in parts {
+                found.extend(disagreements(&files(&fixture, part)).iter().map(|it| format!("{fixture} {part}: {it}")));
+            }
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn a_fault_is_drawn_on_its_monitor_once_it_has_begun() {
+    for (fixture, label) in [("faults/clock-peon-ahead", "clock skew"), ("faults/disk-full", "disk full")] {
+        let case = case(&files(fixture, ""));
+        for recording in [case.named, case.anonymous].map(|variant| variant.recording.expect("a recording")) {
+            let discs = picture(&recording, recording.end()).discs;
+            let has_label = discs.iter().map(|disc| disc.label.lines.iter().any(|it| it.line.text() == label));
+            assert_eq!(has_label.collect::<Vec<_>>(), [false, false, true], "{fixture}");
+            assert!(discs[2].name.ends_with(label), "{}", discs[2].name);
+            assert!(!names(&recording, Time::ZERO).contains(label), "{fixture}");
+        }
+    }
+}
+
+#[test]
+fn a_mark_ends_when_the_monitor_rejoins() {
+    let case = case(&files("faults/clock-peon-ahead", ""));
+    let stop = case.named.report(Method::Packages).findings.iter().find(|it| it.severity == Some(Severity::Note));
+    let recording = case.named.recording.as_ref().expect("a recording");
+    assert!(names(recording, stop.and_then(|it| it.at()).expect("a time")).contains("maintenance"));
+    assert!(!names(recording, recording.end()).contains("maintenance"));
+}
+
+#[test]
+fn only_a_certain_finding_is_drawn_as_a_fact() {
+    for (fixture, part, expected) in [
+        ("faults/link-cut", ".log", "Link a – b, cut"),
+        ("faults/link-cut", "status", "Link a – b, possibly broken"),
+        ("faults/partition", "status", "cut off (possible)"),
+    ] {
+        let recording = recording(fixture, part);
+        let names = names(&recording, recording.end());
+        assert!(names.contains(expected), "{fixture} {part}: {names}");
+    }
+}

@@ -2,14 +2,15 @@
 
 use std::io::{self, Write};
 
+use monscope_core::diagnosis::{Method, Options};
 use monscope_core::experiment::Comparison;
 use monscope_core::input::Evidence;
 use monscope_core::internal::comparison_warnings;
+use monscope_core::internal::{diagnose_for, diagnosis_line};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::player::api::json_lines::line;
 use monscope_core::text::Lang;
-use monscope_core::view::diagnosis::diagnose_input;
 use serde_json::json;
 
 use super::simulation::{self, Outcome, Status};
@@ -40,7 +41,9 @@ pub(super) fn write(
         };
         emit(line(&json!({ "expect": expect, "met": met })))?;
     }
-    if let Some(diagnosis) = diagnose_input(player.scenario(), evidence, lang) {
+    let methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
+    let [report, per_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), methods);
+    if let Some(diagnosis) = diagnosis_line(player.scenario(), &report, per_method.each_ref(), lang) {
         emit(line(&json!({ "diagnosis": diagnosis })))?;
     }
     emit(line(&player.snapshot()))?;

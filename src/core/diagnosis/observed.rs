@@ -1,9 +1,17 @@
-//! The last known state of the cluster, for drawing it.
+//! The last known state of each monitor. The report's list of monitors and the picture are both derived from it.
 
 use super::cluster::Cluster;
+use super::finding::{Finding, Writer};
 use super::monitor::Monitor;
+use super::wording::name;
+use super::{Cause, Confidence, MonitorStatus};
 use crate::input::Evidence;
+use crate::input::observation::{Fact, Observation};
 use crate::mon::State;
+use crate::text::{Phrase, Said, Strings};
+
+/// If a monitor's log ends this long before the others, its last state may be out of date.
+const MAX_LOG_LAG_US: i64 = 10_000_000;
 
 pub(crate) struct ObservedMonitor {
     pub name: String,
@@ -15,6 +23,8 @@ pub(crate) struct ObservedMonitor {
     pub state: Option<State>,
     /// Whether the state follows from other output, rather than being reported.
     pub is_inferred: bool,
+    /// Whether it is known to be running. Relevant only without a state.
+    pub is_running: bool,
     pub in_quorum: Option<bool>,
     pub epoch: Option<u64>,
     /// Whether the input has its own `mon_status`.
@@ -24,10 +34,10 @@ pub(crate) struct ObservedMonitor {
 }
 
 /// The monitors that the input names, members of the monmap first.
-pub(crate) fn monitors(evidence: &Evidence) -> Vec<ObservedMonitor> {
+pub(crate) fn monitors(evidence: &Evidence, findings: &[Finding]) -> Vec<ObservedMonitor> {
     let cluster = Cluster::new(&evidence.observations);
     let named = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
-    named.map(|monitor| observe(monitor, &cluster)).collect()
+    named.map(|monitor| observe(monitor, &cluster, findings)).collect()
 }
 
 /// Whether the input also has answers from another cluster.
@@ -35,10 +45,37 @@ pub(crate) fn has_unrelated(evidence: &Evidence) -> bool {
     !Cluster::new(&evidence.observations).unrelated.is_empty()
 }
 
-fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> ObservedMonitor {
+fn is_disputed(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> bool {
+    cluster.verdict.conflicts.iter().any(|conflict| conflict.disputed == Some(monitor.name))
+}
+
+/// The last logged state, unless newer evidence may have superseded it.
+fn current_logged_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> Option<State> {
+    let (seen, state) = monitor.logged_state()?;
+    let lag = cluster.logs_end.zip(monitor.log_end().or(seen.at())).map_or(0, |(end, own)| end.since(own));
+    let is_current = lag <= MAX_LOG_LAG_US
+        && !cluster.all.iter().any(|it| it.is_status() || it.fact == Fact::NoAnswer)
+        && monitor.in_quorum.is_none_or(|is_in| is_in == state.in_quorum());
+    (is_current || monitor.outside_state().is_some()).then_some(state)
+}
+
+/// Whether the finding's text says that its monitors are running.
+fn implies_running(finding: &Finding) -> bool {
+    use Cause::{BrokenLink, NotInMonmap, OwnCluster, QuorumExit, WrongKey};
+    finding.confidence != Confidence::Possible
+        && matches!(finding.kind, BrokenLink | NotInMonmap | OwnCluster | QuorumExit | WrongKey)
+}
+
+fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -> ObservedMonitor {
     let quorum = cluster.quorum().filter(|quorum| cluster.has_quorum() && quorum.contains(monitor.name));
     let answer = monitor.answer().map(|(_, answer)| answer);
+    let is_disputed = is_disputed(monitor, cluster);
     let (state, is_inferred, epoch) = match (quorum, answer) {
+        _ if is_disputed => (None, false, None),
+        // In stretch mode, the lowest rank need not lead.
+        (Some(quorum), _) if quorum.leader.is_none() && cluster.is_stretched() => {
+            (answer.map(|answer| answer.state).filter(|state| state.in_quorum()), false, quorum.epoch)
+        }
         (Some(quorum), _) => {
             // The report makes the same assumption, and says so.
             let leads = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
@@ -48,8 +85,18 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> ObservedMonitor {
         }
         _ if monitor.is_stopped() => (Some(State::Down), false, None),
         (_, Some(answer)) => (Some(answer.state), false, answer.epoch),
-        _ => (monitor.outside_state().map(|(_, state)| state), true, None),
+        _ => (current_logged_state(monitor, cluster), true, None),
     };
+    let is_listed = |names: &[String]| names.iter().any(|name| name == monitor.name);
+    let mut answers = cluster.monitors.iter().filter_map(Monitor::answer);
+    let has_answered_probe = answers.any(|(_, it)| it.state == State::Probing && is_listed(&it.reached));
+    // A monitor's own log does not prove that it is still in a quorum.
+    let is_outdated = state.is_none() && cluster.quorum().is_none() && monitor.logged_state().is_some();
+    let in_quorum = monitor.in_quorum.filter(|is_in| !(*is_in && is_outdated)).or(has_answered_probe.then_some(false));
+    let is_running = has_answered_probe
+        || in_quorum == Some(true)
+        || monitor.find(|fact| *fact == Fact::Process { is_running: true }).is_some()
+        || findings.iter().any(|finding| implies_running(finding) && is_listed(&finding.monitors));
     let probing = answer.filter(|_| state == Some(State::Probing));
     ObservedMonitor {
         name: monitor.name.to_owned(),
@@ -57,9 +104,68 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> ObservedMonitor {
         is_ranked: cluster.monmap.is_some_and(|monmap| monmap.is_ranked && monmap.member(monitor.name).is_some()),
         state,
         is_inferred,
-        in_quorum: monitor.in_quorum,
+        is_running: is_running && !is_disputed,
+        in_quorum: in_quorum.filter(|_| !is_disputed),
         epoch,
         has_answered: answer.is_some(),
         reached: probing.map(|answer| answer.reached.clone()).unwrap_or_default(),
     }
+}
+
+/// The monitor's row in the report.
+pub(super) fn status(monitor: &Monitor<'_>, writer: &Writer<'_>, findings: &[Finding]) -> MonitorStatus {
+    let lang = writer.options.lang;
+    let (text, source) = describe(&observe(monitor, writer.cluster, findings), monitor, writer);
+    MonitorStatus {
+        name: monitor.name.to_owned(),
+        label: name(monitor.name).text(lang),
+        in_quorum: monitor.in_quorum,
+        text: text.text(lang),
+        source: source.map(|source| writer.quote(source)),
+    }
+}
+
+/// The state in words, and the observation that shows it.
+fn describe<'a>(
+    observed: &ObservedMonitor,
+    monitor: &Monitor<'a>,
+    writer: &Writer<'a>,
+) -> (Said, Option<&'a Observation>) {
+    let (quorum, zone) = (writer.cluster.quorum(), writer.options.zone);
+    if is_disputed(monitor, writer.cluster) {
+        return (Strings::StatusConflict.into(), None);
+    }
+    if observed.state == Some(State::Down) {
+        return (Phrase::StatusStopped.into(), monitor.stop_evidence().first().copied());
+    }
+    let is_in_status = observed.in_quorum == Some(true) && quorum.is_some_and(|quorum| !quorum.is_logged());
+    let own = monitor.state().filter(|_| observed.has_answered || !is_in_status);
+    if let Some((seen, state)) = own.filter(|(_, state)| observed.state == Some(*state)) {
+        let text = match seen.period.filter(|_| !observed.has_answered) {
+            Some(period) if monitor.stuck_state().is_some() => {
+                Phrase::StatusSince.with("time", period.first.in_zone(zone))
+            }
+            Some(period) => Phrase::StatusLogged.with("time", period.last.in_zone(zone)),
+            None => Phrase::verbatim("{state}").into(),
+        };
+        return (text.with("state", state.name()), Some(seen));
+    }
+    if let Some(silence) = monitor.find(|fact| *fact == Fact::NoAnswer).filter(|_| observed.state.is_none()) {
+        return (Phrase::StatusSilent.into(), Some(silence));
+    }
+    let phrase = match observed.in_quorum {
+        _ if !observed.is_member => Phrase::StatusNoMember,
+        Some(true) => Phrase::StatusInQuorum,
+        Some(false) => Phrase::StatusOutOfQuorum,
+        None if observed.is_running => Phrase::StatusRunning,
+        None => Phrase::StatusUnknown,
+    };
+    if let Some((seen, state)) = own.filter(|_| observed.state.is_none())
+        && let Some(at) = seen.at()
+    {
+        let text = Strings::StatusWas.with("status", phrase).with("state", state.name());
+        return (text.with("time", at.in_zone(zone)), Some(seen));
+    }
+    let process = monitor.find(|fact| *fact == Fact::Process { is_running: true });
+    (phrase.into(), quorum.map(|quorum| quorum.observation).or(process))
 }

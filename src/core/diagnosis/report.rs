@@ -7,7 +7,7 @@ use super::cluster::Cluster;
 use super::conflict::Conflict;
 use super::events::Event;
 use super::finding::{Finding, NextStep, Quote, Writer, next_step};
-use super::monitor::Monitor;
+use super::observed;
 use super::prediction::{self, Prediction};
 use super::quorum::QuorumState;
 use super::rules::{self, COLLECT, Match, RESTART_PLAN, Severity};
@@ -138,11 +138,12 @@ fn assemble(evidence: &Evidence, found: &[Match<'_>], writer: &Writer<'_>) -> Re
     let can_restart = tolerance.as_ref().is_some_and(Tolerance::allows_restart);
     let named = cluster.monitors.iter().filter(|monitor| !monitor.name.is_empty());
     let guess = quorum.filter(|it| it.leader.is_none() && !cluster.is_stretched()).map(|it| name(&it.members[0]));
+    let findings: Vec<Finding> = found.iter().map(|found| writer.finding(found)).collect();
     let mut report = Report {
         quorum: verdict::summarize(writer, tolerance),
         install: options.install.method,
-        findings: found.iter().map(|found| writer.finding(found)).collect(),
-        monitors: named.map(|monitor| status(monitor, writer)).collect(),
+        monitors: named.map(|monitor| observed::status(monitor, writer, &findings)).collect(),
+        findings,
         next: Vec::new(),
         restart_plan: None,
         predictions: Vec::new(),
@@ -244,52 +245,6 @@ pub fn collection_steps(options: &Options) -> Vec<NextStep> {
 /// The identifier of every cause that a finding can have.
 pub fn causes() -> impl Iterator<Item = &'static str> {
     rules::all().map(|rule| rule.cause.id())
-}
-
-fn status(monitor: &Monitor<'_>, writer: &Writer<'_>) -> MonitorStatus {
-    let Options { lang, zone, .. } = *writer.options;
-    let stop = monitor.stop_evidence().first().copied().filter(|_| monitor.in_quorum != Some(true));
-    let silence = monitor.find(|fact| *fact == Fact::NoAnswer);
-    let quorum = writer.cluster.quorum();
-    let is_disputed = writer.cluster.verdict.conflicts.iter().any(|it| it.disputed == Some(monitor.name));
-    // The last line of a peon's log can be from the election that it then joined.
-    let logged = monitor.logged_state().filter(|(seen, state)| {
-        state.in_quorum() || monitor.in_quorum != Some(true) && seen.period.is_some() || quorum.is_none()
-    });
-    let (text, source): (Said, Option<&Observation>) = match (stop, monitor.answer(), silence, logged) {
-        _ if is_disputed => (Strings::StatusConflict.into(), None),
-        (Some(stop), ..) => (Phrase::StatusStopped.into(), Some(stop)),
-        (_, Some((observation, answer)), ..) => (Phrase::verbatim(answer.state.name()).into(), Some(observation)),
-        (_, _, Some(silence), _) => (Phrase::StatusSilent.into(), Some(silence)),
-        (.., Some((seen, state)))
-            if quorum.is_none_or(|quorum| quorum.is_logged() || monitor.in_quorum == Some(false)) =>
-        {
-            let text = match (monitor.stuck_state().and(seen.period), seen.at()) {
-                (Some(period), _) => Phrase::StatusSince.with("time", period.first.in_zone(zone)),
-                (_, Some(at)) => Phrase::StatusLogged.with("time", at.in_zone(zone)),
-                _ => Phrase::verbatim("{state}").into(),
-            };
-            (text.with("state", state.name()), Some(seen))
-        }
-        _ => {
-            let process = monitor.find(|fact| *fact == Fact::Process { is_running: true });
-            let phrase = match monitor.in_quorum {
-                _ if writer.cluster.is_member(monitor.name) == Some(false) => Phrase::StatusNoMember,
-                Some(true) => Phrase::StatusInQuorum,
-                Some(false) => Phrase::StatusOutOfQuorum,
-                None if process.is_some() => Phrase::StatusRunning,
-                None => Phrase::StatusUnknown,
-            };
-            (phrase.into(), quorum.map(|quorum| quorum.observation).or(process))
-        }
-    };
-    MonitorStatus {
-        name: monitor.name.to_owned(),
-        label: name(monitor.name).text(lang),
-        in_quorum: monitor.in_quorum,
-        text: text.text(lang),
-        source: source.map(|source| writer.quote(source)),
-    }
 }
 
 fn restart_plan(writer: &Writer<'_>) -> Option<RestartPlan> {

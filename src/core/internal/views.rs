@@ -1,1 +1,3 @@
 //! Exports for the views.
+
+pub use crate::view::diagnosis::line::diagnosis_line;

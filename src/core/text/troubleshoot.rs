@@ -103,4 +103,14 @@ phrases! {
 
     @internal
     CaseShowNames = "Show real names",
+    CaseCollectTitle = "Collect the evidence",
+    CaseCollectOnHosts = "Paste this script into a root shell on each monitor's host. It writes `monscope-HOST.txt` \
+        in the current directory. Open those files here.",
+    CaseCollectOnce = "Paste this script into a shell in which `kubectl` can reach your cluster. It writes \
+        `monscope-HOST.txt` in the current directory. Open that file here.",
+    CaseCollectSafety = "The script does not change the cluster, prints no keys, and works without a quorum.",
+    CaseCopyScript = "Copy the script",
+    CaseShowScript = "Show the script",
+    CaseExamples = "Examples from a test cluster",
+    CaseDetails = "Details",
 }

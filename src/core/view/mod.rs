@@ -22,8 +22,7 @@ pub(crate) mod narration;
 pub mod note;
 pub(crate) mod phase_bar;
 pub(crate) mod phase_sentence;
-pub mod recorded;
-mod recording;
+pub(crate) mod recording;
 pub(crate) mod sequence;
 mod source;
 pub mod stage;
@@ -34,6 +33,7 @@ pub mod verdict;
 pub mod why;
 pub mod wording;
 
+pub use crate::compat::views::recorded;
 pub use announcements::Aloud;
 pub use draw::{Point, Shape};
 pub use recording::{Recording, Replay};

@@ -7,9 +7,10 @@ use super::stage::scene::Scene;
 use super::timeline::{Facts, Notes, facts_of};
 use super::wording::{Lang, Phrase, thousandths};
 use super::{Verdict, gather, log, still};
-use crate::mon::{MonId, Time};
+use crate::mon::{MonId, State, Time};
 use crate::player::{Clock, Player, Target, is_mark};
 use crate::sim::Event;
+use crate::text::Strings;
 
 /// How a fact about a real cluster is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,6 +42,19 @@ pub struct Provenance {
     /// It is known to be out of quorum, but not in which state.
     pub is_only_out: bool,
     pub is_rank_known: bool,
+}
+
+impl Provenance {
+    /// What is known about a monitor whose exact state is not. Membership of the quorum can be observed without a
+    /// state, and that it is running can be inferred.
+    pub(super) const fn partial_state(self, state: Option<State>) -> Option<Phrase> {
+        match (state, self.known) {
+            _ if self.is_only_out => Some(Phrase::RecordedOut),
+            (None, Known::InLog) => Some(Phrase::StatusInQuorum),
+            (None, Known::Concluded) => Some(Strings::RecordedRunning),
+            _ => None,
+        }
+    }
 }
 
 /// A row of the log.

@@ -5,6 +5,7 @@
 
 mod burst;
 pub(crate) mod clock;
+pub(crate) mod finding_mark;
 mod reader;
 
 use std::ops::Range;
@@ -75,6 +76,8 @@ pub struct Focus {
     pub epoch: u32,
     /// The side of a partition that the phases describe. Empty if there is no partition.
     pub side: Vec<MonId>,
+    /// The findings about a real cluster, most serious first. Empty for a simulation.
+    pub findings: Vec<finding_mark::FindingMark>,
 }
 
 /// The phases of a run around the player's position, including those that are still to come.
@@ -184,7 +187,8 @@ impl Phases {
 
     pub fn focus(&self, player: &Player) -> Focus {
         let Phase { kind, candidate, epoch, .. } = self.phases[self.current(player)];
-        Focus { phase: Some(kind), candidate, epoch, side: followed_side(&player.world, self.followed).to_vec() }
+        let side = followed_side(&player.world, self.followed).to_vec();
+        Focus { phase: Some(kind), candidate, epoch, side, findings: Vec::new() }
     }
 }
 

@@ -17,7 +17,6 @@ use crate::scenario::{Led, Origin, Scenario, placeholder_name};
 use crate::text::{Lang, Phrase, Said};
 use crate::view::Recording;
 use crate::view::diagnosis::guides;
-use crate::view::recorded::Recorded;
 
 /// The summary counts the files instead of naming more than this.
 const MAX_NAMED_FILES: usize = 4;
@@ -104,8 +103,7 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
     let mut real_names = input.evidence.anonymize();
     let anonymous_reports = diagnose(&input);
     std::mem::swap(&mut evidence, &mut input.evidence);
-    let recorded = Recorded::new(std::mem::take(&mut input.run));
-    let run = recorded.run();
+    let run = &input.run;
     let has_status = input.evidence.has_status();
     // A few log lines beside status output would show less than the status does.
     let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
@@ -116,7 +114,7 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
     let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
     let parts = Parts {
         evidence: input.evidence.clone(),
-        timeline: has_timeline.then(|| Recording::of_logs(&recorded, lang)),
+        timeline: has_timeline.then(|| Recording::of_run(run, lang)),
         imported: imported.cloned(),
         like_logs: has_timeline.then(|| like_logs(run, lang)),
         is_anonymous: false,
@@ -177,19 +175,12 @@ impl Parts {
         let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
         let context = Context { run, recording: timeline.as_ref(), has_status: evidence.has_status() };
         let mut options = Options::new(&evidence, lang);
-        let snapshot = Recording::of_report(&diagnosis::diagnose(&evidence, &options), &evidence);
         let reports = reports.each_ref().map(|report| {
             options.install.method = report.install;
             CaseReport::new(report, &context, &options)
         });
-        let recording = match (timeline, snapshot) {
-            (Some(mut timeline), Some(snapshot)) if evidence.has_status() => {
-                timeline.end_with(snapshot);
-                Some(timeline)
-            }
-            (timeline, snapshot) => timeline.or(snapshot),
-        };
-        let of_status = imported.iter().flat_map(|scenario| simulations::of_status(scenario, &evidence, lang));
+        let recording = Recording::of_case(timeline, complete, &evidence, lang);
+        let of_status = imported.iter().flat_map(|scenario| simulations::of_status(scenario, complete, lang));
         Variant {
             summary: summary(&evidence.files, run, lang),
             warnings: Vec::new(),

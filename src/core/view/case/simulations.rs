@@ -2,13 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::diagnosis::Report;
 use crate::experiment::opening::opening_time;
 use crate::experiment::{NO_LEADER_AT, as_printed};
-use crate::input::Evidence;
 use crate::mon::MonId;
 use crate::scenario::{Origin, Scenario, Starts};
 use crate::text::{Lang, Phrase};
-use crate::view::diagnosis::{Show, diagnose_input};
+use crate::view::diagnosis::{Runs, Show};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Simulation {
@@ -47,8 +47,8 @@ impl Simulation {
 }
 
 /// The fixes first, then the monitors that are out of quorum, the loss of each member, and the cluster itself.
-pub(super) fn of_status(scenario: &Scenario, evidence: &Evidence, lang: Lang) -> Vec<Simulation> {
-    let Some(found) = diagnose_input(scenario, evidence, lang) else { return Vec::new() };
+pub(super) fn of_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec<Simulation> {
+    let Some(found) = Runs::new(scenario, report, lang) else { return Vec::new() };
     let fixes = found.cures.into_iter().map(|cure| Simulation::new(SimulationKind::Fix, cure.show, Some(cure.text)));
     let mut simulations: Vec<Simulation> = fixes.collect();
     for outside in found.outside {

@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use super::runs::{Show, show};
-use crate::diagnosis::Report;
 use crate::diagnosis::prediction::{self, Simulator};
+use crate::diagnosis::{Cause, Report};
 use crate::mon::MonId;
 use crate::scenario::Starts;
 use crate::text::{Lang, Phrase};
@@ -42,18 +42,18 @@ impl Reason {
     }
 
     /// `None` for findings about the cluster as a whole.
-    fn of(cause: &str) -> Option<Self> {
+    const fn of(cause: Cause) -> Option<Self> {
         Some(match cause {
-            "isolated" | "no_leader" | "broken_link" | "disagreement" => return None,
-            "joining" | "not_in_monmap" | "removed" => Self::NotInMap,
-            "wrong_fsid" => Self::AnotherCluster,
-            "own_cluster" => Self::Alone,
-            "address_changed" | "loopback" => Self::AnotherAddress,
-            "too_old" => Self::TooOld,
-            "synchronizing" | "endless_sync" => Self::Synchronizing,
-            "stale_monmap" => Self::OlderMap,
-            "quorum_exit" | "left_election" => Self::LeftQuorum,
-            "wrong_key" | "mtu" | "partition" | "unreachable" => Self::Probing,
+            Cause::Isolated | Cause::NoLeader | Cause::BrokenLink | Cause::Disagreement => return None,
+            Cause::Joining | Cause::NotInMonmap | Cause::Removed => Self::NotInMap,
+            Cause::WrongFsid => Self::AnotherCluster,
+            Cause::OwnCluster => Self::Alone,
+            Cause::AddressChanged | Cause::Loopback => Self::AnotherAddress,
+            Cause::TooOld => Self::TooOld,
+            Cause::Synchronizing | Cause::EndlessSync => Self::Synchronizing,
+            Cause::StaleMonmap => Self::OlderMap,
+            Cause::QuorumExit | Cause::LeftElection => Self::LeftQuorum,
+            Cause::WrongKey | Cause::Mtu | Cause::Partition | Cause::Unreachable => Self::Probing,
             _ => Self::NotRunning,
         })
     }
@@ -64,7 +64,7 @@ pub(super) fn list(report: &Report, simulator: &Simulator<'_>, unheard: &[MonId]
         let id = MonId(index as u8);
         let finding = report.findings.iter().find(|it| it.is_explanation && it.monitors.contains(&spec.name));
         let (reason, text) = match finding {
-            Some(finding) => (Reason::of(finding.cause)?, finding.sentences(lang)),
+            Some(finding) => (Reason::of(finding.kind)?, finding.sentences(lang)),
             None if unheard.contains(&id) && spec.state.is_none() => {
                 (Reason::NotRunning, lang.say(Phrase::DiagnosisSilent).to_owned())
             }

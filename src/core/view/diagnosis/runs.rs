@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
-use super::outside::Outside;
+use super::outside::{self, Outside};
 use crate::diagnosis::prediction::{self, Simulator};
 use crate::diagnosis::tolerance::Tolerance;
 use crate::diagnosis::wording::names;
-use crate::diagnosis::{Report, Severity};
+use crate::diagnosis::{Cause, QuorumState, Report, Severity};
 use crate::mon::{MonId, Span, Time};
-use crate::scenario::Action;
+use crate::scenario::{Action, Origin, Scenario, Strategy};
 use crate::text::{Lang, Phrase};
 
 const MAX_CURES: usize = 3;
@@ -53,6 +53,33 @@ pub struct Loss {
     pub stop_range_ms: Option<[u64; 2]>,
 }
 
+/// The runs that a report suggests, and what they assume about the quorum.
+pub(in crate::view) struct Runs {
+    pub leader: Option<String>,
+    pub alive: usize,
+    pub needed: usize,
+    pub cures: Vec<Cure>,
+    pub outside: Vec<Outside>,
+    pub losses: Vec<Loss>,
+}
+
+impl Runs {
+    /// Returns `None` if the scenario was not imported.
+    pub fn new(scenario: &Scenario, report: &Report, lang: Lang) -> Option<Self> {
+        let Origin::Ceph { down, .. } = &scenario.origin else { return None };
+        let (simulator, quorum, size) = (Simulator::new(scenario), &report.quorum, scenario.seats());
+        let alive = if quorum.members.is_empty() { size.saturating_sub(down.len()) } else { quorum.members.len() };
+        let needed = size / 2 + 1;
+        let missing = if quorum.state == QuorumState::Shown { 0 } else { needed.saturating_sub(alive) };
+        let lowest = quorum.members.first().filter(|_| scenario.strategy == Strategy::Classic);
+        let leader = quorum.leader.as_ref().or(lowest).cloned();
+        let outside = outside::list(report, &simulator, down, lang);
+        let cures = cures(&simulator, report, &outside, missing, lang);
+        let losses = losses(&simulator, report, leader.as_deref(), needed, lang);
+        Some(Self { leader, alive, needed, cures, outside, losses })
+    }
+}
+
 pub(super) fn show(
     simulator: &Simulator<'_>,
     label: Phrase,
@@ -68,17 +95,12 @@ pub(super) fn show(
     }
 }
 
-pub(super) fn cures(
-    simulator: &Simulator<'_>,
-    report: &Report,
-    outside: &[Outside],
-    missing: usize,
-    lang: Lang,
-) -> Vec<Cure> {
+fn cures(simulator: &Simulator<'_>, report: &Report, outside: &[Outside], missing: usize, lang: Lang) -> Vec<Cure> {
     // A monitor with a full disk or a broken store would only exit again.
     let can_start = |monitor: &&Outside| {
         let mut causes = report.findings.iter().filter(|it| it.is_explanation && it.monitors.contains(&monitor.mon));
-        monitor.reason.is_startable() && causes.all(|it| ["stopped", "crashed", "absent", "hung"].contains(&it.cause))
+        monitor.reason.is_startable()
+            && causes.all(|it| matches!(it.kind, Cause::Stopped | Cause::Crashed | Cause::Absent | Cause::Hung))
     };
     let startable: Vec<MonId> = outside.iter().filter(can_start).filter_map(|it| simulator.id(&it.mon)).collect();
     let cure = |monitors: &[MonId]| {
@@ -95,13 +117,7 @@ pub(super) fn cures(
     if missing == 0 { Vec::new() } else { startable.windows(missing).take(MAX_CURES).map(cure).collect() }
 }
 
-pub(super) fn losses(
-    simulator: &Simulator<'_>,
-    report: &Report,
-    leader: Option<&str>,
-    needed: usize,
-    lang: Lang,
-) -> Vec<Loss> {
+fn losses(simulator: &Simulator<'_>, report: &Report, leader: Option<&str>, needed: usize, lang: Lang) -> Vec<Loss> {
     let members = &report.quorum.members;
     let tolerance = report.quorum.tolerance.as_ref();
     if tolerance.is_some_and(Tolerance::is_beyond_simulation) {

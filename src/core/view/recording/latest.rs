@@ -1,25 +1,50 @@
-//! Ends a recording of logs with the state in the report, which also takes status output into account.
+//! Ends a recording of logs with the state in the report, so that the last picture agrees with the text.
 
 use super::{Monitor, Origin, Period, Quorum, Recording, Status};
+use crate::diagnosis::Report;
+use crate::input::Evidence;
+use crate::input::observation::unnamed_rank;
 use crate::mon::Time;
 use crate::mon::rank::MONITORS_MAX;
+use crate::text::Lang;
 use crate::view::Known;
 
 /// Status output has no timestamp, so it is placed directly after the logs.
 const LATEST_US: u64 = 1_000;
 
+/// The report calls a monitor without a name `rank 2`. The stage, like Ceph, calls it `mon.2`.
+pub(super) fn stage_name(name: &str) -> String {
+    unnamed_rank(name).map_or_else(|| name.to_owned(), |rank| rank.to_string())
+}
+
 impl Recording {
-    /// Appends `latest`, the result of [`Self::of_report`], unless the logs end in that state anyway.
-    pub(in crate::view) fn end_with(&mut self, mut latest: Self) {
-        if self.ends_like(&latest) {
-            return;
-        }
+    /// The `timeline` of the logs, followed by the state in the report, with the report's findings.
+    pub(crate) fn of_case(timeline: Option<Self>, report: &Report, evidence: &Evidence, lang: Lang) -> Option<Self> {
+        let mut recording = match (timeline, Self::of_report(report, evidence)) {
+            (Some(mut timeline), Some(latest)) if timeline.has_duration() => {
+                timeline.has_status = evidence.has_status();
+                timeline.end_with(latest);
+                timeline
+            }
+            (timeline, latest) => latest.or(timeline)?,
+        };
+        report.findings.iter().for_each(|finding| recording.add_marks(finding, lang));
+        Some(recording)
+    }
+
+    fn end_with(&mut self, mut latest: Self) {
         let ids = (0..latest.names.len()).map(|id| self.find_or_add(&latest, id));
         let Some(ids) = ids.collect::<Option<Vec<u8>>>() else { return };
+        let is_ranked = latest.monitors.iter().any(|monitor| monitor.is_rank_known);
         latest.renumber(&ids, &self.names);
-        // While the elections repeat, the broken links that explain them still apply.
-        if latest.origin == Origin::Status(Quorum::Unstable) {
-            latest.cuts.extend(self.cuts.last().cloned());
+        // Without a newer monmap, the monitors keep their places in the ring.
+        for (monitor, logged) in latest.monitors.iter_mut().zip(&self.monitors).filter(|_| !is_ranked) {
+            if monitor.rank.is_some() || monitor.periods.is_empty() {
+                (monitor.rank, monitor.is_rank_known) = (logged.rank, logged.is_rank_known);
+            }
+        }
+        if latest.origin == Origin::Status(Quorum::Lost) && !self.has_status {
+            latest.outages.extend(self.outages.last());
         }
         self.end_us += LATEST_US;
         self.latest = Some(Box::new(latest));
@@ -35,29 +60,17 @@ impl Recording {
         self.latest.as_ref().map(|_| self.end_us.saturating_sub(LATEST_US) + 1)
     }
 
-    fn ends_like(&self, latest: &Self) -> bool {
-        let end = self.end();
-        let leader = |it: &Self| it.scene(end).leader.map(|id| it.names[id.index()].clone());
-        let agrees = |(name, monitor): (&String, &Monitor)| {
-            let logged = self.id_of(name).map_or(Status::Unknown, |id| self.monitors[id].status(end).0);
-            match monitor.status(end).0 {
-                Status::Unknown => true,
-                Status::Missing => !matches!(logged, Status::Leader | Status::Peon | Status::Unknown),
-                reported => reported == logged,
-            }
-        };
-        leader(self) == leader(latest) && latest.names.iter().zip(&latest.monitors).all(agrees)
-    }
-
-    fn id_of(&self, name: &str) -> Option<usize> {
-        self.names.iter().position(|known| known == name)
+    pub(super) fn id_of(&self, name: &str) -> Option<usize> {
+        let name = stage_name(name);
+        self.names.iter().position(|known| *known == name)
     }
 
     /// This recording's id for a monitor of `latest`. `None` if there is no room for another monitor.
     fn find_or_add(&mut self, latest: &Self, id: usize) -> Option<u8> {
         let name = &latest.names[id];
         // Logs identify some monitors only by rank.
-        let rank = latest.monitors[id].rank.map(|rank| rank.to_string()).filter(|it| latest.id_of(it).is_none());
+        let rank = latest.monitors[id].rank.filter(|_| self.has_status || latest.monitors[id].is_rank_known);
+        let rank = rank.map(|rank| rank.to_string()).filter(|it| latest.id_of(it).is_none());
         if let Some(known) = self.id_of(name).or_else(|| self.id_of(&rank?)) {
             self.names[known].clone_from(name);
             return Some(known as u8);

@@ -3,7 +3,9 @@
 //!
 //! Times are microseconds from the start of the recording. Monitors are indices into its names.
 
+pub(crate) mod events;
 mod latest;
+mod marks;
 mod of_logs;
 mod of_report;
 mod replay;
@@ -42,15 +44,18 @@ pub struct Recording {
     /// Monitors out of quorum that are known to reach each other.
     groups: Vec<Vec<u8>>,
     events: Vec<Event>,
-    /// The state after the logs, with the same monitors, if status output changes it.
+    /// The state in the report, with the same monitors. It follows the logs.
     latest: Option<Box<Self>>,
+    /// Whether `latest` takes status output into account.
+    has_status: bool,
+    marks: Vec<marks::TimedMark>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 enum Origin {
     #[default]
     Logs,
-    /// Status output, which shows one instant.
+    /// A report, which describes one instant.
     Status(Quorum),
 }
 
@@ -94,6 +99,10 @@ enum Status {
     Outside,
     /// Out of quorum. Whether it is running is unknown.
     Missing,
+    /// Running, in an unknown state.
+    Running,
+    /// In quorum, in an unknown role.
+    InQuorum,
     Unknown,
 }
 
@@ -106,7 +115,7 @@ impl Status {
             Self::Probing | Self::Outside => State::Probing,
             Self::Synchronizing => State::Synchronizing,
             Self::Down => State::Down,
-            Self::Missing | Self::Unknown => return None,
+            Self::Missing | Self::Running | Self::InQuorum | Self::Unknown => return None,
         })
     }
 }

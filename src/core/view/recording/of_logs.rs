@@ -1,17 +1,16 @@
 //! Builds a recording from analysed logs.
 
+use super::events::{self, Sentence};
 use super::{Election, Event, Monitor, Period, Recording, Status};
 use crate::input::logs::{Instant, Kind, Run, State, Stretch};
 use crate::mon::rank::MONITORS_MAX;
 use crate::text::Lang;
 use crate::view::Known;
-use crate::view::recorded::Recorded;
-use crate::view::recorded::story::{self, Sentence};
 
 impl Recording {
     /// What the logs show, with the events worded in `lang`.
-    pub fn of_logs(recorded: &Recorded, lang: Lang) -> Self {
-        let (run, mut recording) = (recorded.run(), recorded.states().clone());
+    pub(crate) fn of_run(run: &Run, lang: Lang) -> Self {
+        let mut recording = Self::states_of(run);
         let members = Members::of(run);
         let event = |Sentence { at, text, known, incident, monitors, cause, lines }| Event {
             at: recording.time_of(at).0,
@@ -22,12 +21,12 @@ impl Recording {
             cause,
             lines,
         };
-        recording.events = story::sentences(run, lang).into_iter().map(event).collect();
+        recording.events = events::sentences(run, lang).into_iter().map(event).collect();
         recording
     }
 
     /// Everything but the events, which depend on the language.
-    pub(in crate::view) fn states_of(run: &Run) -> Self {
+    pub(crate) fn states_of(run: &Run) -> Self {
         let (members, start) = (Members::of(run), run.from.unwrap_or_default());
         let time = |at: Instant| u64::try_from(at.since(start)).unwrap_or_default();
         let monitor = |(id, mon): (u8, &usize)| Monitor {

@@ -1,5 +1,6 @@
-//! Builds a recording of one instant from status output.
+//! Builds a recording of one instant from a report.
 
+use super::latest::stage_name;
 use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status};
 use crate::diagnosis::observed::{self, ObservedMonitor};
 use crate::diagnosis::{QuorumState, Report};
@@ -11,7 +12,7 @@ use crate::view::Known;
 impl Recording {
     /// The state of the cluster that `report` describes. Returns `None` if the evidence names no monitor.
     pub fn of_report(report: &Report, evidence: &Evidence) -> Option<Self> {
-        let mut observed = observed::monitors(evidence);
+        let mut observed = observed::monitors(evidence, &report.findings);
         observed.truncate(MONITORS_MAX);
         let ids_where = |is_wanted: &dyn Fn(&ObservedMonitor) -> bool| -> Vec<u8> {
             (0..).zip(&observed).filter(|(_, monitor)| is_wanted(monitor)).map(|(id, _)| id).collect()
@@ -24,7 +25,6 @@ impl Recording {
         let prober = answers.next().filter(|_| answers.next().is_none());
         let reached = prober.map(|prober| ids_where(&|monitor| prober.reached.contains(&monitor.name)));
         let groups = reached.filter(|group| group.len() > 1).into_iter().collect();
-        let has_answered_probe = |it: &ObservedMonitor| observed.iter().any(|other| other.reached.contains(&it.name));
         (!observed.is_empty()).then(|| Self {
             origin: Origin::Status(match report.quorum.state {
                 QuorumState::Shown => Quorum::Present,
@@ -32,8 +32,8 @@ impl Recording {
                 QuorumState::Lost => Quorum::Lost,
                 QuorumState::Unknown => Quorum::Unknown,
             }),
-            names: observed.iter().map(|monitor| monitor.name.clone()).collect(),
-            monitors: (0..).zip(&observed).map(|(id, it)| monitor(id, it, has_answered_probe(it))).collect(),
+            names: observed.iter().map(|monitor| stage_name(&monitor.name)).collect(),
+            monitors: (0..).zip(&observed).map(|(id, it)| monitor(id, it, is_member(it))).collect(),
             elections: winner.map(|_| election).into_iter().collect(),
             groups,
             ..Self::default()
@@ -41,7 +41,7 @@ impl Recording {
     }
 }
 
-fn monitor(id: u8, observed: &ObservedMonitor, has_answered_probe: bool) -> Monitor {
+fn monitor(id: u8, observed: &ObservedMonitor, is_in_quorum: bool) -> Monitor {
     let status = match observed.state {
         Some(State::Leader) => Status::Leader,
         Some(State::Peon) => Status::Peon,
@@ -49,12 +49,15 @@ fn monitor(id: u8, observed: &ObservedMonitor, has_answered_probe: bool) -> Moni
         Some(State::Probing) => Status::Probing,
         Some(State::Synchronizing) => Status::Synchronizing,
         Some(State::Down) => Status::Down,
-        None if has_answered_probe => Status::Outside,
+        None if is_in_quorum => Status::InQuorum,
+        None if observed.is_running && observed.in_quorum == Some(false) => Status::Outside,
+        None if observed.is_running => Status::Running,
         None if observed.in_quorum == Some(false) => Status::Missing,
         None => Status::Unknown,
     };
     let known = match observed.state {
-        None if has_answered_probe => Known::Concluded,
+        None if is_in_quorum => Known::InLog,
+        None if observed.is_running => Known::Concluded,
         None => Known::Unknown,
         Some(_) if observed.is_inferred => Known::Concluded,
         Some(_) => Known::InLog,

@@ -46,7 +46,7 @@ impl Replay {
 
 impl Recording {
     /// The time of the next or previous event.
-    pub(in crate::view) fn event_beside(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
+    pub(crate) fn event_beside(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
         let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
         beside(events.map(|event| event.at), now, direction)
     }
@@ -125,7 +125,9 @@ impl Source for Replay {
 
     fn clock_text(&self, lang: Lang) -> String {
         match self.recording.origin {
-            Origin::Logs if self.recording.latest_at(self.now).is_some() => lang.owned(Strings::RecordedLatest),
+            Origin::Logs if self.recording.has_status && self.recording.latest_at(self.now).is_some() => {
+                lang.owned(Strings::RecordedLatest)
+            }
             Origin::Logs => self.recording.wall_clock().precise_text(self.now),
             Origin::Status(_) => String::new(),
         }

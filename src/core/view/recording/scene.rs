@@ -4,6 +4,7 @@ use std::num::NonZeroU32;
 
 use super::{Election, Monitor, Origin, Period, Quorum, Recording, Status, until};
 use crate::mon::{MonId, Rank, Span, State, Time};
+use crate::player::phases::finding_mark::MarkSymbol;
 use crate::sim::EventId;
 use crate::view::stage::overlay::MonitorOverlay;
 use crate::view::timeline::facts::Step;
@@ -31,9 +32,20 @@ impl Monitor {
 
 impl Recording {
     pub fn scene(&self, now: Time) -> Scene {
-        if let Some(latest) = self.latest_at(now) {
-            return latest.scene(now);
+        let mut scene = self.latest_at(now).unwrap_or(self).unmarked_scene(now);
+        scene.focus.findings = self.marks_at(now);
+        for mark in scene.focus.findings.iter().filter(|mark| mark.is_active) {
+            if let MarkSymbol::Link(peer) = mark.symbol
+                && let cut = (MonId(mark.monitor), MonId(peer))
+                && !scene.cuts.contains(&cut)
+            {
+                scene.cuts.push(cut);
+            }
         }
+        scene
+    }
+
+    fn unmarked_scene(&self, now: Time) -> Scene {
         let (votes, election) = (self.votes_at(now), self.last_victory(now));
         let monitors = (0..self.monitors.len()).map(|id| self.mon_scene(id, now, &votes, election));
         let monitors: Vec<MonScene> = monitors.collect();
@@ -118,7 +130,7 @@ impl Recording {
         }
     }
 
-    pub(in crate::view) fn facts(&self) -> Facts {
+    pub(crate) fn facts(&self) -> Facts {
         let mut facts = Facts::new(self.names.clone(), Folding::new(TYPICAL_ELECTION, TYPICAL_ELECTION));
         for (id, monitor) in (0..).zip(&self.monitors) {
             for Period(at, status, _) in &monitor.periods {
@@ -160,12 +172,14 @@ impl Recording {
     pub(super) fn changes(&self) -> Vec<u64> {
         let monitors = self.monitors.iter();
         let periods = monitors.clone().flat_map(|monitor| &monitor.periods).map(|period| period.0);
+        let marks = self.marks.iter().flat_map(|mark| &mark.spans).flat_map(|span| [span.start, span.end]);
         let mut changes: Vec<u64> = periods
             .chain(monitors.flat_map(|monitor| &monitor.exits).map(|exit| exit.0))
             .chain(self.votes.iter().map(|vote| vote.0))
             .chain(self.cuts.iter().map(|change| change.0))
             .chain(self.outages.iter().flat_map(|&(from, to)| [Some(from), to]).flatten())
             .chain(self.events.iter().map(|event| event.at))
+            .chain(marks.filter(|at| *at <= self.end_us))
             .chain(self.latest_from())
             .collect();
         changes.sort_unstable();

@@ -1,6 +1,6 @@
 //! The headline over a recorded cluster. Unlike that of a simulation, it never counts on unknown states.
 
-use super::{Origin, Quorum, Recording};
+use super::{Origin, Quorum, Recording, Status};
 use crate::mon::{MonId, State};
 use crate::text::Strings;
 use crate::view::stage::label::state_word;
@@ -11,7 +11,8 @@ use crate::view::{Known, MonScene, Scene, Verdict};
 impl Recording {
     pub fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict {
         if let Some(latest) = self.latest_at(scene.now) {
-            return Verdict { since: lang.plain(Strings::RecordedWithStatus), ..latest.verdict(scene, lang) };
+            let since = if self.has_status { lang.plain(Strings::RecordedWithStatus) } else { Line::default() };
+            return Verdict { since, ..latest.verdict(scene, lang) };
         }
         let reach = |group: &Vec<MonId>| {
             Phrase::RecordedReach.with("mons", names(group.iter().filter_map(|id| scene.mon(*id)), lang)).text(lang)
@@ -29,7 +30,9 @@ impl Recording {
             }
             return Verdict { headline, line, since, ..Verdict::default() };
         }
+        let has_members = self.monitors.iter().any(|monitor| monitor.status(scene.now).0 == Status::InQuorum);
         let phrase = match self.origin {
+            _ if has_members => Strings::RecordedLeaderUnknown,
             Origin::Logs if scene.unwritable_since.is_some() => Phrase::VerdictNone,
             Origin::Logs => Phrase::RecordedNoLeader,
             Origin::Status(Quorum::Present) => Phrase::RecordedQuorumUnlisted,
@@ -49,11 +52,11 @@ impl Recording {
     fn states(&self, scene: &Scene, lang: Lang) -> Line {
         let mut groups: Vec<(&str, Vec<&MonScene>)> = Vec::new();
         for (mon, provenance) in scene.monitors.iter().zip(self.provenance(scene.now)) {
-            let word = match mon.state {
-                _ if provenance.is_only_out => lang.say(Phrase::RecordedOut),
-                None => continue,
-                Some(State::Electing) if mon.participating => lang.state(State::Electing),
-                Some(_) => state_word(mon, lang),
+            let word = match (provenance.partial_state(mon.state), mon.state) {
+                (Some(partial), _) => lang.say(partial),
+                (_, None) => continue,
+                (_, Some(State::Electing)) if mon.participating => lang.state(State::Electing),
+                _ => state_word(mon, lang),
             };
             match groups.iter_mut().find(|(known, _)| *known == word) {
                 Some((_, mons)) => mons.push(mon),

@@ -457,11 +457,13 @@ fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
         _ => return out,
     };
     let (x, y, r) = (x + r * 0.74, y - r * 0.74, (r * 0.27).clamp(6.5, 9.0));
-    let ground = Pen::fill("bg").edged(edge, 1.25);
-    let pen = Pen::line(sign, 1.75).round();
-    out.push(Shape::circle(ground, (x, y), r));
-    out.push(Shape::path(pen, d, [x, y, 0.0, r / 8.0]));
+    out.extend(badge(d, (x, y), r, Pen::fill("bg").edged(edge, 1.25), Pen::line(sign, 1.75)));
     out
+}
+
+/// A glyph in a circle.
+pub(super) fn badge(path: &'static str, (x, y): Point, radius: f32, ground: Pen, pen: Pen) -> [Shape; 2] {
+    [Shape::circle(ground, (x, y), radius), Shape::path(pen.round(), path, [x, y, 0.0, radius / 8.0])]
 }
 
 /// In degrees, clockwise from the x axis.

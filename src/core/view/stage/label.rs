@@ -1,5 +1,6 @@
 //! What is said beside a disc: as much of it as there is room for.
 
+use super::findings;
 use super::gauge::Gauge;
 use super::overlay::MonitorOverlay;
 use super::overlay_drawing::{is_roomy, label_lines};
@@ -409,6 +410,7 @@ pub fn extent(id: MonId, detail: Detail, around: Around<'_>, scale: f32) -> Exte
             extent.usual = f32::from(label.height);
         }
     }
+    findings::reserve(&mut extent, id, detail, around, scale);
     extent
 }
 

@@ -3,6 +3,7 @@
 mod crowd;
 pub mod display;
 pub(crate) mod emphasis;
+mod findings;
 mod gauge;
 pub(super) mod headline;
 pub mod in_motion;

@@ -1,6 +1,7 @@
 //! Marks how the state of each real monitor is known: inferred states get a hatched rim.
 
 use super::display::{DEAD, Disc, REST, StagePicture};
+use super::findings::{mark_link, mark_monitor};
 use super::label::{Detail, Label, state_word};
 use super::label_drawing::label_shapes;
 use super::layout::Layout;
@@ -19,12 +20,18 @@ impl StagePicture {
         }
         for disc in &mut picture.discs {
             if let Some((mon, provenance)) = scene.mon(disc.id).zip(provenance.get(disc.id.index())) {
-                mark(disc, mon, *provenance, scene, layout, lang);
+                let label = disc.label.clone();
+                mark(disc, mon, *provenance, layout, lang);
+                mark_monitor(disc, scene, layout, lang);
+                if disc.label != label {
+                    disc.words = label_shapes(&disc.label, disc.place, layout, scene);
+                }
             }
         }
         for link in picture.links.iter_mut().filter(|link| !is_seen_working(scene, link.a, link.b)) {
             link.shapes.iter_mut().filter(|shape| shape.pen == REST).for_each(|shape| shape.pen = DEAD);
         }
+        picture.links.iter_mut().for_each(|link| mark_link(link, scene, lang));
         picture
     }
 }
@@ -44,7 +51,7 @@ fn is_seen_working(scene: &Scene, a: MonId, b: MonId) -> bool {
         || scene.groups.iter().any(|group| group.contains(&a) && group.contains(&b))
 }
 
-fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, scene: &Scene, layout: &Layout, lang: Lang) {
+fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, layout: &Layout, lang: Lang) {
     if let Some(rank) = mon.rank.filter(|_| !provenance.is_rank_known) {
         let numeral = rank.0.to_string();
         disc.shapes.retain(|shape| !matches!(&shape.form, Form::Text(line, ..) if line.text() == numeral));
@@ -55,9 +62,11 @@ fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, scene: &Scene, 
         disc.shapes[0].pen.stroke = "";
         disc.shapes.insert(1, Shape::circle(rim, disc.at, disc.r));
     }
-    let (known, out) = (lang.say(provenance.known.phrase()), lang.say(Phrase::RecordedOut));
-    if provenance.is_only_out {
-        disc.name = disc.name.replacen(&[" ", state_word(mon, lang)].concat(), &[" ", out].concat(), 1);
+    let known = lang.say(provenance.known.phrase());
+    let partial = provenance.partial_state(mon.state);
+    let word = state_word(mon, lang);
+    if let (Some(partial), Some(start)) = (partial, disc.name.rfind(word)) {
+        disc.name.replace_range(start..start + word.len(), lang.say(partial));
     }
     if mon.state.is_some() {
         disc.name = Phrase::RecordedKnownAs.with("what", &disc.name).with("known", known).text(lang);
@@ -73,9 +82,9 @@ fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, scene: &Scene, 
     if !is_tiny {
         lines.truncate(2);
     }
-    if provenance.is_only_out {
+    if let Some(partial) = partial {
         lines.truncate(1);
-        lines.push(lang.plain(if is_tiny { Phrase::RecordedOutShort } else { Phrase::RecordedOut }));
+        lines.push(lang.plain(if is_tiny && provenance.is_only_out { Phrase::RecordedOutShort } else { partial }));
     }
     let has_room =
         lines.len() == 2 && !(is_tiny && badge.is_some()) && (layout.detail == Detail::Full || layout.spots.len() <= 5);
@@ -91,5 +100,4 @@ fn mark(disc: &mut Disc, mon: &MonScene, provenance: Provenance, scene: &Scene, 
     if let Some(badge) = badge {
         disc.label.add_badge(badge, layout.detail);
     }
-    disc.words = label_shapes(&disc.label, disc.place, layout, scene);
 }

@@ -258,7 +258,7 @@ impl Strip<'_> {
     }
 
     /// Moves `out` to the right of the monitors' names, and covers what reaches beyond the lanes.
-    pub(in crate::view) fn with_names(&self, mut out: Vec<Shape>, ground: &'static str) -> Vec<Shape> {
+    pub(crate) fn with_names(&self, mut out: Vec<Shape>, ground: &'static str) -> Vec<Shape> {
         let (room, h) = (self.room, self.heights);
         for left in [-GUTTER, room.width] {
             out.push(Shape::filled_box(ground, [left, 0.0, GUTTER, room.height]));

@@ -92,6 +92,7 @@ struct Key {
     room: Room,
     monitors: Vec<(MonId, Option<Rank>, String, MonitorOverlay)>,
     footer_rows: u8,
+    findings: Vec<(u8, String, bool)>,
     sides: Vec<Vec<MonId>>,
     lang: Lang,
 }
@@ -368,6 +369,7 @@ impl Inner {
             },
             monitors: monitors.map(|m| (m.id, m.rank, m.name.clone(), m.overlay.widest())).collect(),
             footer_rows: scene.overlay.footer_rows(),
+            findings: scene.focus.findings.iter().map(|it| (it.monitor, it.label.clone(), it.is_possible)).collect(),
             sides: separated_sides(scene),
             lang: state.lang,
         };

@@ -2,27 +2,23 @@
 
 mod overview;
 mod scene;
-pub(super) mod story;
 mod strip;
 
-pub use super::source::{Known, Told};
+pub use crate::view::{Known, Told};
 pub use overview::Overview;
 pub use strip::{RecordedStrip, Window};
 
-use super::{Direction, Recording};
 use crate::diagnosis;
-use crate::input::logs::{Instant, Run, Sure};
+use crate::input::logs::{Instant, Run};
 use crate::input::{Evidence, Input};
 use crate::mon::{MonId, Time};
 use crate::text::Lang;
+use crate::view::{Direction, Recording};
 
-impl From<Sure> for Known {
-    fn from(sure: Sure) -> Self {
-        match sure {
-            Sure::InLog => Self::InLog,
-            Sure::Concluded => Self::Concluded,
-            Sure::Unknown => Self::Unknown,
-        }
+impl Recording {
+    /// What the logs show, with the events worded in `lang`.
+    pub fn of_logs(recorded: &Recorded, lang: Lang) -> Self {
+        Self::of_run(&recorded.run, lang)
     }
 }
 
@@ -48,10 +44,6 @@ impl Recorded {
 
     pub const fn run(&self) -> &Run {
         &self.run
-    }
-
-    pub(super) const fn states(&self) -> &Recording {
-        &self.states
     }
 
     pub const fn end(&self) -> Time {

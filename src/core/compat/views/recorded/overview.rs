@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
-use super::story::proof;
 use super::{Known, Recorded};
 use crate::diagnosis::{self, Confidence, Options, Quote};
 use crate::input::logs::Finding;
 use crate::text::{Arg, Lang, Phrase};
 use crate::view::Proof;
 use crate::view::draw::text_width::{SAMPLE, text_width};
+use crate::view::recording::events::proof;
 use crate::view::wording::{Line, Role};
 
 /// So many findings are told: what matters most comes first.

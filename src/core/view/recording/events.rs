@@ -1,19 +1,29 @@
-//! Everything that the logs tell, in order of time, each thing with what led to it.
+//! The events in the logs, in order of time, each with its cause.
 
+use crate::diagnosis::events::describe;
 use crate::input::logs::{Election, Instant, Kind, Line, Reason, Run, Sure, When};
 use crate::text::{Lang, Phrase};
 use crate::view::{Known, Proof};
 
-/// A thing that happened.
+impl From<Sure> for Known {
+    fn from(sure: Sure) -> Self {
+        match sure {
+            Sure::InLog => Self::InLog,
+            Sure::Concluded => Self::Concluded,
+            Sure::Unknown => Self::Unknown,
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug)]
 struct Entry {
     at: Instant,
     what: What,
-    /// The place of what led to it.
+    /// The index of its cause.
     cause: Option<usize>,
 }
 
-/// By its place among those of its kind.
+/// An index into the run's elections or incidents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum What {
     Call(usize),
@@ -22,38 +32,38 @@ enum What {
 }
 
 const SECOND: i64 = 1_000_000;
-/// A monitor may look for the others for so long after its start.
-const START: i64 = 600 * SECOND;
-/// Nobody is missed for longer than this without an election.
-const MISSED: i64 = 30 * SECOND;
-/// An order is followed at once; clocks differ a little.
-const ORDER: i64 = 5 * SECOND;
+/// A monitor can probe for this long after it starts.
+const MAX_PROBE_US: i64 = 600 * SECOND;
+/// The loss of a monitor causes an election within this time.
+const MAX_DETECTION_US: i64 = 30 * SECOND;
+/// A command takes effect at once, but clocks differ slightly.
+const MAX_COMMAND_US: i64 = 5 * SECOND;
 
 /// The most log lines that are quoted for one event.
 const MAX_PROOF_LINES: usize = 20;
 
 fn entries(run: &Run) -> Vec<Entry> {
-    let mut story: Vec<Entry> = Vec::new();
-    let mut push = |at, what| story.push(Entry { at, what, cause: None });
-    for (place, election) in run.elections.iter().enumerate() {
+    let mut entries: Vec<Entry> = Vec::new();
+    let mut push = |at, what| entries.push(Entry { at, what, cause: None });
+    for (index, election) in run.elections.iter().enumerate() {
         if !election.called_by.is_empty() {
-            push(election.at, What::Call(place));
+            push(election.at, What::Call(index));
         }
         if election.won_by.is_some() || election.quorum.is_some() {
-            push(election.won_at.unwrap_or(election.at), What::Victory(place));
+            push(election.won_at.unwrap_or(election.at), What::Victory(index));
         }
     }
-    for (place, (kind, _, when)) in run.incidents().enumerate() {
-        // What is said of elections stands there already.
+    for (index, (kind, _, when)) in run.incidents().enumerate() {
+        // The elections already show these.
         if !matches!(kind, Kind::LeftOut | Kind::SlowStore | Kind::NoMajority) {
-            push(when.from, What::Incident(place));
+            push(when.from, What::Incident(index));
         }
     }
-    story.sort_by_key(|entry| (entry.at, matches!(entry.what, What::Victory(_))));
+    entries.sort_by_key(|entry| (entry.at, matches!(entry.what, What::Victory(_))));
     let incidents: Vec<(Kind, &[usize], When)> = run.incidents().collect();
-    for place in 0..story.len() {
-        let before = &story[..place];
-        story[place].cause = match story[place].what {
+    for index in 0..entries.len() {
+        let before = &entries[..index];
+        entries[index].cause = match entries[index].what {
             What::Victory(election) => {
                 let since_call =
                     before.iter().enumerate().rev().take_while(|(_, it)| it.at >= run.elections[election].at);
@@ -61,21 +71,24 @@ fn entries(run: &Run) -> Vec<Entry> {
             }
             What::Call(election) => {
                 let election = &run.elections[election];
-                let near =
-                    before.iter().enumerate().rev().take_while(|(_, entry)| election.at.since(entry.at) <= START);
+                let near = before
+                    .iter()
+                    .enumerate()
+                    .rev()
+                    .take_while(|(_, entry)| election.at.since(entry.at) <= MAX_PROBE_US);
                 let explains = |(_, entry): &(usize, &Entry)| match entry.what {
-                    What::Incident(place) => explains(election, incidents[place]),
+                    What::Incident(index) => explains(election, incidents[index]),
                     _ => false,
                 };
-                near.into_iter().find(explains).map(|(place, _)| place)
+                near.into_iter().find(explains).map(|(index, _)| index)
             }
             What::Incident(_) => None,
         };
     }
-    story
+    entries
 }
 
-/// Is that why somebody called this election?
+/// Whether the incident caused the election.
 fn explains(election: &Election, (kind, mons, when): (Kind, &[usize], When)) -> bool {
     let ago = election.at.since(when.to);
     let is_gone = matches!(
@@ -92,11 +105,13 @@ fn explains(election: &Election, (kind, mons, when): (Kind, &[usize], When)) -> 
     );
     match election.reason {
         Reason::Restart => kind == Kind::Restart && mons.iter().any(|mon| election.called_by.contains(mon)),
-        Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout | Reason::CollectTimeout => is_gone && ago <= MISSED,
-        Reason::Outsider => kind == Kind::Back && ago <= MISSED,
-        Reason::QuorumExit => kind == Kind::QuorumExit && ago <= ORDER,
-        Reason::QuorumEnter => kind == Kind::QuorumEnter && ago <= ORDER,
-        Reason::Monmap => kind == Kind::Monmap && ago <= ORDER,
+        Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout | Reason::CollectTimeout => {
+            is_gone && ago <= MAX_DETECTION_US
+        }
+        Reason::Outsider => kind == Kind::Back && ago <= MAX_DETECTION_US,
+        Reason::QuorumExit => kind == Kind::QuorumExit && ago <= MAX_COMMAND_US,
+        Reason::QuorumEnter => kind == Kind::QuorumEnter && ago <= MAX_COMMAND_US,
+        Reason::Monmap => kind == Kind::Monmap && ago <= MAX_COMMAND_US,
         Reason::SlowStore | Reason::Unknown => false,
     }
 }
@@ -118,7 +133,7 @@ const fn reason(reason: Reason) -> Phrase {
 }
 
 /// An event in words.
-pub(in crate::view) struct Sentence {
+pub(super) struct Sentence {
     pub at: Instant,
     pub text: String,
     pub known: Known,
@@ -131,7 +146,7 @@ pub(in crate::view) struct Sentence {
     pub lines: Vec<Proof>,
 }
 
-pub(in crate::view) fn sentences(run: &Run, lang: Lang) -> Vec<Sentence> {
+pub(super) fn sentences(run: &Run, lang: Lang) -> Vec<Sentence> {
     let incidents: Vec<(Kind, &[usize], When)> = run.incidents().collect();
     let sentence = |Entry { at, what, cause }| {
         let (text, known, lines) = say(run, what, lang);
@@ -149,7 +164,7 @@ pub(in crate::view) fn sentences(run: &Run, lang: Lang) -> Vec<Sentence> {
     entries(run).into_iter().map(sentence).collect()
 }
 
-pub(super) fn proof(run: &Run, line: u32) -> Proof {
+pub(crate) fn proof(run: &Run, line: u32) -> Proof {
     let Line { file, number, text } = run.line(line);
     let file = run.files.get(file).map(|file| file.name.clone()).unwrap_or_default();
     Proof { file, number, text }
@@ -158,17 +173,17 @@ pub(super) fn proof(run: &Run, line: u32) -> Proof {
 fn say(run: &Run, what: What, lang: Lang) -> (String, Known, Vec<u32>) {
     let is_there = |has: bool| if has { Known::InLog } else { Known::Concluded };
     match what {
-        What::Call(place) => {
-            let election = &run.elections[place];
+        What::Call(index) => {
+            let election = &run.elections[index];
             let text = Phrase::RecordedCalled.with("mons", run.names(&election.called_by));
             let text = text.with("reason", reason(election.reason)).text(lang);
             let line = election.lines.first().copied();
-            // The reason may be concluded where the call itself stands in the log.
+            // The reason may be inferred even if the call itself is logged.
             let known = if election.reason_is == Sure::Concluded { Known::Concluded } else { Known::InLog };
             (text, known, line.into_iter().collect())
         }
-        What::Victory(place) => {
-            let election = &run.elections[place];
+        What::Victory(index) => {
+            let election = &run.elections[index];
             let Some(winner) = election.won_by else {
                 return (lang.say(Phrase::RecordedNotWon).to_owned(), Known::InLog, Vec::new());
             };
@@ -183,11 +198,11 @@ fn say(run: &Run, what: What, lang: Lang) -> (String, Known, Vec<u32>) {
             let line = election.lines.get(1).or(election.lines.last()).copied();
             (text.with("quorum", others).text(lang), is_there(line.is_some()), line.into_iter().collect())
         }
-        What::Incident(place) => {
-            let Some(found) = run.incident(place) else {
+        What::Incident(index) => {
+            let Some(episode) = run.episode(index) else {
                 return (String::new(), Known::Unknown, Vec::new());
             };
-            (found.text.text(lang), found.is.into(), found.lines)
+            (describe(run, &episode).text(lang), episode.certainty.into(), episode.lines)
         }
     }
 }

@@ -1,0 +1,5 @@
+//! Released forms of the views.
+
+pub mod diagnosis;
+pub mod recorded;
+mod symptom;

@@ -1,0 +1,28 @@
+//! The commands for each symptom. The page offers the collection script instead.
+
+use crate::shell::{Command, Install, Method, Target};
+use crate::text::Phrase;
+use crate::view::case::Symptom;
+
+impl Symptom {
+    /// Where to run [`Self::commands`].
+    pub const fn instruction(self) -> Phrase {
+        match self {
+            Self::StatusHangs => Phrase::SymptomHangsHow,
+            Self::MonitorOut => Phrase::SymptomOutHow,
+            Self::RepeatedElections => Phrase::SymptomElectionsHow,
+        }
+    }
+
+    /// The commands whose output is needed for a diagnosis.
+    pub fn commands(self, method: Method) -> Vec<String> {
+        let commands: &[Command] = match self {
+            Self::StatusHangs => &[Command::MonStatus],
+            Self::MonitorOut => &[Command::ClusterStatus, Command::ReadLog],
+            Self::RepeatedElections => &[Command::ReadLog],
+        };
+        let install = Install { method, namespace: None };
+        let target = Target::new(&install, "", None, None);
+        commands.iter().flat_map(|command| command.lines(&target)).collect()
+    }
+}

@@ -1,0 +1,24 @@
+//! A finding about a real cluster, reduced to what the stage draws.
+
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FindingMark {
+    pub monitor: u8,
+    pub label: String,
+    pub symbol: MarkSymbol,
+    pub is_possible: bool,
+    /// A scene also has the marks of other instants, so that the layout stays still during playback.
+    pub is_active: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MarkSymbol {
+    Clock,
+    Disk,
+    /// The link to this monitor is broken.
+    Link(u8),
+    Fault,
+    /// It is not a fault.
+    Note,
+}

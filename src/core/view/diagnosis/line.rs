@@ -1,0 +1,59 @@
+//! Renders a report as a [`Diagnosis`].
+
+use super::{Check, Diagnosis, Runs, guides};
+use crate::diagnosis::prediction::shared_locations;
+use crate::diagnosis::{Finding, Method, NextStep, QuorumState, Report};
+use crate::scenario::Scenario;
+use crate::text::Lang;
+
+/// `per_method` has the same report for packages, cephadm and Rook. Returns `None` if the scenario was not imported.
+pub fn diagnosis_line(scenario: &Scenario, report: &Report, per_method: [&Report; 3], lang: Lang) -> Option<Diagnosis> {
+    let Runs { leader, alive, needed, cures, outside, losses } = Runs::new(scenario, report, lang)?;
+    let summary = &report.quorum;
+    let is_listed = |finding: &Finding| {
+        finding.is_explanation
+            && !finding.monitors.is_empty()
+            && finding.monitors.iter().all(|name| outside.iter().any(|it| it.mon == *name))
+    };
+    let others = report.findings.iter().filter(|finding| !is_listed(finding)).map(|finding| finding.sentences(lang));
+    let verdict = [summary.headline.clone()].into_iter().chain(summary.detail.clone());
+    let shared = shared_locations(scenario, &summary.members).into_iter().map(|note| note.text(lang));
+    let plan = report.restart_plan.iter().map(|plan| plan.text.clone());
+    Some(Diagnosis {
+        quorum: summary.state == QuorumState::Shown,
+        monitors: scenario.seats(),
+        alive,
+        needed,
+        says: verdict.chain(others).collect(),
+        cures,
+        losses,
+        notes: shared.chain(plan).chain(report.notes.clone()).collect(),
+        checks: checks(per_method, report.install),
+        clinic: guides(report).iter().map(|guide| lang.say(*guide)).collect(),
+        leader,
+        outside,
+        findings: report.findings.clone(),
+    })
+}
+
+fn checks(per_method: [&Report; 3], method: Method) -> Vec<Check> {
+    let [packages, cephadm, rook] = per_method.map(|Report { findings, next, restart_plan, .. }| {
+        let plan = restart_plan.iter().flat_map(|plan| &plan.steps);
+        let steps = findings.iter().flat_map(|finding| &finding.next).chain(next).chain(plan);
+        let mut steps: Vec<NextStep> = steps.cloned().collect();
+        steps.sort_by_key(|step| step.changes_cluster);
+        steps
+    });
+    let rows = packages.into_iter().zip(cephadm).zip(rook);
+    let checks = rows.map(|((packages, cephadm), rook)| Check {
+        text: match method {
+            Method::Cephadm => cephadm.text,
+            Method::Rook => rook.text,
+            _ => packages.text,
+        },
+        packages: packages.commands.join("\n"),
+        cephadm: cephadm.commands.join("\n"),
+        rook: rook.commands.join("\n"),
+    });
+    checks.collect()
+}

@@ -1,0 +1,174 @@
+//! Decides how each finding is drawn, and during which part of the recording.
+
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Recording, Status};
+use crate::diagnosis::{Cause, Confidence, Finding, Severity};
+use crate::mon::Time;
+use crate::player::phases::finding_mark::{FindingMark, MarkSymbol};
+use crate::text::{Lang, Phrase, Strings};
+
+/// Ceph repeats a warning every few seconds, so one that is this close to the end of the logs still applies.
+const MAX_REPEAT_US: u64 = 10_000_000;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct TimedMark {
+    mark: FindingMark,
+    pub spans: Vec<Range<u64>>,
+}
+
+#[derive(Clone, Copy)]
+enum Duration {
+    /// From its first evidence on.
+    Ongoing,
+    /// From its evidence until the monitor is in quorum again.
+    UntilRejoined,
+    /// From its first evidence to its last.
+    WhileLogged,
+}
+
+impl Duration {
+    const fn of(finding: &Finding) -> Self {
+        use Cause::*;
+        match finding.kind {
+            EarlierCrash | EarlierOutOfMemory | Interruption | Maintenance | EarlierOutage => Self::UntilRejoined,
+            ClockSkew | LeaderClockSkew | ExpiredLeases | DiskLow | StoreLarge | StoreMismatch | Flapping
+            | OneEligibleLeader => Self::Ongoing,
+            _ if finding.is_explanation || matches!(finding.severity, Severity::Error) => Self::Ongoing,
+            _ => Self::WhileLogged,
+        }
+    }
+}
+
+const fn label(finding: &Finding) -> Phrase {
+    use Cause::*;
+    match finding.kind {
+        ClockSkew | LeaderClockSkew => Strings::MarkClockSkew,
+        ExpiredLeases => Strings::MarkExpiredLeases,
+        DiskFull => Strings::MarkDiskFull,
+        DiskLow | DiskCritical => Strings::MarkDiskLow,
+        StoreLarge => Strings::MarkStoreLarge,
+        BrokenLink | Netsplit | EarlierBrokenLink => Strings::MarkBrokenLink,
+        Removed | MonitorRemoved => Strings::MarkRemoved,
+        NotAMember | NotInMonmap | Joining => Strings::MarkNotAMember,
+        StoreUnreadable | StoreLocked | StorePermissions | StoreCorrupt | StoreMissing | StoreBackend => {
+            Strings::MarkStoreUnreadable
+        }
+        StoreMismatch => Strings::MarkStoreMismatch,
+        BindFailed | AddressMissing | AddressInUse => Strings::MarkBindFailed,
+        AddressChanged | NoAddress | BadMonHost | Loopback => Strings::MarkAddressChanged,
+        TooOld | UpgradeTooFar => Strings::MarkTooOld,
+        OutOfMemory | EarlierOutOfMemory => Strings::MarkOutOfMemory,
+        CrashLoop => Strings::MarkCrashLoop,
+        Crashed | EarlierCrash => Strings::MarkCrashed,
+        Stopped | Disagreement => Strings::MarkStopped,
+        HostDown => Strings::MarkHostDown,
+        SiteDown => Strings::MarkSiteDown,
+        NoKeyring => Strings::MarkNoKeyring,
+        BadOption => Strings::MarkBadOption,
+        ContainerFailed => Strings::MarkContainerFailed,
+        Hung => Strings::MarkHung,
+        Isolated | Unreachable | Partition => Strings::MarkIsolated,
+        Absent | Interruption => Strings::MarkAbsent,
+        Unresponsive => Strings::MarkUnresponsive,
+        NoLocation => Strings::MarkNoLocation,
+        WrongFsid | StoreFsid => Strings::MarkWrongFsid,
+        OwnCluster => Strings::MarkOwnCluster,
+        WrongKey => Strings::MarkWrongKey,
+        EndlessSync => Strings::MarkEndlessSync,
+        Synchronizing | CatchingUp => Strings::MarkSynchronizing,
+        QuorumExit | LeftElection => Strings::MarkQuorumExit,
+        Mtu => Strings::MarkMtu,
+        StaleMonmap => Strings::MarkStaleMonmap,
+        NoLeader => Strings::MarkNoLeader,
+        OneEligibleLeader => Strings::MarkOneEligibleLeader,
+        Slow => Strings::MarkSlow,
+        Flapping => Strings::MarkFlapping,
+        OtherErrors | Unrecognized | SystemError => Strings::MarkOtherErrors,
+        Maintenance => Strings::MarkMaintenance,
+        MonitorAdded => Strings::MarkMonitorAdded,
+        _ => match finding.severity {
+            Severity::Error => Phrase::ReportError,
+            Severity::Warning => Phrase::ReportWarning,
+            Severity::Note => Phrase::ReportNote,
+        },
+    }
+}
+
+/// `peers` are the finding's other monitors.
+fn symbol(finding: &Finding, peers: &[u8]) -> MarkSymbol {
+    use Cause::*;
+    match (finding.kind, peers) {
+        (BrokenLink | Netsplit, [peer]) => MarkSymbol::Link(*peer),
+        (ClockSkew | LeaderClockSkew, _) => MarkSymbol::Clock,
+        (DiskFull | DiskCritical | DiskLow | StoreLarge, _) => MarkSymbol::Disk,
+        _ if finding.severity == Severity::Note => MarkSymbol::Note,
+        _ => MarkSymbol::Fault,
+    }
+}
+
+impl Recording {
+    pub(super) fn add_marks(&mut self, finding: &Finding, lang: Lang) {
+        let ids: Vec<u8> = finding.monitors.iter().filter_map(|name| self.id_of(name)).map(|id| id as u8).collect();
+        for &monitor in &ids {
+            let peers: Vec<u8> = ids.iter().copied().filter(|id| *id != monitor).collect();
+            let mark = FindingMark {
+                monitor,
+                label: lang.owned(label(finding)),
+                symbol: symbol(finding, &peers),
+                is_possible: finding.confidence == Confidence::Possible,
+                is_active: false,
+            };
+            self.marks.push(TimedMark { spans: self.spans(finding, &mark), mark });
+        }
+        self.marks.retain(|it| !it.spans.is_empty());
+    }
+
+    pub(super) fn marks_at(&self, now: Time) -> Vec<FindingMark> {
+        let is_active = |it: &TimedMark| it.spans.iter().any(|span| span.contains(&now.0));
+        self.marks.iter().map(|it| FindingMark { is_active: is_active(it), ..it.mark.clone() }).collect()
+    }
+
+    fn spans(&self, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
+        let latest = self.latest_from().unwrap_or(self.end_us);
+        let logged = finding.when.as_ref().map(|when| [when.span.from, when.span.to].map(|at| self.time_of(at).0));
+        let [first, last] = logged.unwrap_or([latest; 2]);
+        let monitor = &self.monitors[usize::from(mark.monitor)];
+        let span = match Duration::of(finding) {
+            Duration::Ongoing => first.max(self.last_recovery(finding, mark)).min(latest)..u64::MAX,
+            Duration::WhileLogged if last + MAX_REPEAT_US >= latest => first..u64::MAX,
+            Duration::WhileLogged => first..last + 1,
+            Duration::UntilRejoined => {
+                let absence = |at: u64| {
+                    let rejoined = monitor.periods.iter().find(|period| period.0 > at && period.1.is_in_quorum());
+                    let is_back = monitor.status(Time(at)).0.is_in_quorum();
+                    at..if is_back { at + 1 } else { rejoined.map_or(latest, |period| period.0) }
+                };
+                return [first, last].into_iter().filter(|at| *at < latest).map(absence).collect();
+            }
+        };
+        vec![span]
+    }
+
+    /// When the timeline last contradicts a finding, whose evidence may include earlier occurrences of the fault.
+    fn last_recovery(&self, finding: &Finding, mark: &FindingMark) -> u64 {
+        if let MarkSymbol::Link(peer) = mark.symbol {
+            let together =
+                self.elections.iter().rposition(|it| [mark.monitor, peer].iter().all(|id| it.quorum.contains(id)));
+            return together
+                .and_then(|index| self.elections.get(index + 1).or(self.elections.last()))
+                .map_or(0, |it| it.at);
+        }
+        let periods = &self.monitors[usize::from(mark.monitor)].periods;
+        let joined = periods.iter().rposition(|period| period.1.is_in_quorum()).filter(|_| finding.is_explanation);
+        joined.map_or(0, |index| periods.get(index + 1).map_or(u64::MAX, |next| next.0))
+    }
+}
+
+impl Status {
+    const fn is_in_quorum(self) -> bool {
+        matches!(self, Self::Leader | Self::Peon)
+    }
+}

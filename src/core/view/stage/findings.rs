@@ -1,0 +1,100 @@
+//! Draws the findings about a real cluster: a badge on the monitor, lines in its label, and a sign on a link.
+
+use super::display::{Disc, Link, badge};
+use super::label::{Around, Detail, Extent, Label};
+use super::layout::Layout;
+use super::scene::Scene;
+use crate::mon::MonId;
+use crate::player::phases::finding_mark::{FindingMark, MarkSymbol};
+use crate::text::Strings;
+use crate::view::draw::{Pen, Point, Shape};
+use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
+
+/// The last line counts the findings that do not fit.
+const MAX_LINES: usize = 2;
+
+const CLOCK_HANDS: &str = "M0-4.8V0L3.4 2";
+const DISK: &str = "M-4-2.8A4 1.6 0 0 1 4-2.8A4 1.6 0 0 1-4-2.8V2.8A4 1.6 0 0 0 4 2.8V-2.8";
+const EXCLAMATION_MARK: &str = "M0-4.2V1M0 4V4.1";
+const QUESTION_MARK: &str = "M-2.4-2.2A2.4 2.4 0 1 1 1 0Q0 .5 0 1.5M0 4.3V4.4";
+
+fn marks(scene: &Scene, id: MonId) -> impl Iterator<Item = &FindingMark> {
+    scene.focus.findings.iter().filter(move |mark| mark.monitor == id.0)
+}
+
+/// A monitor with two broken links gets one label.
+fn distinct<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a FindingMark> {
+    let mut distinct: Vec<&FindingMark> = Vec::new();
+    for mark in marks {
+        if distinct.iter().all(|known| known.label != mark.label) {
+            distinct.push(mark);
+        }
+    }
+    distinct
+}
+
+fn line(mark: &FindingMark, omitted: usize, lang: Lang) -> Line {
+    let mut line = Line::default();
+    match mark.symbol {
+        _ if mark.is_possible => line = Strings::MarkPossible.with("label", &mark.label).line(lang),
+        MarkSymbol::Note => line.push(Role::Plain, &mark.label),
+        _ => line.push(Role::Tone(Tone::Fault), &mark.label),
+    }
+    if omitted > 0 {
+        line.push(Role::Dim, &format!(" +{omitted}"));
+    }
+    line
+}
+
+/// Makes room for every line that the monitor gets at any time.
+pub(super) fn reserve(extent: &mut Extent, id: MonId, detail: Detail, around: Around<'_>, scale: f32) {
+    let marks = distinct(marks(around.scene, id).filter(|_| detail <= Detail::Name));
+    let mut label = Label::default();
+    for mark in &marks {
+        label.add(false, line(mark, marks.len().saturating_sub(MAX_LINES), around.lang));
+        if label.lines.len() <= MAX_LINES {
+            extent.highest = extent.highest.max(extent.usual + f32::from(label.height));
+        }
+    }
+    extent.width = extent.width.max(label.width(detail, scale));
+}
+
+/// Extends the disc's label and accessible name. The badge shows the most serious finding.
+pub(super) fn mark_monitor(disc: &mut Disc, scene: &Scene, layout: &Layout, lang: Lang) {
+    let marks = distinct(marks(scene, disc.id).filter(|mark| mark.is_active));
+    for (number, mark) in (1..).zip(&marks) {
+        let phrase = if mark.is_possible { Strings::MarkPossibleInName } else { Phrase::OverlayInName };
+        disc.name += &phrase.with("detail", &mark.label).text(lang);
+        if number <= MAX_LINES && layout.detail <= Detail::Name {
+            disc.label.add(false, line(mark, if number == MAX_LINES { marks.len() - number } else { 0 }, lang));
+        }
+    }
+    let Some(mark) = marks.iter().find(|mark| !matches!(mark.symbol, MarkSymbol::Link(_) | MarkSymbol::Note)) else {
+        return;
+    };
+    // The right side is for the badge of the monitor's state.
+    let at = (disc.at.0 - disc.r * 0.78, disc.at.1 - disc.r * 0.78);
+    disc.shapes.extend(sign(mark, at, (disc.r * 0.36).clamp(7.5, 14.0)));
+}
+
+/// The scene cuts every link that a finding names. If the finding is only possible, this replaces the cut.
+pub(super) fn mark_link(link: &mut Link, scene: &Scene, lang: Lang) {
+    let mark = marks(scene, link.a).find(|mark| mark.is_active && mark.symbol == MarkSymbol::Link(link.b.0));
+    let Some(mark) = mark.filter(|mark| mark.is_possible) else { return };
+    let middle = (link.from.0.midpoint(link.to.0), link.from.1.midpoint(link.to.1));
+    link.shapes = vec![Shape::line(Pen::line("fault", 1.75).dotted(5.0), link.from, link.to)];
+    link.shapes.extend(sign(mark, middle, 11.0));
+    let name = |id| scene.mon(id).map_or("?", |mon| mon.name.as_str());
+    link.name = Strings::MarkPossibleLink.with("mon", name(link.a)).with("peer", name(link.b)).text(lang);
+}
+
+fn sign(mark: &FindingMark, at: Point, radius: f32) -> [Shape; 2] {
+    let ground = Pen::fill("bg").edged("fault", 1.5);
+    let (path, ground) = match mark.symbol {
+        _ if mark.is_possible => (QUESTION_MARK, ground.dashed(3.0, 3.0)),
+        MarkSymbol::Clock => (CLOCK_HANDS, ground),
+        MarkSymbol::Disk => (DISK, ground),
+        _ => (EXCLAMATION_MARK, ground),
+    };
+    badge(path, at, radius, ground, Pen::line("fault", 1.4))
+}
