@@ -18,6 +18,20 @@ pub(super) fn list(page: &PageHandle, entries: &[Entry]) -> Html {
     html! { if !entries.is_empty() { <ul class="findings">{ for entries.iter().map(|it| entry(page, it)) }</ul> } }
 }
 
+/// One line for each finding.
+pub(super) fn summary(entries: &[Entry], lang: Lang) -> Html {
+    let line = |entry: &Entry| html! { <li><b>{ severity(entry, lang) }</b>{ with_code(&entry.title) }</li> };
+    html! {
+        <ul class="finding-summary" aria-label={lang.say(Phrase::CaseFindings)}>{ for entries.iter().map(line) }</ul>
+    }
+}
+
+fn severity(entry: &Entry, lang: Lang) -> Html {
+    let Some(severity) = entry.severity else { return Html::default() };
+    let class = (severity == Severity::Error).then_some("c-fault");
+    html! { <><span {class}>{ severity.label(lang) }</span>{ " · " }</> }
+}
+
 fn entry(page: &PageHandle, entry: &Entry) -> Html {
     let lang = page.lang;
     let known = match entry.confidence {
@@ -25,10 +39,6 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
         Confidence::Inferred => Known::Concluded,
         _ => Known::Unknown,
     };
-    let severity = entry.severity.map(|severity| {
-        let class = (severity == Severity::Error).then_some("c-fault");
-        html! { <><span {class}>{ severity.label(lang) }</span>{ " · " }</> }
-    });
     let show = entry.at().map(|at| {
         let onclick = page.on(move |page, event: MouseEvent| {
             page.run.set_playing(false);
@@ -47,7 +57,7 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
                 { show }
             </div>
             <p class="dim">
-                { severity }{ entry.confidence.label(lang) }
+                { severity(entry, lang) }{ entry.confidence.label(lang) }
                 if let Some(when) = &entry.when { { " · " }{ when } }
             </p>
             if let Some(likely) = &entry.likely {

@@ -1,6 +1,7 @@
 //! Small pieces that the start screen and the report share.
 
-use monscope_core::diagnosis::{Method, NextStep};
+use monscope_core::diagnosis::{Install, Method, NextStep};
+use monscope_core::internal::{Strings, collection_script};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
@@ -15,7 +16,7 @@ pub(super) fn steps(steps: &[NextStep]) -> Html {
 }
 
 /// Each command has its own button, because they may belong on different hosts.
-pub(super) fn commands(commands: &[String]) -> Html {
+fn commands(commands: &[String]) -> Html {
     let command = |command: &String| {
         html! {
             <div class="command">
@@ -25,6 +26,27 @@ pub(super) fn commands(commands: &[String]) -> Html {
         }
     };
     commands.iter().map(command).collect()
+}
+
+/// The script that collects evidence, for the chosen deployment method.
+pub(super) fn collection(page: &PageHandle) -> Html {
+    let (lang, mut install) = (page.lang, Install::default());
+    install.method = page.case.method();
+    let script = collection_script(&install);
+    let usage = if install.method == Method::Rook { Strings::CaseCollectOnce } else { Strings::CaseCollectOnHosts };
+    html! {
+        <div class="collection">
+            <p>{ with_code(lang.say(usage)) }</p>
+            <div class="case-row">
+                <CopyButton text={script.clone()} label={Strings::CaseCopyScript} class="line" />
+                <p class="dim">{ lang.say(Strings::CaseCollectSafety) }</p>
+            </div>
+            <details>
+                <summary>{ lang.say(Strings::CaseShowScript) }</summary>
+                <div class="command"><code>{ script }</code></div>
+            </details>
+        </div>
+    }
 }
 
 /// Chooses the deployment method that all commands fit.

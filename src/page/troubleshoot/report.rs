@@ -2,7 +2,7 @@
 
 use gloo_events::EventListener;
 use monscope_core::diagnosis::MonitorStatus;
-use monscope_core::internal::{Strings, real_names};
+use monscope_core::internal::{Strings, findings_come_first, real_names};
 use monscope_core::view::case::{CaseReport, Guide, Simulation, SimulationKind, Variant};
 use monscope_core::view::wording::{Lang, Phrase};
 use wasm_bindgen::JsCast;
@@ -11,7 +11,7 @@ use web_sys::{Element, window};
 use yew::prelude::*;
 
 use super::banner::simulate;
-use super::parts::{CopyButton, method_choice, steps};
+use super::parts::{CopyButton, collection, method_choice, steps};
 use super::{evidence, finding};
 use crate::page::browser::{into_sight, use_element};
 use crate::page::panels::recorded_log::RecordedLog;
@@ -68,7 +68,6 @@ pub(super) fn Report() -> Html {
                 if has_log { { choice(&tabs, is_log, &choose) } }
             </div>
             <div class={classes!("case-report", is_log.then_some("behind-log"))}>
-
                 { body(page, open, variant, report) }
                 { evidence::section(page, open) }
             </div>
@@ -87,25 +86,38 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
     let paragraphs = |texts: &[String], class: &'static str| -> Html {
         texts.iter().map(|text| html! { <p {class}>{ with_code(text) }</p> }).collect()
     };
+    let has_findings_first = findings_come_first(report) && !report.findings.is_empty();
+    // The details of a single finding start with its line.
+    let has_summary = has_findings_first || report.findings.len() > 1;
     let first_heading = match report.restart_plan {
+        _ if has_summary => Strings::CaseDetails,
         _ if !report.findings.is_empty() => Phrase::CaseFindings,
         Some(_) => Phrase::ReportRestartPlan,
         None => Phrase::CaseNextSteps,
     };
-    let details = [report.headline.is_some().then_some(report.verdict.as_str()), report.detail.as_deref()];
+    let detail = with_code(report.detail.as_deref().unwrap_or_default());
     html! {
         <>
-            <h2 tabindex="-1" class={report.headline.is_some().then_some("long")}>
-                { report.headline.as_ref().unwrap_or(&report.verdict) }
+            <h2 tabindex="-1">
+                { if has_findings_first { lang.say(Phrase::CaseFindings) } else { report.verdict.as_str() } }
             </h2>
-            <p class="case-detail">{ with_code(&details.into_iter().flatten().collect::<Vec<_>>().join(" ")) }</p>
+            if has_findings_first {
+                { finding::summary(&report.findings, lang) }
+                <p class="case-detail">{ &report.verdict }{ " " }{ detail }</p>
+            } else {
+                <p class="case-detail">{ detail }</p>
+                if has_summary { { finding::summary(&report.findings, lang) } }
+            }
             { paragraphs(&variant.warnings, "case-warning") }
             <div class="case-row case-section">
                 { heading(first_heading) }
                 { method_choice(page) }
             </div>
             { finding::list(page, &report.findings) }
-            { steps(&report.next) }
+            if !report.next.is_empty() {
+                if !report.findings.is_empty() { { heading(Strings::CaseCollectTitle) } }
+                { collection(page) }
+            }
             if let Some(plan) = &report.restart_plan {
                 if !report.findings.is_empty() { { heading(Phrase::ReportRestartPlan) } }
                 <p>{ &plan.text }</p>

@@ -1,11 +1,12 @@
-//! The start screen: what to collect for each symptom, and where to put it.
+//! The start screen: how to collect evidence, where to put it, and examples.
 
+use monscope_core::internal::Strings;
 use monscope_core::view::case::Symptom;
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
 use super::evidence::EvidenceForm;
-use super::parts::{commands, method_choice};
+use super::parts::{collection, method_choice};
 use crate::page::state::case::{CaseChange, Cause, Submission};
 use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::with_code;
@@ -22,12 +23,14 @@ pub(super) fn Start() -> Html {
                 <p><button type="button" class="link" onclick={reopen}>{ lang.say(Phrase::CaseReopen) }</button></p>
             }
             <div class="case-row">
-                <p>{ lang.say(Phrase::CaseStartIntro) }</p>
+                <h3>{ lang.say(Strings::CaseCollectTitle) }</h3>
                 { method_choice(page) }
             </div>
-            <ul class="symptoms">{ for Symptom::ALL.map(|it| symptom(page, it)) }</ul>
+            { collection(page) }
             <h3>{ lang.say(Phrase::CaseStartPaste) }</h3>
             <EvidenceForm rows={7} />
+            <h3>{ lang.say(Strings::CaseExamples) }</h3>
+            <ul class="symptoms">{ for Symptom::ALL.map(|it| symptom(page, it)) }</ul>
         </section>
     }
 }
@@ -41,12 +44,7 @@ fn symptom(page: &PageHandle, symptom: Symptom) -> Html {
     });
     html! {
         <li>
-            <h3>{ with_code(title) }</h3>
-            <p>{ with_code(lang.say(symptom.instruction())) }</p>
-            { commands(&symptom.commands(page.case.method())) }
-            <button type="button" class="line" aria-label={label} {onclick}>
-                { lang.say(Phrase::CaseShowExample) }
-            </button>
+            <button type="button" class="line" aria-label={label} {onclick}><span>{ with_code(title) }</span></button>
         </li>
     }
 }
