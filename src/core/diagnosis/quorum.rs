@@ -7,7 +7,8 @@ use super::monitor::{Monitor, is_cleared, latest};
 pub(super) use crate::input::cluster::Claim;
 use crate::input::cluster::{StatusClaims, is_own_cluster};
 use crate::input::logs::Instant;
-use crate::input::observation::{Election, Fact, Message, Monmap, Observation};
+use crate::input::observation::{Election, Fact, Message, Monmap, Observation, Period};
+use crate::input::timeline::Change;
 use crate::mon::State;
 
 const SECOND_US: i64 = 1_000_000;
@@ -19,6 +20,8 @@ const MIN_STORM_US: i64 = 15 * SECOND_US;
 const MIN_STABLE_SECS: u64 = 45;
 /// Health checks can report the previous quorum for so long after an election.
 const MAX_HEALTH_LAG_US: i64 = 60 * SECOND_US;
+/// A line at most this long before the end of the logs still describes the final state.
+const MAX_STATE_AGE_US: i64 = 40 * SECOND_US;
 
 /// Whether the cluster has a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -43,6 +46,10 @@ pub(super) struct Verdict<'a> {
     pub storm: Vec<&'a Observation>,
     /// The monitors that are known to be stopped or out of quorum.
     pub lost: Vec<&'a str>,
+    /// The running monitors whose logs end without a quorum, and since when none of them has had one.
+    pub outage: Option<(Vec<&'a str>, Instant)>,
+    /// A monitor's own state, if that is the only evidence of the quorum.
+    pub witness: Option<(&'a Observation, State)>,
     /// If there is any, the state is unknown.
     pub conflicts: Vec<Conflict<'a>>,
 }
@@ -82,7 +89,9 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
 
     let is_current = conflicts.is_empty() && last.as_ref().is_some_and(|claim| inputs.holds(claim));
     let is_member = |monitor: &&Monitor<'_>| inputs.monmap.is_none_or(|monmap| monmap.member(monitor.name).is_some());
-    let is_out = |monitor: &&Monitor<'_>| monitor.is_stopped() || monitor.outside_state().is_some();
+    let is_out = |monitor: &&Monitor<'_>| {
+        monitor.is_stopped() || monitor.outside_state().is_some() || inputs.logged_outage(monitor).is_some()
+    };
     let lost: Vec<&str> = inputs
         .monitors
         .iter()
@@ -94,6 +103,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     let lacks_majority =
         |claim: &Claim<'_>| !claim.members.is_empty() && size.is_some_and(|size| claim.members.len() <= size / 2);
 
+    let witness = inputs.witness().filter(|_| last.is_none());
     let state = match &last {
         _ if !conflicts.is_empty() => QuorumState::Unknown,
         _ if !storm.is_empty() => QuorumState::Unstable,
@@ -102,7 +112,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
             QuorumState::Shown
         }
         _ if size.is_some_and(|size| lost.len() >= size.div_ceil(2)) => QuorumState::Lost,
-        None if inputs.ends_in_quorum() => QuorumState::Shown,
+        None if witness.is_some() => QuorumState::Shown,
         _ => QuorumState::Unknown,
     };
     let is_current = match state {
@@ -110,7 +120,19 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
         QuorumState::Lost => last.as_ref().is_some_and(lacks_majority),
         _ => is_current,
     };
-    Verdict { state, last: last.map(|claim| Claim { size, ..claim }), is_current, storm, lost, conflicts }
+    let outages = inputs.monitors.iter().filter_map(|it| Some((it.name, inputs.logged_outage(it)?.first)));
+    let (outside, starts): (Vec<&str>, Vec<Instant>) = outages.filter(|(name, _)| lost.contains(name)).unzip();
+    let outage = starts.into_iter().max().map(|since| (outside, since));
+    Verdict {
+        outage,
+        witness,
+        state,
+        last: last.map(|claim| Claim { size, ..claim }),
+        is_current,
+        storm,
+        lost,
+        conflicts,
+    }
 }
 
 /// The output or log line in which this monitor leads its own one-member cluster.
@@ -175,7 +197,8 @@ impl<'a> Inputs<'a, '_> {
             return false;
         }
         if claim.is_logged() {
-            return !members().any(|monitor| monitor.is_stopped() || left_after(monitor, claim))
+            let has_outage = |it: &Monitor<'_>| self.logged_outage(it).map(|it| it.first) > reported.at();
+            return !members().any(|monitor| monitor.is_stopped() || left_after(monitor, claim) || has_outage(monitor))
                 && !self.elections().any(|it| it.is_after(reported) && self.is_rival(it, claim));
         }
         // A leader goes on reporting its quorum for ten seconds after its peons have died.
@@ -205,17 +228,33 @@ impl<'a> Inputs<'a, '_> {
 
     /// The cluster log is written by the quorum, so only a monitor's own log would show that the quorum has ended.
     fn has_own_log(&self, claim: &Claim<'_>) -> bool {
-        self.monitors.iter().any(|it| claim.contains(it.name) && it.log_end() >= claim.observation.at())
+        // The timeline adds microseconds to order events that have the same timestamp.
+        let formed = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));
+        self.monitors.iter().any(|it| claim.contains(it.name) && it.log_end() >= formed)
     }
 
-    fn ends_in_quorum(&self) -> bool {
-        let has_timed_out = self.all.iter().any(|it| it.is(Message::ClientTimeout));
-        let is_in_quorum = |monitor: &Monitor<'_>| {
-            let at = monitor.logged_state().filter(|(_, state)| state.in_quorum()).and_then(|(seen, _)| seen.at());
-            let is_recent = at.zip(self.logs_end).is_some_and(|(at, end)| end.since(at) <= MAX_STORM_GAP_US);
-            is_recent && monitor.log_end().is_some() && !monitor.is_stopped() && monitor.answer().is_none()
-        };
-        !has_timed_out && self.monitors.iter().any(is_in_quorum)
+    fn is_recent(&self, at: Option<Instant>) -> bool {
+        at.zip(self.logs_end).is_some_and(|(at, end)| end.since(at) <= MAX_STATE_AGE_US)
+    }
+
+    /// The period at the end of the logs in which the monitor is running without a quorum.
+    fn logged_outage(&self, monitor: &Monitor<'_>) -> Option<Period> {
+        let outage = monitor.find(|fact| *fact == Fact::Change(Change::NoQuorum));
+        let period = outage.or_else(|| Some(monitor.stuck_state()?.0))?.period?;
+        let has_rejoined = monitor.state().is_some_and(|(seen, state)| {
+            state.in_quorum() && seen.at().is_none_or(|at| at.since(period.first) > SECOND_US)
+        });
+        (self.is_recent(monitor.log_end()) && !has_rejoined && !monitor.is_stopped()).then_some(period)
+    }
+
+    /// The newest line that shows a monitor in a quorum, unless that quorum may have ended since.
+    fn witness(&self) -> Option<(&'a Observation, State)> {
+        let is_candidate = |it: &&Monitor<'a>| it.log_end().is_some() && !it.is_stopped() && it.answer().is_none();
+        let states = self.monitors.iter().filter(is_candidate).filter_map(Monitor::logged_state);
+        let (seen, state) = states.filter(|(_, state)| state.in_quorum()).max_by_key(|(seen, _)| seen.at())?;
+        let is_failure =
+            |it: &Observation| it.is(Message::ClientTimeout) || it.is(Message::LeaseTimeout) && it.is_after(seen);
+        (self.is_recent(seen.at()) && !self.all.iter().any(is_failure)).then_some((seen, state))
     }
 
     fn storm(&self) -> Vec<&'a Observation> {

@@ -8,6 +8,7 @@ use super::quorum::{Claim, QuorumState};
 use super::tolerance::Tolerance;
 use super::wording::{duration, join, name, names};
 use crate::input::observation::Observation;
+use crate::mon::State;
 use crate::text::{Phrase, Said, Strings};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -39,10 +40,7 @@ pub(super) fn summarize(writer: &Writer<'_>, tolerance: Option<Tolerance>) -> Qu
         Some(conflict) => (Strings::SummaryConflict.into(), Some(conflict.describe(files))),
         None => sentences(cluster, tolerance.as_ref().map(Tolerance::describe), options.zone),
     };
-    let text = match &detail {
-        Some(detail) => Phrase::ReportSentences.with("first", headline.clone()).with("second", detail.clone()),
-        None => headline.clone(),
-    };
+    let text = append(headline.clone(), detail.clone());
     let quorum = cluster.quorum().filter(|_| cluster.has_quorum());
     QuorumSummary {
         state: cluster.verdict.state,
@@ -64,11 +62,21 @@ fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said
     let logged = |phrase: Phrase, claim: &Claim<'_>| {
         phrase.with("quorum", describe(claim)).with("time", time(claim.observation))
     };
+    let outage = verdict.outage.as_ref().zip(cluster.logs_end).map(|((monitors, since), end)| {
+        let span = duration(end.since(*since) as f64 / 1e6);
+        Strings::SummaryOutage.with("mons", names(monitors)).with("span", span).with("time", since.in_zone(zone))
+    });
     match (verdict.state, last) {
         (QuorumState::Shown, Some(claim)) if claim.is_logged() => (logged(Phrase::SummaryLogged, claim), tolerance),
         (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe(claim)), tolerance),
         (QuorumState::Shown, None) if verdict.last.is_some() => (Phrase::SummaryUnlisted.into(), None),
-        (QuorumState::Shown, None) => (Phrase::SummaryLoggedUnlisted.into(), None),
+        (QuorumState::Shown, None) => {
+            let witness = verdict.witness.map(|(seen, state)| {
+                let phrase = if state == State::Leader { Strings::SummaryWasLeader } else { Strings::SummaryWasPeon };
+                phrase.with("mon", names(&seen.monitors)).with("time", time(seen))
+            });
+            (Phrase::SummaryLoggedUnlisted.into(), witness)
+        }
         (QuorumState::Unstable, _) => {
             let start = verdict.storm.first().and_then(|election| election.period).map(|period| period.first);
             let micros = cluster.logs_end.zip(start).map_or(0, |(end, start)| end.since(start));
@@ -86,7 +94,10 @@ fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said
                 Some(claim) => {
                     (Phrase::SummaryMinority.with("count", claim.members.len() as u64), remedy(cluster, claim))
                 }
-                None => (Phrase::SummaryLost.into(), Some(tally)),
+                None if verdict.outage.as_ref().is_some_and(|(outside, _)| *outside == verdict.lost) => {
+                    (Phrase::SummaryLost.into(), outage)
+                }
+                None => (Phrase::SummaryLost.into(), Some(append(tally, outage))),
             };
             (headline.with("size", size as u64).with("needed", size as u64 / 2 + 1), detail)
         }
@@ -94,8 +105,19 @@ fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said
             (logged(Phrase::SummaryClusterLog, claim), Some(Phrase::SummaryMayHaveEnded.into()))
         }
         (QuorumState::Unknown, last) => {
-            (Phrase::DiagnosisUnsaid.into(), last.map(|claim| Phrase::SummaryEnded.with("quorum", describe(claim))))
+            let last = last.map(|claim| Phrase::SummaryEnded.with("quorum", describe(claim)));
+            match outage {
+                Some(outage) => (outage, Some(append(Strings::SummaryOthersUnknown.into(), last))),
+                None => (Phrase::DiagnosisUnsaid.into(), last),
+            }
         }
+    }
+}
+
+fn append(first: Said, second: Option<Said>) -> Said {
+    match second {
+        Some(second) => Phrase::ReportSentences.with("first", first).with("second", second),
+        None => first,
     }
 }
 

@@ -1,5 +1,7 @@
 //! Turns the timeline of the logs into observations.
 
+use std::collections::BTreeMap;
+
 use super::logs::{Kind, Reason, Run};
 use super::messages::excerpt;
 use super::observation::{Election, Fact, Observation, Period, Source, unnamed};
@@ -7,8 +9,39 @@ use super::observation::{Election, Fact, Observation, Period, Source, unnamed};
 /// The state of a cluster depends only on its last elections.
 const MAX_ELECTIONS: usize = 200;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Change {}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Change {
+    /// The monitor has no quorum until its log ends. The others may have one.
+    NoQuorum,
+    /// The cluster had no quorum, and recovered. The monitors are those that started in the meantime.
+    PastOutage,
+    /// The monitor had no quorum, and recovered. The others may have had one.
+    PastIsolation,
+    Added,
+    Removed,
+    Setting(Setting),
+}
+
+/// A change of the election settings in the monmap.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Setting {
+    Strategy,
+    LeaderDisallowed,
+    LeaderAllowed,
+    StretchEnabled,
+    StretchDisabled,
+    Tiebreaker,
+    Location,
+}
+
+/// One occurrence of a change. `monitors` and `line` are indices into the [`Run`].
+#[derive(Debug)]
+pub(super) struct ChangeRecord {
+    pub change: Change,
+    pub monitors: Vec<usize>,
+    pub period: Period,
+    pub line: u32,
+}
 
 pub(super) fn observe(run: &Run) -> Vec<Observation> {
     let recent = &run.elections[run.elections.len().saturating_sub(MAX_ELECTIONS)..];
@@ -24,12 +57,30 @@ pub(super) fn observe(run: &Run) -> Vec<Observation> {
         let period = Period { first: election.at, last: election.won_at.unwrap_or(election.tried_at) };
         Observation { period: Some(period), ..Observation::new(fact, members, source) }
     });
-    elections.chain(incidents(run)).collect()
+    elections.chain(incidents(run)).chain(changes(run)).collect()
+}
+
+/// The last occurrence of each change, for each set of monitors.
+fn changes(run: &Run) -> impl Iterator<Item = Observation> {
+    let mut groups: BTreeMap<(Change, &[usize]), Vec<&ChangeRecord>> = BTreeMap::new();
+    for record in &run.changes {
+        groups.entry((record.change, &record.monitors)).or_default().push(record);
+    }
+    groups.into_values().filter_map(|records| {
+        let ChangeRecord { change, monitors, period, line } = records.last()?;
+        let summary = match change {
+            Change::NoQuorum | Change::PastOutage | Change::PastIsolation => "no quorum",
+            Change::Added | Change::Removed | Change::Setting(_) => "monmap change",
+        };
+        let fact = Fact::Change(*change);
+        let observation = Observation::new(fact, names(run, monitors), source(run, Some(line), summary));
+        Some(Observation { period: Some(*period), count: records.len() as u32, ..observation })
+    })
 }
 
 /// One observation for all incidents of the same kind and monitors.
 fn incidents(run: &Run) -> Vec<Observation> {
-    let mut groups: std::collections::BTreeMap<(Kind, &[usize]), (u32, Period, usize)> = Default::default();
+    let mut groups: BTreeMap<(Kind, &[usize]), (u32, Period, usize)> = Default::default();
     for (index, (kind, monitors, when)) in run.incidents().enumerate() {
         let (count, period, last) = groups.entry((kind, monitors)).or_insert((0, Period::at(when.to), index));
         (*count, *period, *last) = (*count + 1, period.union(Period::at(when.to)), index);

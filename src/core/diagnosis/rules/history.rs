@@ -1,15 +1,22 @@
-//! Departures from the quorum that the logs show.
+//! Past outages and departures from the quorum that the logs show.
 
 use super::Confidence::Inferred;
 use super::steps::{LINK, LOAD, READ_LOG};
 use super::{Context, Detect, Detection, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
+use crate::diagnosis::wording::duration;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
-use crate::text::Phrase;
+use crate::input::timeline::Change;
+use crate::text::{Phrase, Strings};
+
+/// A timeout detects a failed monitor within this time.
+const MAX_DETECTION_US: i64 = 15_000_000;
 
 pub(super) const RULES: &[Rule] = &[
+    Rule::warning(Cause::EarlierOutage, Strings::EarlierOutage, Detect::Cluster(earlier_outages), &[READ_LOG])
+        .explains(&[Kind::Stop, Kind::Lost]),
     Rule::warning(Cause::Flapping, Phrase::Flapping, Detect::Monitor(flapping), &[READ_LOG, LOAD])
         .explains(&[Kind::ComesAndGoes, Kind::Stop, Kind::Lost])
         .likely(Phrase::FlappingLikely),
@@ -28,7 +35,26 @@ pub(super) fn incidents<'a>(monitor: &Monitor<'a>, kinds: &[Kind]) -> Vec<&'a Ob
     monitor.observations.iter().copied().filter(is_wanted).collect()
 }
 
-/// The times that it left the quorum without being told to.
+fn earlier_outages<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
+    let detect = |outage: &'a Observation| {
+        let (title, likely) = match outage.fact {
+            Fact::Change(Change::PastOutage) if outage.monitors.is_empty() => {
+                (Strings::EarlierOutage, Strings::EarlierOutageLikely)
+            }
+            Fact::Change(Change::PastOutage) => (Strings::EarlierOutageRestarted, Strings::EarlierOutageDown),
+            Fact::Change(Change::PastIsolation) => (Strings::EarlierIsolation, Strings::EarlierIsolationLikely),
+            _ => return None,
+        };
+        let length = if outage.count > 1 { Strings::OutageLengthRepeated } else { Strings::OutageLength };
+        let span = duration(outage.period?.micros() as f64 / 1e6);
+        let length = length.with("span", span).with("count", u64::from(outage.count));
+        let detection = Detection::about(outage.monitors.iter().map(String::as_str).collect(), Inferred, vec![outage]);
+        Some(detection.titled(title).because(likely).with("length", length))
+    };
+    context.cluster.all.iter().filter_map(detect).collect()
+}
+
+/// How often the monitor left the quorum unintentionally, and the evidence.
 fn departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec<&'a Observation>) {
     let explained = [Cause::CrashLoop, Cause::EarlierCrash, Cause::EarlierOutOfMemory, Cause::BrokenLink];
     // The timeline mistakes the elections of two rival quorums for departures.
@@ -43,9 +69,17 @@ fn departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec
     (evidence.iter().map(|it| it.count).sum(), evidence)
 }
 
+/// The log of a killed monitor also ends in a quorum, so its own state counts only if it is newer than the departures.
+fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[&Observation]) -> bool {
+    let is_stale = monitor.state().is_some_and(|(seen, _)| {
+        seen.period.is_some() && departures.iter().any(|it| matches!(it.fact, Fact::Incident(_)) && !seen.is_after(it))
+    });
+    monitor.in_quorum == Some(true) && (context.cluster.quorum().is_some() || !is_stale)
+}
+
 fn flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (count, evidence) = departures(context, monitor);
-    let title = if monitor.in_quorum == Some(true) { Phrase::FlappingRejoined } else { Phrase::Flapping };
+    let title = if has_rejoined(context, monitor, &evidence) { Phrase::FlappingRejoined } else { Phrase::Flapping };
     Some(
         Detection::of(monitor, Inferred, evidence).filter(|_| count > 1)?.titled(title).with("count", u64::from(count)),
     )
@@ -53,17 +87,21 @@ fn flapping<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Dete
 
 fn interruption<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (count, evidence) = departures(context, monitor);
-    let likely = match evidence.first()?.fact {
+    let departure = evidence.first()?;
+    let is_same_event = |it: &&Observation| {
+        let period = it.period.filter(|_| matches!(it.fact, Fact::Change(Change::PastOutage | Change::PastIsolation)));
+        period.zip(departure.at()).is_some_and(|(it, at)| it.first.since(at) <= MAX_DETECTION_US && at <= it.last)
+    };
+    if count != 1 || !has_rejoined(context, monitor, &evidence) || monitor.observations.iter().any(is_same_event) {
+        return None;
+    }
+    let likely = match departure.fact {
         Fact::Incident(Kind::Stop) => Phrase::InterruptionKilled,
         Fact::Incident(Kind::Freeze) => Phrase::InterruptionHung,
         Fact::Incident(Kind::CutOff) => Phrase::InterruptionCutOff,
         _ => Phrase::FlappingLikely,
     };
-    Some(
-        Detection::of(monitor, Inferred, evidence)
-            .filter(|_| count == 1 && monitor.in_quorum == Some(true))?
-            .because(likely),
-    )
+    Some(Detection::of(monitor, Inferred, evidence)?.because(likely))
 }
 
 fn earlier_broken_link<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {

@@ -2,7 +2,7 @@
 
 use super::parse::instant::{HOUR, zone_name};
 use super::run::{Run, Trouble};
-use crate::text::{Phrase, Said};
+use crate::text::{Phrase, Said, Strings};
 
 /// What the remarks need besides the run.
 pub(super) struct Notes {
@@ -34,6 +34,9 @@ pub(super) fn remarks(run: &Run, notes: Notes) -> Vec<Said> {
     }
     if let Some(end) = logs().filter(|file| file.lacks_year).filter_map(|file| file.to).max() {
         remarks.push(Phrase::LogsNoYear.with("year", end.year().to_string()));
+    }
+    if run.times.has_whole_seconds {
+        remarks.push(Strings::LogsWholeSeconds.into());
     }
     if let Some(at) = run.times.timebase.end_of_summer() {
         remarks.push(Phrase::LogsSummerTime.with("at", at.in_zone(run.zone)));

@@ -7,7 +7,7 @@ use super::analysis::incidents::{self, Incident};
 use super::analysis::merge::{self, Mon};
 use super::analysis::times::Times;
 use super::analysis::votes::{self, Vote};
-use super::analysis::{elections, outages, skew, stalls, states, victories};
+use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
 use super::parse::event::{What, Who};
 use super::parse::found::Found;
 use super::parse::instant::Instant;
@@ -15,6 +15,7 @@ use super::parse::kept::{Kept, Line};
 use super::parse::timebase::extent;
 use super::reader::Window;
 use super::remarks::{Notes, remarks};
+use crate::input::timeline::ChangeRecord;
 use crate::mon::named;
 use crate::text::{Phrase, Said};
 
@@ -262,6 +263,7 @@ pub struct Run {
     /// What was assumed, and what couldn't be read.
     pub remarks: Vec<Said>,
     kept: Kept,
+    pub(in crate::input) changes: Vec<ChangeRecord>,
     /// The incidents with crash loops and flapping summed up, in order of time.
     pub(super) episodes: Vec<Incident>,
     pub(super) times: Times,
@@ -306,6 +308,7 @@ impl Run {
         let mut incidents = incidents::find(&merged, &elections, skew::find(&merged), last_stall, end);
         incidents.sort_by_key(|incident| incident.when.from);
         let outages = outages::find(&elections, &incidents, &stalls);
+        let changes = changes::find(&merged, &elections, &incidents, &stalls, &outages);
         let states = states::find(&merged, &elections, &incidents, last_stall, begin, end);
         elections.drain(..usize::from(reign.is_some()));
         let name = |who: &Who| if let Who::Name(name) = who { Some(names.text(*name).to_owned()) } else { None };
@@ -314,6 +317,7 @@ impl Run {
             from,
             to,
             outages,
+            changes,
             states,
             votes: votes::find(&merged),
             episodes: incidents::sum_up(&merged, &incidents),

@@ -53,18 +53,22 @@ pub(in crate::input) fn align(merged: &mut Merged) -> Vec<Clock> {
     clocks
 }
 
-/// Moves a call that is stamped just after the victory that ended its round to before it. Returns whether any moved.
+/// Moves each call near a victory to the side of it that its epoch shows. Returns whether any moved.
 pub(in crate::input) fn order_by_epochs(merged: &mut Merged, victories: &[Victory]) -> bool {
     let mut moves = Vec::new();
     for victory in victories.iter().filter(|victory| victory.is_timed) {
-        let start = merged.acts.partition_point(|act| act.at <= victory.at);
-        let after = merged.acts[start..].iter().take(100).take_while(|it| it.at.since(victory.at) <= MAX_DISPLACEMENT);
-        for (index, act) in (start..).zip(after) {
-            if victory.quorum.contains(&act.mon) && round(act).is_some_and(|round| Some(round) < victory.epoch) {
-                let call = (start..index).rfind(|call| merged.acts[*call].mon == act.mon);
-                let call = call.filter(|call| merged.acts[*call].what == What::Calls);
-                moves.extend(call.into_iter().chain([index]).map(|index| (index, victory.at.plus(-1))));
-            }
+        let start = merged.acts.partition_point(|act| act.at < victory.at);
+        let near = merged.between(victory.at, victory.at.plus(MAX_DISPLACEMENT));
+        for (index, act) in (start..).zip(near.iter().take(100)) {
+            let Some((round, epoch)) = round(act).zip(victory.epoch) else { continue };
+            let shift = match act.at == victory.at {
+                true if round > epoch => 1,
+                false if round < epoch && victory.quorum.contains(&act.mon) => -1,
+                _ => continue,
+            };
+            let call = (start..index).rfind(|call| merged.acts[*call].mon == act.mon);
+            let call = call.filter(|call| merged.acts[*call].what == What::Calls);
+            moves.extend(call.into_iter().chain([index]).map(|index| (index, victory.at.plus(shift))));
         }
     }
     for (index, at) in &moves {

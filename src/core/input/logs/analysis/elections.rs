@@ -15,7 +15,7 @@ const HEARD: i64 = SECOND;
 /// A monitor writes down its epoch that soon after it calls.
 const SOON: i64 = SECOND / 20;
 /// A round goes on for so long at most.
-const TIMER: i64 = 20 * SECOND;
+pub(super) const MAX_ROUND: i64 = 20 * SECOND;
 /// The epoch of the first victory of a cluster.
 const FOUNDED: u32 = 2;
 /// How long a monitor may look for the others after its start.
@@ -191,6 +191,9 @@ impl Look<'_> {
         if near.clone().any(|act| matches!(act.what, What::Commands | What::Joins | What::Removed)) {
             return in_log(Reason::Monmap);
         }
+        if self.has_next_monmap() {
+            return (Reason::Monmap, Sure::Concluded);
+        }
         if near.any(|act| act.what == What::OldProposal && act.mon == first.mon) || !self.was_member(first.mon) {
             return in_log(Reason::Outsider);
         }
@@ -211,11 +214,17 @@ impl Look<'_> {
         }
     }
 
+    /// Every change of the monmap causes an election, even if the command is in another log.
+    fn has_next_monmap(&self) -> bool {
+        let epoch = |victory: Option<&Victory>| Some(self.merged.monmap_after(victory?.at)?.number);
+        epoch(self.before).zip(epoch(self.victory)).is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
+    }
+
     /// Had it called shortly before? Else its log just begins here, or misses some lines.
     fn goes_on(&self, first: &Act) -> bool {
         let acts = &self.merged.acts;
         let earlier = acts[..acts.partition_point(|act| act.at < first.at)].iter().rev();
-        let mut earlier = earlier.take_while(|act| first.at.since(act.at) <= TIMER);
+        let mut earlier = earlier.take_while(|act| first.at.since(act.at) <= MAX_ROUND);
         earlier.any(|act| act.mon == first.mon && is_call(act))
     }
 
@@ -248,12 +257,22 @@ impl Look<'_> {
         }
         let is_gone = |mon: &usize| !victory.quorum.contains(mon);
         let is_new = victory.quorum.iter().any(|mon| !before.quorum.contains(mon));
+        // A peon that joins the first call was still responding.
+        let opening = self.merged.between(first.at, first.at.plus(HEARD));
+        let is_lost = |mon: &usize| is_gone(mon) && !opening.iter().any(|act| act.mon == *mon && is_call(act));
         match before.winner {
             Some(leader) if is_gone(&leader) && first.mon != leader => (Reason::Lease, Sure::Concluded),
             _ if is_new => (Reason::Outsider, Sure::Concluded),
-            _ if before.quorum.iter().any(is_gone) => (Reason::PeonLost, Sure::Concluded),
+            _ if before.quorum.iter().any(is_lost) => (Reason::PeonLost, Sure::Concluded),
             _ => Default::default(),
         }
+    }
+}
+
+impl Election {
+    /// Whether it is known to have had a winner.
+    pub(super) fn is_decided(&self) -> bool {
+        self.won_by.is_some() || self.is_settled()
     }
 }
 

@@ -39,7 +39,7 @@ const MANY_WRITES: u32 = 30;
 /// Signs of one problem that are further apart belong to separate incidents.
 const MAX_INCIDENT_GAP: i64 = 600 * SECOND;
 /// A round times out after 5 s. An election that has not been retried twice may just be under way.
-const MIN_FAILED_ELECTION: i64 = 9 * SECOND;
+pub(super) const MIN_FAILED_ELECTION: i64 = 9 * SECOND;
 /// The new monmap is logged after the election that its change causes.
 const MAP_CHANGE_DELAY: i64 = 30 * SECOND;
 
@@ -103,6 +103,7 @@ pub(in crate::input) fn find(
     end: Instant,
 ) -> Vec<Incident> {
     let mut found = told(merged);
+    found.extend(membership_changes(merged, &found));
     // With skew, leases look late although the leader is not slow.
     let near = |one: &Incident, other: &Incident| one.when.from <= other.when.to.plus(MAX_INCIDENT_GAP);
     found.retain(|it| it.kind != Kind::LateLease || !skews.iter().any(|skew| near(it, skew) && near(skew, it)));
@@ -144,12 +145,49 @@ pub(in crate::input) fn sum_up(merged: &Merged, incidents: &[Incident]) -> Vec<I
     found
 }
 
-/// Ceph logs a command before it checks it, so only a newer monmap shows that it succeeded.
+fn last_monmap(merged: &Merged, index: usize) -> Option<&Act> {
+    merged.acts[..index].iter().rev().take(1_000).find(|act| act.what == What::Map)
+}
+
+/// Ceph logs a command before it checks it, so only a newer monmap shows that it succeeded. A peon does not log the
+/// monmap, but calls an election at once.
 fn changes_map(merged: &Merged, index: usize) -> bool {
-    let (before, after) = merged.acts.split_at(index);
-    let epoch = before.iter().rev().take(1_000).find(|act| act.what == What::Map).map(|act| act.number);
+    let after = &merged.acts[index..];
+    let epoch = last_monmap(merged, index).map(|act| act.number);
     let mut soon = after.iter().take_while(|act| act.at.since(after[0].at) <= MAP_CHANGE_DELAY).take(1_000);
-    soon.any(|act| act.what == What::Removed || act.what == What::Map && Some(act.number) > epoch)
+    let has_monmap = soon.clone().any(|act| act.what == What::Map);
+    soon.any(|act| match act.what {
+        What::Removed => true,
+        What::Map => Some(act.number) > epoch,
+        What::Calls => !has_monmap && act.mon == after[0].mon && act.at.since(after[0].at) <= SECOND,
+        _ => false,
+    })
+}
+
+/// Additions and removals that only the difference between two consecutive monmaps shows.
+fn membership_changes(merged: &Merged, known: &[Incident]) -> Vec<Incident> {
+    let known = Timeline::of(known, |incident| incident.kind == Kind::Monmap && incident.is != Sure::Unknown);
+    // A new cluster replaces the placeholders from `mon_host` by names.
+    let has_names = |act: &&Act| {
+        !merged.list(act).is_empty()
+            && merged.list(act).iter().all(|mon| !merged.mons[*mon].name.starts_with("noname-"))
+    };
+    let monmaps = merged.acts.iter().filter(|act| act.what == What::Map && act.number > 0).filter(has_names);
+    let mut found = Vec::new();
+    for (old, new) in monmaps.clone().zip(monmaps.skip(1)).filter(|(old, new)| new.number - 1 == old.number) {
+        let logged = known.ending(old.at.plus(-MAP_CHANGE_DELAY), new.at.plus(MAP_CHANGE_DELAY));
+        for (number, with, without) in [(JOINS, new, old), (REMOVED, old, new)] {
+            let changed: Vec<usize> =
+                merged.list(with).iter().copied().filter(|mon| !merged.list(without).contains(mon)).collect();
+            // One epoch adds or removes one monitor. A larger difference may be a truncated line.
+            if changed.len() == 1 && !logged.iter().any(|incident| incident.monitors == changed) {
+                let when = When { from: old.at, to: new.at };
+                let incident = Incident::new(Kind::Monmap, changed, when, Sure::Concluded);
+                found.push(Incident { number, lines: vec![new.line], ..incident });
+            }
+        }
+    }
+    found
 }
 
 /// What a line says outright.
@@ -163,6 +201,10 @@ fn told(merged: &Merged) -> Vec<Incident> {
             What::DiskFull => Kind::DiskFull,
             What::Exits => Kind::QuorumExit,
             What::Enters => Kind::QuorumEnter,
+            // The leader logs the same line when a member only updates its address or location.
+            What::Joins if last_monmap(merged, index).is_some_and(|map| merged.list(map).contains(&act.mon)) => {
+                continue;
+            }
             What::Commands | What::Joins | What::Removed | What::NotInMap => Kind::Monmap,
             What::Writes if act.number >= MANY_WRITES => Kind::Writes,
             What::OutOfMemory => Kind::OutOfMemory,

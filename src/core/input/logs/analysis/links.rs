@@ -49,7 +49,9 @@ pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Inc
             let quorum = later.quorum.as_deref().unwrap_or_default();
             apart.iter().all(|mon| quorum.contains(mon))
         });
-        let when = When { from: missed.plus(-BROKEN.0), to: missed.plus(-BROKEN.1) };
+        // A start reveals the fault at once, without waiting for a timeout.
+        let min_delay = if first.reason == Reason::Restart { 0 } else { BROKEN.1 };
+        let when = When { from: missed.plus(-BROKEN.0), to: missed.plus(-min_delay) };
         let until = together.map(|later| later.won_at.unwrap_or(later.at));
         let lines = before.lines.iter().chain(&election.lines).copied().collect();
         let incident = Incident::new(Kind::BrokenLink, apart.clone(), when, Sure::Concluded);

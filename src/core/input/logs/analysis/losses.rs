@@ -13,8 +13,9 @@ use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 /// Leases are given every 3 s. Peons miss their leader 10 s after the last one; a leader misses a peon 10 s after the
 /// first one that it didn't answer. Some room for busy hosts.
-const LEADER_LOST: (i64, i64) = (10_700_000, 6_300_000);
+pub(super) const LEADER_LOST: (i64, i64) = (10_700_000, 6_300_000);
 const PEON_LOST: (i64, i64) = (13_700_000, 9_300_000);
+const LEASE_INTERVAL: i64 = 3 * SECOND;
 /// A monitor that was only left out by an election calls the next one that soon.
 const LEFT_OUT: i64 = 12 * SECOND;
 /// Two that miss each other do so that close.
@@ -104,8 +105,10 @@ impl Look<'_> {
     fn missing(&self, before: Option<&Election>, election: &Election) -> Vec<usize> {
         let is_loss =
             matches!(election.reason, Reason::Unknown | Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout);
-        let missing = |mon: &usize| !election.quorum.as_ref().is_some_and(|quorum| quorum.contains(mon));
         let until = election.won_at.unwrap_or(election.at);
+        let monmap = self.merged.monmap_after(until).map(|monmap| self.merged.list(monmap));
+        let is_removed = |mon: &usize| election.reason == Reason::Monmap && monmap.is_some_and(|it| !it.contains(mon));
+        let missing = |mon: &usize| !election.quorum.as_ref().is_some_and(|it| it.contains(mon)) && !is_removed(mon);
         let is_missed = matches!(election.reason, Reason::Lease | Reason::PeonLost);
         let is_anew = |mon: &usize| is_missed && self.start(*mon, election.at, until).is_some();
         match before.and_then(|before| Some((before, before.quorum.as_ref()?))) {
@@ -120,10 +123,17 @@ impl Look<'_> {
             None if is_loss => {
                 let starts = |mon: &usize| self.start(*mon, Instant(i64::MIN), until).is_some();
                 let gone = victories::members(self.merged, until).into_iter().filter(missing);
-                gone.filter(|mon| !starts(mon)).collect()
+                gone.filter(|mon| !starts(mon) && (monmap.is_some() || !self.may_be_added_after(*mon, until))).collect()
             }
             _ => Vec::new(),
         }
+    }
+
+    /// A new monitor gets the highest rank, so a rank that appears only later may not have existed yet.
+    fn may_be_added_after(&self, mon: usize, at: Instant) -> bool {
+        let own = &self.merged.mons[mon];
+        let mut same_or_higher = self.merged.mons.iter().filter(|other| other.first_rank >= own.first_rank);
+        same_or_higher.all(|other| other.ranked_at > Some(at))
     }
 
     /// A leader that is missed after the last election: too few are left to hold another.
@@ -301,9 +311,19 @@ impl Look<'_> {
                 let mut earlier = earlier.take_while(|election| at(election) >= before && !election.is_reign());
                 let was_in =
                     |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
-                let Some(member) = earlier.find(was_in).map(at) else { continue };
                 let word = self.last_word(mon, start.plus(-1)).filter(|last| *last >= before);
-                let when = When { from: word.map_or(member, |word| word.max(member)), to: start };
+                // Lines without a rank may be from `--mkfs`, and those after an earlier start from a failed attempt.
+                let ranked_at =
+                    self.merged.mons[mon].ranked_at.filter(|at| before == Instant(i64::MIN) && Some(*at) <= word);
+                let Some(member) = earlier.find(was_in).map(at).or(ranked_at) else { continue };
+                let from = word.map_or(member, |word| word.max(member));
+                // Had it still been running when the leases stopped, it would have logged a timeout or a call too.
+                let silence = self.merged.between(from.plus(LEASE_INTERVAL), start);
+                let timeout = silence.iter().find(|act| act.what == What::LeaseTimeout);
+                let to = timeout
+                    .map(|act| act.at.plus(LEASE_INTERVAL))
+                    .filter(|to| *to < start && !silence.iter().any(|act| is_call(act) && act.at <= *to));
+                let when = When { from, to: to.unwrap_or(start) };
                 let incident = Incident::new(Kind::Stop, vec![mon], when, Sure::Concluded);
                 self.found.push(Incident { lines: vec![line], until: Some(start), ..incident });
             }

@@ -13,6 +13,8 @@ const SAME: i64 = 60_000;
 const RELAY_TOLERANCE: i64 = 1_100_000;
 /// What arrives in the cluster's log is that late at most.
 const LATE: i64 = 60_000_000;
+/// A new leader logs the monmap within this time.
+const MAX_MONMAP_DELAY: i64 = 2_000_000;
 
 /// No cluster has more monitors.
 const RANKS_MAX: u8 = 31;
@@ -44,6 +46,8 @@ pub struct Mon {
     pub rank: Option<u8>,
     /// Its first one: maps change.
     pub(in crate::input) first_rank: Option<u8>,
+    /// When a line first shows it with a rank, and so in the monmap.
+    pub(in crate::input) ranked_at: Option<Instant>,
     pub address: Option<String>,
     /// From when to when its own log goes, if it is there.
     pub log: Option<(Instant, Instant)>,
@@ -69,6 +73,17 @@ impl Merged {
     pub(in crate::input) fn has_anonymous_event(&self, from: Instant, to: Instant) -> bool {
         let next = self.anonymous_events.partition_point(|at| *at < from);
         self.anonymous_events.get(next).is_some_and(|at| *at <= to)
+    }
+
+    /// The events in a period, both ends included.
+    pub(super) fn between(&self, from: Instant, to: Instant) -> &[Act] {
+        let until = &self.acts[..self.acts.partition_point(|act| act.at <= to)];
+        &until[until.partition_point(|act| act.at < from)..]
+    }
+
+    /// The monmap that the leader logs right after a victory.
+    pub(super) fn monmap_after(&self, won_at: Instant) -> Option<&Act> {
+        self.between(won_at, won_at.plus(MAX_MONMAP_DELAY)).iter().take(NEAR).find(|act| act.what == What::Map)
     }
 
     pub(in crate::input) fn list(&self, act: &Act) -> &[usize] {
@@ -103,6 +118,7 @@ impl Roster<'_> {
                 name,
                 rank,
                 first_rank: None,
+                ranked_at: None,
                 address: self.names.addresses.get(&who).cloned(),
                 log: None,
             });
@@ -145,6 +161,7 @@ pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Wh
             if let Some(mon) = roster.mon(event.who) {
                 roster.mons[mon].rank = Some(rank);
                 roster.mons[mon].first_rank.get_or_insert(rank);
+                roster.mons[mon].ranked_at.get_or_insert(event.at);
             }
             continue;
         }

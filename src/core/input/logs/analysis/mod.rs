@@ -1,5 +1,6 @@
 //! Reconstructs elections, outages and incidents from the events of all logs.
 
+pub(super) mod changes;
 pub(super) mod clocks;
 pub(super) mod elections;
 pub(super) mod episodes;

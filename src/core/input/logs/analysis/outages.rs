@@ -1,44 +1,47 @@
-//! When no map could be updated.
+//! The periods in which map updates were blocked.
 
-use crate::input::logs::analysis::incidents::{Incident, Timeline};
-use crate::input::logs::analysis::stalls::Stall;
-use crate::input::logs::parse::instant::Instant;
+use super::incidents::{Incident, Timeline};
+use super::stalls::{self, Stall};
+use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Election, Kind, Outage, Reason};
 
-const SECOND: i64 = 1_000_000;
-/// The leader waits that long for the answers to a write.
-const ACCEPT: i64 = 10_000_000;
-/// Peons wait as long for their leader.
-const LEASE: i64 = 10_000_000;
-const ENDS: [Kind; 5] = [Kind::Stop, Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory];
+const ACCEPT_TIMEOUT: i64 = 10 * SECOND;
+const LEASE_TIMEOUT: i64 = 10 * SECOND;
+/// An election follows the failure of a quorum member within this time.
+const MAX_DETECTION_DELAY: i64 = 15 * SECOND;
+const EXITS: [Kind; 5] = [Kind::Stop, Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory];
 const LOSSES: [Kind; 7] =
     [Kind::Stop, Kind::Lost, Kind::CutOff, Kind::Freeze, Kind::BrokenLink, Kind::Shutdown, Kind::OutOfMemory];
 
 pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], stalls: &[Stall]) -> Vec<Outage> {
     let losses = Timeline::of(incidents, |incident| LOSSES.contains(&incident.kind));
-    let ends = Timeline::of(incidents, |incident| ENDS.contains(&incident.kind));
+    let exits = Timeline::of(incidents, |incident| EXITS.contains(&incident.kind));
     let mut found: Vec<Outage> = Vec::new();
-    let (mut before, mut leader) = (Instant(i64::MIN), None);
+    let (mut previous_end, mut leader) = (Instant(i64::MIN), None);
     for election in elections.iter().filter(|election| !election.called_by.is_empty()) {
-        let from = match election.reason {
-            // Whoever led before never had the answers of its whole quorum.
-            Reason::CollectTimeout if before > Instant(i64::MIN) => before,
-            Reason::CollectTimeout | Reason::AcceptTimeout => election.at.plus(-ACCEPT),
-            Reason::Lease | Reason::PeonLost | Reason::Unknown => lost(&losses, election).unwrap_or(election.at),
-            Reason::Restart => ended(&ends, election, leader).unwrap_or(election.at),
-            _ => election.at,
+        let failure = match election.reason {
+            // The previous leader never finished recovery.
+            Reason::CollectTimeout if previous_end > Instant(i64::MIN) => Some(previous_end),
+            Reason::CollectTimeout | Reason::AcceptTimeout => Some(election.at.plus(-ACCEPT_TIMEOUT)),
+            Reason::Lease | Reason::PeonLost | Reason::Unknown => {
+                losses.ending(election.at.plus(-MAX_DETECTION_DELAY), election.at).first().map(|loss| loss.when.to)
+            }
+            Reason::Restart => {
+                leader_exit(&exits, election, leader).or_else(|| majority_exit(&exits, election, previous_end))
+            }
+            _ => None,
         };
-        // Another monitor's stall may only mean that it was cut off from a quorum whose logs are missing.
-        let stall = stalls[..stalls.partition_point(|stall| stall.from < election.at)].last();
-        let stall = stall.filter(|stall| stall.until >= Some(election.at) && election.won_by == Some(stall.monitor));
-        let from = stall.map_or(from, |stall| stall.from.min(from));
+        // Any other stall may only mean that the monitor was cut off from a quorum whose logs are missing.
+        let stall = stalls::ended_by(stalls, election);
+        let stall = stall.filter(|stall| stall.is_cluster_wide || election.won_by == Some(stall.monitor));
+        let from = failure.into_iter().chain(stall.map(Stall::outage_start)).min();
+        let from = from.unwrap_or(election.at).max(previous_end).min(election.at);
         leader = election.won_by;
-        let from = from.max(before).min(election.at);
-        // A peon's log may not say when somebody won: after the last call. Who goes on trying has no leader.
-        let is_open = election.won_by.is_none() && election.rounds > 1 && !election.is_settled();
+        // A peon does not log the victory, which is then only known to follow the last call.
+        let is_open = election.rounds > 1 && !election.is_decided();
         let to = election.won_at.or((!is_open).then_some(election.tried_at));
-        before = to.unwrap_or(election.tried_at);
-        // Calls alone don't tell how long it took.
+        previous_end = to.unwrap_or(election.tried_at);
+        // Calls alone do not show how long the election took.
         if !is_open && election.won_at.is_none() && election.tried_at.since(from) < SECOND {
             continue;
         }
@@ -55,15 +58,17 @@ pub(in crate::input) fn find(elections: &[Election], incidents: &[Incident], sta
     found
 }
 
-/// When the leader's process ended that called after its start, if nobody else can have led meanwhile.
-fn ended(ends: &Timeline<'_>, election: &Election, leader: Option<usize>) -> Option<Instant> {
+/// When the leader exited, if it restarted before its peons could replace it.
+fn leader_exit(exits: &Timeline<'_>, election: &Election, leader: Option<usize>) -> Option<Instant> {
     let leader = leader.or(election.won_by).filter(|leader| election.called_by.contains(leader))?;
-    let is_alone = election.quorum.as_ref().is_some_and(|quorum| quorum.len() == 1);
-    let since = if is_alone { Instant(i64::MIN) } else { election.at.plus(-LEASE) };
-    Some(ends.ending(since, election.at).iter().rfind(|incident| incident.monitors == [leader])?.when.to)
+    let recent = exits.ending(election.at.plus(-LEASE_TIMEOUT), election.at);
+    Some(recent.iter().rfind(|exit| exit.monitors == [leader])?.when.to)
 }
 
-/// When whoever was missed was gone at the latest.
-fn lost(losses: &Timeline<'_>, election: &Election) -> Option<Instant> {
-    Some(losses.ending(election.at.plus(-15 * SECOND), election.at).first()?.when.to)
+/// When the last member of the new quorum exited, if all of them did. The other monitors are a minority.
+fn majority_exit(exits: &Timeline<'_>, election: &Election, since: Instant) -> Option<Instant> {
+    let exits = exits.ending(since, election.at);
+    election.quorum.as_ref()?.iter().try_fold(since, |latest, member| {
+        Some(latest.max(exits.iter().rfind(|exit| exit.monitors.contains(member))?.when.to))
+    })
 }

@@ -1,7 +1,11 @@
 //! Timeouts that end a quorum without starting an election: a monitor that reaches no majority only probes.
 
+use std::collections::BTreeMap;
+
 use super::elections::is_call;
+use super::losses::LEADER_LOST;
 use super::merge::Merged;
+use super::victories::{members, round};
 use crate::input::logs::parse::event::What;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::Election;
@@ -16,25 +20,56 @@ pub(in crate::input) struct Stall {
     /// The next sign of an election or a quorum; `None` if the logs have none.
     pub until: Option<Instant>,
     pub line: u32,
+    /// Whether the other monitors are known to have had no quorum either.
+    pub is_cluster_wide: bool,
+}
+
+impl Stall {
+    /// The latest time at which the outage can have begun. The failure precedes the timeout that detects it.
+    pub(super) const fn outage_start(&self) -> Instant {
+        if self.is_cluster_wide { self.from.plus(-LEADER_LOST.1) } else { self.from }
+    }
 }
 
 /// In order of time.
 pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Stall> {
+    let election_at = |at: Instant| elections[..elections.partition_point(|election| election.at <= at)].last();
     let was_member = |monitor: usize, at: Instant| {
-        let earlier = &elections[..elections.partition_point(|election| election.at <= at)];
-        earlier.last().and_then(|last| last.quorum.as_ref()).is_none_or(|quorum| quorum.contains(&monitor))
+        election_at(at).and_then(|last| last.quorum.as_ref()).is_none_or(|quorum| quorum.contains(&monitor))
     };
     let mut found = Vec::new();
     let mut open: Option<Stall> = None;
     for act in &merged.acts {
         let shows_quorum = matches!(act.what, What::Wins | What::Follows | What::Settled | What::Commits);
         if act.what.is_timeout() && open.is_none() && was_member(act.mon, act.at) {
-            open = Some(Stall { monitor: act.mon, from: act.at, until: None, line: act.line });
-        } else if shows_quorum || is_call(act) {
-            let ended = open.take().filter(|stall| act.at.since(stall.from) >= MIN_STALL);
-            found.extend(ended.map(|stall| Stall { until: Some(act.at), ..stall }));
+            open = Some(Stall { monitor: act.mon, from: act.at, until: None, line: act.line, is_cluster_wide: false });
+        } else if (shows_quorum || is_call(act))
+            && let Some(stall) = open.take().filter(|stall| act.at.since(stall.from) >= MIN_STALL)
+        {
+            let next = elections.get(elections.partition_point(|election| election.at <= stall.from));
+            let is_cluster_wide = next.is_some_and(|next| rules_out_other_quorum(merged, next, stall.monitor));
+            found.push(Stall { until: Some(act.at), is_cluster_wide, ..stall });
         }
     }
     found.extend(open);
     found
+}
+
+/// The stall that lasted until this election began.
+pub(super) fn ended_by<'a>(stalls: &'a [Stall], election: &Election) -> Option<&'a Stall> {
+    let last = stalls[..stalls.partition_point(|stall| stall.from < election.at)].last();
+    last.filter(|stall| stall.until >= Some(election.at))
+}
+
+/// Whether no quorum can have formed between the last one of `monitor` and this election's victory. Such a quorum would
+/// have raised the epoch of a majority, so it is ruled out if half of the monitors enter with an older epoch.
+pub(super) fn rules_out_other_quorum(merged: &Merged, election: &Election, monitor: usize) -> bool {
+    let Some(won_at) = election.won_at else { return false };
+    let mut epochs: BTreeMap<usize, u32> = BTreeMap::new();
+    for act in merged.between(election.at, won_at).iter().filter(|act| round(act).is_some()) {
+        epochs.entry(act.mon).or_insert(act.number);
+    }
+    // A victory makes the epoch even.
+    let Some(own) = epochs.get(&monitor).map(|epoch| epoch / 2) else { return false };
+    2 * epochs.values().filter(|epoch| *epoch / 2 <= own).count() >= members(merged, won_at).len()
 }

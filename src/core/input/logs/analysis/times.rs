@@ -24,6 +24,8 @@ pub(in crate::input) struct Times {
     owners: BTreeMap<usize, Option<Who>>,
     /// How far the local times of a monitor's host are ahead of the other logs.
     pub zone_offsets: BTreeMap<Who, i64>,
+    /// Whether an election was logged without fractions of a second.
+    pub has_whole_seconds: bool,
 }
 
 impl Times {
@@ -38,7 +40,9 @@ impl Times {
         for event in &mut found.events {
             event.at = times.corrected(event.time(), writer(event));
         }
-        order_within_seconds(&mut found.events);
+        order_simultaneous(&mut found.events);
+        times.has_whole_seconds =
+            found.events.iter().any(|it| it.what == What::Calls && it.precision == Precision::Seconds);
         let period = |((segment, who), range): (&(u32, Who), &(Instant, Instant))| {
             let [from, to] = [range.0, range.1].map(|at| times.corrected(LineTime { at, segment: *segment }, *who));
             (*who, from.min(to), from.max(to))
@@ -123,11 +127,11 @@ fn zone_difference(own: &Landmarks, other: &Landmarks) -> Option<i64> {
     (has_match && zone.abs() <= MAX_ZONE_DIFFERENCE).then_some(zone)
 }
 
-/// With whole seconds, only the order of the lines shows that an event followed a victory. It gets a microsecond more.
-fn order_within_seconds(events: &mut [Event]) {
-    for second in events.chunk_by_mut(|event, next| (event.at, event.segment) == (next.at, next.segment)) {
+/// With equal times, only the order of the lines shows that an event followed a victory. It gets a microsecond more.
+fn order_simultaneous(events: &mut [Event]) {
+    for group in events.chunk_by_mut(|event, next| (event.at, event.segment) == (next.at, next.segment)) {
         let mut victories = 0;
-        for event in second.iter_mut().filter(|event| event.precision == Precision::Seconds) {
+        for event in group {
             event.at = event.at.plus(victories);
             victories += i64::from(event.what == What::Wins);
         }

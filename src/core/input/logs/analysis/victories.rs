@@ -263,6 +263,7 @@ pub(in crate::input) fn before(merged: &Merged, found: &[Victory]) -> Option<Vic
     let leader = early.iter().find(|act| matches!(act.what, What::LeaseAckTimeout | What::AcceptTimeout));
     let peons: Vec<usize> = early.iter().filter(|act| act.what == What::LeaseTimeout).map(|act| act.mon).collect();
     let mut all = members(merged, first.at);
+    all.retain(|mon| !early.iter().any(|act| act.what == What::Joins && act.mon == *mon));
     all.sort_by_key(|mon| merged.mons[*mon].rank.unwrap_or(u8::MAX));
     // With the usual strategy the lowest rank leads: who is below it was out already.
     if let Some(leader) = leader.and_then(|act| merged.mons.get(act.mon)) {

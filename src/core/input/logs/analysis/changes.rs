@@ -1,0 +1,111 @@
+//! Losses of quorum and changes of the monmap, for the diagnosis.
+
+use std::collections::BTreeSet;
+
+use super::elections::{MAX_ROUND, is_call};
+use super::incidents::{Incident, JOINS, MIN_FAILED_ELECTION, NOT_IN_MAP};
+use super::merge::{Act, Merged};
+use super::stalls::{self, MIN_STALL, Stall};
+use super::victories::round;
+use crate::input::logs::parse::commands::OF_THE_MAP;
+use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::instant::{Instant, SECOND};
+use crate::input::logs::run::{Election, Kind, Outage, Sure};
+use crate::input::observation::Period;
+use crate::input::timeline::{Change, ChangeRecord, Setting};
+
+/// An ordinary failover takes a round or two, and is not reported as an outage.
+const MIN_LONG_ELECTION: i64 = 20 * SECOND;
+
+pub(in crate::input) fn find(
+    merged: &Merged,
+    elections: &[Election],
+    incidents: &[Incident],
+    stalls: &[Stall],
+    outages: &[Outage],
+) -> Vec<ChangeRecord> {
+    let mut found: Vec<ChangeRecord> = incidents.iter().filter_map(monmap_change).collect();
+    found.extend(elections.iter().filter_map(|election| past_outage(merged, election, stalls)));
+    if let Some(outage) = outages.last().filter(|outage| outage.to.is_none()) {
+        // An outage also includes quorums that ended before they could commit anything.
+        let last_victory = elections.iter().rfind(|it| it.is_decided()).map(|it| it.won_at.unwrap_or(it.tried_at));
+        let since = last_victory.map_or(outage.from, |at| at.plus(1).max(outage.from));
+        let acts = merged.between(since, Instant(i64::MAX));
+        found.extend((0..merged.mons.len()).filter_map(|monitor| ongoing_outage(merged, acts, monitor)));
+    }
+    found
+}
+
+fn monmap_change(incident: &Incident) -> Option<ChangeRecord> {
+    if incident.kind != Kind::Monmap || incident.is == Sure::Unknown || incident.number == NOT_IN_MAP {
+        return None;
+    }
+    let change = match OF_THE_MAP.get(incident.number as usize).copied().unwrap_or_default() {
+        _ if incident.is_removal() => Change::Removed,
+        _ if incident.number == JOINS => Change::Added,
+        "mon add" => Change::Added,
+        "mon set election_strategy" => Change::Setting(Setting::Strategy),
+        "mon add disallowed_leader" => Change::Setting(Setting::LeaderDisallowed),
+        "mon rm disallowed_leader" => Change::Setting(Setting::LeaderAllowed),
+        "mon enable_stretch_mode" => Change::Setting(Setting::StretchEnabled),
+        "mon disable_stretch_mode" => Change::Setting(Setting::StretchDisabled),
+        "mon set_new_tiebreaker" => Change::Setting(Setting::Tiebreaker),
+        "mon set_location" => Change::Setting(Setting::Location),
+        _ => return None,
+    };
+    let period = Period { first: incident.when.from, last: incident.when.to };
+    Some(ChangeRecord { change, monitors: incident.monitors.clone(), period, line: *incident.lines.first()? })
+}
+
+/// The outage that this election ended, if it followed a stall or took many rounds.
+fn past_outage(merged: &Merged, election: &Election, stalls: &[Stall]) -> Option<ChangeRecord> {
+    let last = election.won_at.or(election.is_decided().then_some(election.tried_at))?;
+    let has_no_gap = is_continuous(merged.between(election.at, last), last);
+    let (monitor, period, line) = match stalls::ended_by(stalls, election) {
+        Some(stall) => {
+            let last = if has_no_gap { last } else { election.at };
+            (stall.monitor, Period { first: stall.outage_start(), last }, stall.line)
+        }
+        None if has_no_gap && election.rounds > 2 && election.won_at?.since(election.at) >= MIN_LONG_ELECTION => {
+            (*election.called_by.first()?, Period { first: election.at, last }, *election.lines.first()?)
+        }
+        None => return None,
+    };
+    if !stalls::rules_out_other_quorum(merged, election, monitor) {
+        return Some(ChangeRecord { change: Change::PastIsolation, monitors: vec![monitor], period, line });
+    }
+    let starts = merged.between(period.first, period.last).iter().filter(|act| act.what == What::Starts);
+    let restarted: BTreeSet<usize> = starts.map(|act| act.mon).collect();
+    Some(ChangeRecord { change: Change::PastOutage, monitors: restarted.into_iter().collect(), period, line })
+}
+
+/// Whether rounds follow each other until `end`. A peon does not log a victory, so a gap may hide a quorum.
+fn is_continuous(acts: &[Act], end: Instant) -> bool {
+    let times = acts.iter().filter(|act| is_call(act)).map(|act| act.at).chain([end]);
+    times.is_sorted_by(|at, next| next.since(*at) <= MAX_ROUND)
+}
+
+/// The period at the end of a monitor's own log in which it only probes or retries an election.
+fn ongoing_outage(merged: &Merged, acts: &[Act], monitor: usize) -> Option<ChangeRecord> {
+    let (_, end) = merged.mons[monitor].log?;
+    let is_attempt = |act: &&Act| act.mon == monitor && (act.what.is_timeout() || round(act).is_some());
+    let mut first: Option<&Act> = None;
+    let mut attempts = acts.iter().rev().filter(is_attempt).peekable();
+    let last = **attempts.peek()?;
+    for act in attempts {
+        // A timeout shows that the monitor was in a quorum until then.
+        if act.what.is_timeout() {
+            first = Some(act);
+            break;
+        }
+        if first.map_or(end, |next| next.at).since(act.at) > MAX_ROUND {
+            break;
+        }
+        first = Some(act);
+    }
+    let first = first?;
+    let is_stalled = last.what.is_timeout() && end.since(last.at) >= MIN_STALL;
+    let period = Period { first: first.at, last: end };
+    let record = ChangeRecord { change: Change::NoQuorum, monitors: vec![monitor], period, line: first.line };
+    (is_stalled || last.at.since(first.at) >= MIN_FAILED_ELECTION).then_some(record)
+}
