@@ -41,7 +41,7 @@ fn log(lines: &[(u32, &str)]) -> String {
 fn a_survivor_does_not_rule_out_a_quorum_among_the_others() {
     let quorum = report(&logs("faults/majority-killed")).quorum;
     assert_eq!(quorum.state, QuorumState::Unknown);
-    let expected = "mon.a had no quorum for the last 52 s of the logs, since 2026-12-25 00:27:46 UTC.";
+    let expected = "mon.a had no quorum for at least the last 49 s of the logs, since 2026-12-25 00:27:46 UTC.";
     assert!(quorum.text.starts_with(expected), "{}", quorum.text);
 }
 

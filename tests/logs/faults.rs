@@ -95,7 +95,7 @@ fn a_lone_survivor_has_no_quorum_from_its_timeout_on() {
     let run = run_of("majority-killed");
     let outages: Vec<_> = run.outages.iter().map(|outage| (outage.from.time_of_day(), outage.to)).collect();
     assert_eq!(outages, [("00:27:46".to_owned(), None)]);
-    assert!(sentences(&run).contains("no quorum since 2026-12-25 00:27:46 UTC"), "{}", sentences(&run));
+    assert!(sentences(&run).contains("record no quorum after 2026-12-25 00:27:46 UTC"), "{}", sentences(&run));
     assert_eq!(run.last_quorum(), None);
     assert_eq!(run.states[0].last().map(|stretch| stretch.state), Some(State::Outside));
 }

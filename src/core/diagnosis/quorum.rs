@@ -112,7 +112,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
             QuorumState::Shown
         }
         _ if size.is_some_and(|size| lost.len() >= size.div_ceil(2)) => QuorumState::Lost,
-        None if witness.is_some() => QuorumState::Shown,
+        None if witness.is_some_and(|(seen, _)| inputs.is_recent(seen.at())) => QuorumState::Shown,
         _ => QuorumState::Unknown,
     };
     let is_current = match state {
@@ -185,12 +185,8 @@ impl<'a> Inputs<'a, '_> {
     fn holds(&self, claim: &Claim<'_>) -> bool {
         let reported = claim.observation;
         let members = || self.monitors.iter().filter(|monitor| claim.contains(monitor.name));
-        let has_left = |monitor: &Monitor<'_>| {
-            monitor.answer().is_some_and(|(observation, answer)| {
-                let is_newer = answer.epoch.zip(claim.epoch).map(|(answer, claim)| answer >= claim);
-                !answer.state.in_quorum() && is_newer.unwrap_or(claim.is_logged() || !reported.is_after(observation))
-            })
-        };
+        let has_left =
+            |monitor: &Monitor<'_>| monitor.answer().is_some_and(|(observation, _)| claim.is_ended_by(observation));
         let mut timeouts = self.all.iter().filter(|it| it.is(Message::ClientTimeout));
         let has_timed_out = timeouts.any(|it| it.is_after(reported) || claim.is_logged() && it.period.is_none());
         if members().any(has_left) || has_timed_out && reported.reporter.as_ref().is_none_or(|_| claim.is_logged()) {
@@ -252,9 +248,13 @@ impl<'a> Inputs<'a, '_> {
         let is_candidate = |it: &&Monitor<'a>| it.log_end().is_some() && !it.is_stopped() && it.answer().is_none();
         let states = self.monitors.iter().filter(is_candidate).filter_map(Monitor::logged_state);
         let (seen, state) = states.filter(|(_, state)| state.in_quorum()).max_by_key(|(seen, _)| seen.at())?;
-        let is_failure =
-            |it: &Observation| it.is(Message::ClientTimeout) || it.is(Message::LeaseTimeout) && it.is_after(seen);
-        (self.is_recent(seen.at()) && !self.all.iter().any(is_failure)).then_some((seen, state))
+        // The log of a monitor that was killed or hangs also ends in a quorum.
+        let is_later_failure = |it: &Observation| {
+            let is_out = matches!(it.fact, Fact::State(state) if !state.in_quorum());
+            is_out && it.period.map(|period| period.first) > seen.at().map(|at| at.plus(SECOND_US))
+        };
+        let has_ended = self.all.iter().any(|it| it.is(Message::ClientTimeout) || is_later_failure(it));
+        (seen.period.is_some() && !has_ended).then_some((seen, state))
     }
 
     fn storm(&self) -> Vec<&'a Observation> {

@@ -66,17 +66,15 @@ fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said
         let span = duration(end.since(*since) as f64 / 1e6);
         Strings::SummaryOutage.with("mons", names(monitors)).with("span", span).with("time", since.in_zone(zone))
     });
+    let witness = verdict.witness.map(|(seen, state)| {
+        let phrase = if state == State::Leader { Strings::SummaryWasLeader } else { Strings::SummaryWasPeon };
+        phrase.with("mon", names(&seen.monitors)).with("time", time(seen))
+    });
     match (verdict.state, last) {
         (QuorumState::Shown, Some(claim)) if claim.is_logged() => (logged(Phrase::SummaryLogged, claim), tolerance),
         (QuorumState::Shown, Some(claim)) => (Phrase::SummaryQuorum.with("quorum", describe(claim)), tolerance),
         (QuorumState::Shown, None) if verdict.last.is_some() => (Phrase::SummaryUnlisted.into(), None),
-        (QuorumState::Shown, None) => {
-            let witness = verdict.witness.map(|(seen, state)| {
-                let phrase = if state == State::Leader { Strings::SummaryWasLeader } else { Strings::SummaryWasPeon };
-                phrase.with("mon", names(&seen.monitors)).with("time", time(seen))
-            });
-            (Phrase::SummaryLoggedUnlisted.into(), witness)
-        }
+        (QuorumState::Shown, None) => (Phrase::SummaryLoggedUnlisted.into(), witness),
         (QuorumState::Unstable, _) => {
             let start = verdict.storm.first().and_then(|election| election.period).map(|period| period.first);
             let micros = cluster.logs_end.zip(start).map_or(0, |(end, start)| end.since(start));
@@ -108,7 +106,7 @@ fn sentences(cluster: &Cluster<'_>, tolerance: Option<Said>, zone: i64) -> (Said
             let last = last.map(|claim| Phrase::SummaryEnded.with("quorum", describe(claim)));
             match outage {
                 Some(outage) => (outage, Some(append(Strings::SummaryOthersUnknown.into(), last))),
-                None => (Phrase::DiagnosisUnsaid.into(), last),
+                None => (Phrase::DiagnosisUnsaid.into(), last.or(witness)),
             }
         }
     }

@@ -22,6 +22,7 @@ static OPENINGS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
         Phrase::SummaryMinority,
         Phrase::DiagnosisUnsaid,
         Strings::SummaryConflict,
+        Strings::SummaryOutage,
     ];
     // `Quorum:` alone is too common.
     let quorum = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);

@@ -86,7 +86,7 @@ fn incidents(run: &Run) -> Vec<Observation> {
         (*count, *period, *last) = (*count + 1, period.union(Period::at(when.to)), index);
     }
     let observations = groups.into_iter().map(|((kind, monitors), (count, period, last))| {
-        let lines = run.incident(last).map(|incident| incident.lines).unwrap_or_default();
+        let lines = run.episode(last).map(|incident| incident.lines).unwrap_or_default();
         let source = source(run, lines.first(), kind.name());
         Observation {
             period: Some(period),

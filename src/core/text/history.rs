@@ -4,7 +4,7 @@ use super::Phrase;
 
 phrases! {
     @internal
-    SummaryOutage = "{mons} had no quorum for the last {span} of the logs, since {time}.",
+    SummaryOutage = "{mons} had no quorum for at least the last {span} of the logs, since {time}.",
     SummaryOthersUnknown = "The input does not show whether there is a quorum among the other monitors.",
     SummaryWasLeader = "{mon} was the leader at {time}.",
     SummaryWasPeon = "{mon} was a peon at {time}.",

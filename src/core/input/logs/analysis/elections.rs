@@ -1,4 +1,4 @@
-//! Elections: from the first call to the victory, and why somebody called.
+//! Reconstructs each election, from its first call to its victory, and its reason.
 
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::victories::{Victory, round};
@@ -8,24 +8,24 @@ use crate::input::logs::run::{Election, Reason, Sure};
 
 const SECOND: i64 = 1_000_000;
 
-/// What makes a monitor call comes that soon before it: it first looks for the others.
-const CAUSE: i64 = 3 * SECOND;
-/// Who calls so soon before a member of the quorum made it call.
-const HEARD: i64 = SECOND;
-/// A monitor writes down its epoch that soon after it calls.
-const SOON: i64 = SECOND / 20;
-/// A round goes on for so long at most.
+/// A call follows its cause within this time, because the monitor probes first.
+const MAX_CAUSE_DELAY: i64 = 3 * SECOND;
+/// A call this soon after another is a reaction to it. Calls in consecutive whole seconds do not count.
+const MAX_REACTION: i64 = SECOND * 99 / 100;
+/// A monitor logs its epoch within this time of its call.
+const MAX_EPOCH_DELAY: i64 = SECOND / 20;
+/// A monitor retries an election within this time.
 pub(super) const MAX_ROUND: i64 = 20 * SECOND;
 /// The epoch of the first victory of a cluster.
-const FOUNDED: u32 = 2;
-/// How long a monitor may look for the others after its start.
-const START: i64 = 600 * SECOND;
+const FIRST_EPOCH: u32 = 2;
+/// How long a monitor may probe after it starts.
+const MAX_STARTUP: i64 = 600 * SECOND;
 
 pub(in crate::input) fn is_call(act: &Act) -> bool {
     matches!(act.what, What::Calls | What::Round | What::RoundBumped | What::FirstBoot)
 }
 
-/// Every election; the first one is that of whoever led when the logs began, if `reign` says so.
+/// All elections. If `reign` is known, the first entry is the quorum at the start of the logs.
 pub(in crate::input) fn find(merged: &Merged, reign: Option<&Victory>, victories: &[Victory]) -> Vec<Election> {
     let known = |reign: &Victory| Election {
         at: reign.at,
@@ -38,31 +38,32 @@ pub(in crate::input) fn find(merged: &Merged, reign: Option<&Victory>, victories
     for (place, victory) in victories.iter().enumerate() {
         let to = merged.acts.partition_point(|act| act.at <= victory.at);
         let before = place.checked_sub(1).map(|place| &victories[place]).or(reign);
-        let look = Look { merged, acts: &merged.acts[from..to.max(from)], before, victory: Some(victory) };
-        found.push(look.election(found.last()));
+        let events = ElectionEvents { merged, acts: &merged.acts[from..to.max(from)], before, victory: Some(victory) };
+        found.push(events.election(found.last()));
         from = to.max(from);
     }
-    let look = Look { merged, acts: &merged.acts[from..], before: victories.last().or(reign), victory: None };
-    // Whoever calls alone while the others have a leader starts no election of the cluster.
-    let is_begun = look.acts.iter().any(|act| is_call(act) && look.was_member(act.mon));
+    let events =
+        ElectionEvents { merged, acts: &merged.acts[from..], before: victories.last().or(reign), victory: None };
+    // A call from outside the quorum starts no election unless a member joins it.
+    let is_begun = events.acts.iter().any(|act| is_call(act) && events.was_member(act.mon));
     if is_begun {
-        found.push(look.election(found.last()));
+        found.push(events.election(found.last()));
     }
     found
 }
 
-/// What there is to say about one election.
-struct Look<'a> {
+/// The events of one election.
+struct ElectionEvents<'a> {
     merged: &'a Merged,
     /// Everything between the victory before and this one.
     acts: &'a [Act],
     before: Option<&'a Victory>,
-    /// `None`: nobody has won yet.
+    /// `None` if the election has no winner yet.
     victory: Option<&'a Victory>,
 }
 
-impl Look<'_> {
-    /// True as well when nobody knows who was in the quorum.
+impl ElectionEvents<'_> {
+    /// Also true if the previous quorum is unknown.
     fn was_member(&self, mon: usize) -> bool {
         self.before.is_none_or(|before| before.quorum.is_empty() || before.quorum.contains(&mon))
     }
@@ -78,7 +79,7 @@ impl Look<'_> {
         distinct.sort_unstable();
         distinct.dedup();
         let mut called_by = vec![self.proposer(first).unwrap_or(first.mon)];
-        for act in calls.take_while(|act| act.at.since(first.at) <= HEARD) {
+        for act in calls.take_while(|act| act.at.since(first.at) <= MAX_REACTION) {
             if !called_by.contains(&act.mon) && self.cause(act).is_some() {
                 called_by.push(act.mon);
             }
@@ -99,7 +100,7 @@ impl Look<'_> {
         }
     }
 
-    /// Two may win one election: the same votes count for both. Or the log begins in the middle.
+    /// A victory without a call: two monitors won with the same votes, or the log begins during the election.
     fn uncalled(&self, previous: Option<&Election>) -> Election {
         let Some(victory) = self.victory else { return Election::default() };
         let twin = previous.filter(|previous| {
@@ -121,22 +122,22 @@ impl Look<'_> {
         }
     }
 
-    /// The call with which it began: of a member of the last quorum, or of whom that one heard.
+    /// The first call by a member of the last quorum, or the call that it reacted to.
     fn first_call(&self) -> Option<&Act> {
         let mut calls = self.acts.iter().filter(|act| is_call(act));
         let member = calls.clone().find(|act| self.was_member(act.mon));
         let Some(member) = member else {
-            // Only outsiders say something; the others' logs are missing.
+            // The logs of the quorum's members are missing.
             let won = self.victory?.at;
             return calls.find(|act| won.since(act.at) < 10 * SECOND).or(calls.next_back());
         };
-        let first = calls.find(|act| member.at.since(act.at) <= HEARD)?;
+        let first = calls.find(|act| member.at.since(act.at) <= MAX_REACTION)?;
         // Timestamps are coarse. Of simultaneous calls, the first is one with a cause, or else an outsider's.
         let simultaneous = calls.take_while(|act| act.at == first.at).take(100);
         [first].into_iter().chain(simultaneous).min_by_key(|act| (self.cause(act).is_none(), self.was_member(act.mon)))
     }
 
-    /// Who made the first one call, where that one's log tells and its own doesn't.
+    /// The monitor whose proposal caused the first logged call, if its own log is missing.
     fn proposer(&self, first: &Act) -> Option<usize> {
         let near = |act: &&Act| (0..=SECOND / 20).contains(&first.at.since(act.at));
         let heard = |act: &&Act| {
@@ -144,12 +145,12 @@ impl Look<'_> {
         };
         let peer = self.acts.iter().rev().skip_while(|act| act.at > first.at).take_while(near).find(heard)?.peer?;
         self.merged.mons[peer].log.is_none().then_some(peer).filter(|peer| {
-            // Its calls may stand in the log of the cluster.
+            // Its calls may be in the cluster log.
             !self.acts.iter().any(|act| is_call(act) && act.mon == *peer && act.at <= first.at)
         })
     }
 
-    /// What a monitor's own log says just before it calls.
+    /// The event in the caller's own log that caused the call.
     fn cause(&self, call: &Act) -> Option<&Act> {
         let is_cause = |act: &&Act| {
             act.mon == call.mon
@@ -164,7 +165,7 @@ impl Look<'_> {
                         | What::Starts
                 )
         };
-        let reach = |act: &Act| if act.what == What::Starts { START } else { CAUSE };
+        let reach = |act: &Act| if act.what == What::Starts { MAX_STARTUP } else { MAX_CAUSE_DELAY };
         let acts = &self.acts[..self.acts.partition_point(|act| act.at <= call.at)];
         acts.iter().rev().take(10_000).filter(is_cause).find(|act| call.at.since(act.at) <= reach(act))
     }
@@ -173,7 +174,7 @@ impl Look<'_> {
         let in_log = |reason| (reason, Sure::InLog);
         if let Some(cause) = self.cause(first) {
             return match cause.what {
-                What::LeaseTimeout if self.was_busy() => (Reason::SlowStore, Sure::Concluded),
+                What::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Sure::Concluded),
                 What::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
                     (Reason::PeonLost, Sure::Concluded)
                 }
@@ -186,7 +187,7 @@ impl Look<'_> {
                 _ => in_log(Reason::Restart),
             };
         }
-        let near = |act: &&Act| (0..=CAUSE).contains(&first.at.since(act.at));
+        let near = |act: &&Act| (0..=MAX_CAUSE_DELAY).contains(&first.at.since(act.at));
         let mut near = self.acts.iter().filter(near);
         if near.clone().any(|act| matches!(act.what, What::Commands | What::Joins | What::Removed)) {
             return in_log(Reason::Monmap);
@@ -198,16 +199,20 @@ impl Look<'_> {
             return in_log(Reason::Outsider);
         }
         // Its own log would have a timeout, if there had been one.
-        let own = self.acts.iter().skip_while(|act| act.at < first.at).take_while(|act| act.at.since(first.at) <= SOON);
+        let own = self
+            .acts
+            .iter()
+            .skip_while(|act| act.at < first.at)
+            .take_while(|act| act.at.since(first.at) <= MAX_EPOCH_DELAY);
         match own.filter(|act| act.mon == first.mon).find_map(round) {
-            None => self.by_quorums(first),
-            // The first map of a cluster is committed by its first leader, and everybody probes again.
-            Some(_) if self.before.is_some_and(|before| before.epoch == Some(FOUNDED)) => {
+            None => self.reason_from_quorums(first),
+            // The first leader commits the initial monmap, which makes all monitors probe again.
+            Some(_) if self.before.is_some_and(|before| before.epoch == Some(FIRST_EPOCH)) => {
                 (Reason::Monmap, Sure::Concluded)
             }
-            // A timer ran out: no victory had reached it.
-            Some(_) if first.what != What::Calls && self.goes_on(first) => (Reason::Outsider, Sure::Concluded),
-            Some(_) => match self.by_quorums(first) {
+            // Its election timer fired, so it had not received the victory.
+            Some(_) if first.what != What::Calls && self.is_retry(first) => (Reason::Outsider, Sure::Concluded),
+            Some(_) => match self.reason_from_quorums(first) {
                 (Reason::Outsider, sure) => (Reason::Outsider, sure),
                 _ => Default::default(),
             },
@@ -220,8 +225,8 @@ impl Look<'_> {
         epoch(self.before).zip(epoch(self.victory)).is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
     }
 
-    /// Had it called shortly before? Else its log just begins here, or misses some lines.
-    fn goes_on(&self, first: &Act) -> bool {
+    /// Whether it also called shortly before. Otherwise its log begins here, or lacks lines.
+    fn is_retry(&self, first: &Act) -> bool {
         let acts = &self.merged.acts;
         let earlier = acts[..acts.partition_point(|act| act.at < first.at)].iter().rev();
         let mut earlier = earlier.take_while(|act| first.at.since(act.at) <= MAX_ROUND);
@@ -236,8 +241,8 @@ impl Look<'_> {
             && before.quorum.iter().any(|mon| !victory.quorum.contains(mon))
     }
 
-    /// All peons waited in the middle of a write, and the leader was there all the time: it won again, with everybody.
-    fn was_busy(&self) -> bool {
+    /// All peons timed out during a write, and the same leader then won with the same quorum.
+    fn was_leader_busy(&self) -> bool {
         let (Some(victory), mut timeouts) =
             (self.victory, self.acts.iter().filter(|act| act.what == What::LeaseTimeout).peekable())
         else {
@@ -249,8 +254,8 @@ impl Look<'_> {
         timeouts.peek().is_some() && timeouts.all(|act| act.is_writing) && is_back && count + 1 == victory.quorum.len()
     }
 
-    /// Default levels of the cluster's log don't say why: who is missing afterwards, or is new, does.
-    fn by_quorums(&self, first: &Act) -> (Reason, Sure) {
+    /// The cluster log gives no reason, so it is inferred from the difference between the quorums.
+    fn reason_from_quorums(&self, first: &Act) -> (Reason, Sure) {
         let (Some(before), Some(victory)) = (self.before, self.victory) else { return Default::default() };
         if before.quorum.is_empty() || victory.quorum.is_empty() {
             return Default::default();
@@ -258,7 +263,7 @@ impl Look<'_> {
         let is_gone = |mon: &usize| !victory.quorum.contains(mon);
         let is_new = victory.quorum.iter().any(|mon| !before.quorum.contains(mon));
         // A peon that joins the first call was still responding.
-        let opening = self.merged.between(first.at, first.at.plus(HEARD));
+        let opening = self.merged.between(first.at, first.at.plus(MAX_REACTION));
         let is_lost = |mon: &usize| is_gone(mon) && !opening.iter().any(|act| act.mon == *mon && is_call(act));
         match before.winner {
             Some(leader) if is_gone(&leader) && first.mon != leader => (Reason::Lease, Sure::Concluded),

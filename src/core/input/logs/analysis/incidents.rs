@@ -1,4 +1,4 @@
-//! What happened to the monitors, or was done to them: as lines say it, or as elections betray it.
+//! Incidents: faults and commands that the logs state, or that the elections imply.
 
 use std::collections::BTreeMap;
 
@@ -16,26 +16,26 @@ use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
 pub(in crate::input) const SECOND: i64 = 1_000_000;
 
-/// Changes of the monmap that are no commands.
+/// Values of `Incident::number` for monmap changes without a command.
 pub(in crate::input) const JOINS: u32 = u32::MAX;
 pub(in crate::input) const REMOVED: u32 = u32::MAX - 1;
 pub(in crate::input) const NOT_IN_MAP: u32 = u32::MAX - 2;
 
-/// A process that starts so often within so short a time doesn't do so on purpose.
-const LOOP: usize = 4;
-const LOOP_PAUSE: i64 = 600 * SECOND;
-/// What several monitors write about one command.
-const SAME_COMMAND: i64 = 2 * SECOND;
-/// The process begins to write that long after systemd started it.
-const LAUNCH: i64 = 20 * SECOND;
+/// This many starts, at most `MAX_LOOP_GAP` apart, are a crash loop.
+const MIN_LOOP_STARTS: usize = 4;
+const MAX_LOOP_GAP: i64 = 600 * SECOND;
+/// Lines about one command are at most this far apart.
+const MAX_COMMAND_SPREAD: i64 = 2 * SECOND;
+/// The first log line follows systemd's start within this time.
+const MAX_LAUNCH_DELAY: i64 = 20 * SECOND;
 const LAUNCHED: u32 = u32::MAX;
-/// A process may take so long to end after it said why.
-const LAST_WORDS: i64 = 120 * SECOND;
+/// A process exits within this time after it logs the reason.
+const MAX_EXIT_DELAY: i64 = 120 * SECOND;
 const ENDS: [Kind; 6] = [Kind::Shutdown, Kind::Crash, Kind::DiskFull, Kind::OutOfMemory, Kind::Stop, Kind::Monmap];
-/// Some of its peers may refuse a monitor for so long after its start.
-const DEAF: i64 = 30 * SECOND;
-/// So many writes at once are worth a word.
-const MANY_WRITES: u32 = 30;
+/// Peers may refuse a monitor's connections for this long after it starts.
+const MAX_CONNECT_DELAY: i64 = 30 * SECOND;
+/// The smallest burst of write commands that is reported.
+const MIN_WRITE_BURST: u32 = 30;
 /// Signs of one problem that are further apart belong to separate incidents.
 const MAX_INCIDENT_GAP: i64 = 600 * SECOND;
 /// A round times out after 5 s. An election that has not been retried twice may just be under way.
@@ -50,9 +50,9 @@ pub(in crate::input) struct Incident {
     pub(in crate::input) when: When,
     pub(in crate::input) is: Sure,
     pub(in crate::input) lines: Vec<u32>,
-    /// How often, or what a command was: by kind.
+    /// A count, or the index of a command, depending on `kind`.
     pub(in crate::input) number: u32,
-    /// What it led to is not over before this.
+    /// When its effect ended.
     pub(in crate::input) until: Option<Instant>,
     pub(in crate::input) skew: Option<Skew>,
 }
@@ -102,7 +102,7 @@ pub(in crate::input) fn find(
     last_stall: Option<&Stall>,
     end: Instant,
 ) -> Vec<Incident> {
-    let mut found = told(merged);
+    let mut found = from_lines(merged);
     found.extend(membership_changes(merged, &found));
     // With skew, leases look late although the leader is not slow.
     let near = |one: &Incident, other: &Incident| one.when.from <= other.when.to.plus(MAX_INCIDENT_GAP);
@@ -111,22 +111,22 @@ pub(in crate::input) fn find(
     let broken = links::find(merged, elections);
     found.extend(losses::find(merged, elections, &broken, end));
     found.extend(broken);
-    let why = [Kind::BrokenLink, Kind::CutOff, Kind::Lost, Kind::Restart, Kind::Freeze];
-    let why = Timeline::of(&found, |incident| why.contains(&incident.kind));
-    let mut more = of_elections(elections);
+    let causes = [Kind::BrokenLink, Kind::CutOff, Kind::Lost, Kind::Restart, Kind::Freeze];
+    let causes = Timeline::of(&found, |incident| causes.contains(&incident.kind));
+    let mut more = from_elections(elections);
     more.retain(|incident| {
-        // Who can't be heard is left out, and who has just started may not be heard yet.
+        // A monitor is also left out if it is unreachable or has just started.
         let explains = |other: &Incident| {
             let is_over = match other.kind {
-                Kind::Restart => incident.when.from.since(other.when.to) > DEAF,
+                Kind::Restart => incident.when.from.since(other.when.to) > MAX_CONNECT_DELAY,
                 _ => other.until.is_some_and(|until| until < incident.when.from),
             };
-            // While two take turns, others are left out now and then.
+            // The elections that a broken link causes also leave out healthy monitors.
             let is_about =
                 other.kind == Kind::BrokenLink || incident.monitors.iter().all(|mon| other.monitors.contains(mon));
             is_about && !is_over && other.when.from <= incident.when.to
         };
-        incident.kind != Kind::LeftOut || !why.recent(incident.when.to.plus(DEAF)).any(explains)
+        incident.kind != Kind::LeftOut || !causes.recent(incident.when.to.plus(MAX_CONNECT_DELAY)).any(explains)
     });
     found.extend(more);
     if let Some(stall) = last_stall.filter(|stall| end.since(stall.from) >= MIN_STALL) {
@@ -140,7 +140,7 @@ pub(in crate::input) fn find(
 /// Replaces the parts of each crash loop, and of each monitor's flapping, by one incident.
 pub(in crate::input) fn sum_up(merged: &Merged, incidents: &[Incident]) -> Vec<Incident> {
     let mut found = crash_loops(incidents);
-    come_and_go(merged, &mut found);
+    merge_flapping(merged, &mut found);
     found.sort_by_key(|incident| incident.when.from);
     found
 }
@@ -190,8 +190,8 @@ fn membership_changes(merged: &Merged, known: &[Incident]) -> Vec<Incident> {
     found
 }
 
-/// What a line says outright.
-fn told(merged: &Merged) -> Vec<Incident> {
+/// The incidents that a log line states.
+fn from_lines(merged: &Merged) -> Vec<Incident> {
     let mut found: Vec<Incident> = Vec::new();
     for (index, act) in merged.acts.iter().enumerate() {
         let kind = match act.what {
@@ -206,7 +206,7 @@ fn told(merged: &Merged) -> Vec<Incident> {
                 continue;
             }
             What::Commands | What::Joins | What::Removed | What::NotInMap => Kind::Monmap,
-            What::Writes if act.number >= MANY_WRITES => Kind::Writes,
+            What::Writes if act.number >= MIN_WRITE_BURST => Kind::Writes,
             What::OutOfMemory => Kind::OutOfMemory,
             What::Ended => Kind::Stop,
             What::Foreign => Kind::OtherCluster,
@@ -227,14 +227,14 @@ fn told(merged: &Merged) -> Vec<Incident> {
             What::NotInMap => incident.number = NOT_IN_MAP,
             _ => {}
         }
-        // The leader writes of a command that a peon handed on, and a process of its end twice.
-        let goes_on = matches!(kind, Kind::LateLease | Kind::OtherCluster);
+        // A forwarded command is logged by the peon and the leader, and an exit is logged twice.
+        let is_recurring = matches!(kind, Kind::LateLease | Kind::OtherCluster);
         let reach = match act.what {
-            _ if goes_on => MAX_INCIDENT_GAP,
-            // Containers end some time after what is in them.
-            What::Ended => LAST_WORDS,
-            What::Starts => LAUNCH,
-            _ => SAME_COMMAND,
+            _ if is_recurring => MAX_INCIDENT_GAP,
+            // A container exits some time after its process.
+            What::Ended => MAX_EXIT_DELAY,
+            What::Starts => MAX_LAUNCH_DELAY,
+            _ => MAX_COMMAND_SPREAD,
         };
         // The journal has whole seconds, so its record of an exit can sort before the monitor's last line.
         let is_early_exit = |last: &Incident| {
@@ -250,7 +250,7 @@ fn told(merged: &Merged) -> Vec<Incident> {
                 Kind::Writes => other.kind == kind,
                 Kind::Shutdown | Kind::Crash => is_about_it && (other.kind == kind || other.kind == Kind::DiskFull),
                 Kind::Stop => is_about_it && ENDS.contains(&other.kind),
-                _ => is_about_it && other.kind == kind && (goes_on || other.number == incident.number),
+                _ => is_about_it && other.kind == kind && (is_recurring || other.number == incident.number),
             }
         };
         let mut near = found.iter_mut().rev().take(100).filter(|other| act.at.since(other.when.to) <= reach);
@@ -258,7 +258,7 @@ fn told(merged: &Merged) -> Vec<Incident> {
             Some(other) if kind == Kind::Restart => *other = incident,
             Some(other) => {
                 other.lines.push(act.line);
-                if goes_on {
+                if is_recurring {
                     other.when.to = act.at;
                 }
             }
@@ -268,7 +268,7 @@ fn told(merged: &Merged) -> Vec<Incident> {
     found
 }
 
-fn of_elections(elections: &[Election]) -> Vec<Incident> {
+fn from_elections(elections: &[Election]) -> Vec<Incident> {
     let mut found: Vec<Incident> = Vec::new();
     for election in elections {
         let won_at = election.won_at.unwrap_or(election.at);
@@ -317,8 +317,8 @@ fn crash_loops(incidents: &[Incident]) -> Vec<Incident> {
     }
     let mut loops: BTreeMap<(&[usize], Instant), Incident> = BTreeMap::new();
     for (monitors, starts) in &starts {
-        let runs = starts.chunk_by(|one, next| next.when.from.since(one.when.from) <= LOOP_PAUSE);
-        for run in runs.filter(|run| run.len() >= LOOP) {
+        let runs = starts.chunk_by(|one, next| next.when.from.since(one.when.from) <= MAX_LOOP_GAP);
+        for run in runs.filter(|run| run.len() >= MIN_LOOP_STARTS) {
             let when = When { from: run[0].when.from, to: run[run.len() - 1].when.from };
             let lines = run.iter().flat_map(|start| start.lines.iter().copied()).collect();
             let incident = Incident::new(Kind::CrashLoop, monitors.to_vec(), when, Sure::InLog);
@@ -329,14 +329,14 @@ fn crash_loops(incidents: &[Incident]) -> Vec<Incident> {
         let next = loops.range((&incident.monitors[..], incident.when.from)..).next();
         PARTS.contains(&incident.kind)
             && next.is_some_and(|(_, next)| {
-                next.monitors == incident.monitors && incident.when.to >= next.when.from.plus(-LOOP_PAUSE)
+                next.monitors == incident.monitors && incident.when.to >= next.when.from.plus(-MAX_LOOP_GAP)
             })
     };
     incidents.iter().filter(|incident| !is_part(incident)).chain(loops.values()).cloned().collect()
 }
 
-/// A monitor that leaves the quorum again and again, for a reason that no log of its own tells, is one finding.
-fn come_and_go(merged: &Merged, found: &mut Vec<Incident>) {
+/// Merges the repeated departures of a monitor whose own log is missing.
+fn merge_flapping(merged: &Merged, found: &mut Vec<Incident>) {
     for mon in (0..merged.mons.len()).filter(|mon| merged.mons[*mon].log.is_none()) {
         let is_part =
             |incident: &Incident| incident.monitors == [mon] && matches!(incident.kind, Kind::Lost | Kind::Back);
@@ -354,7 +354,7 @@ fn come_and_go(merged: &Merged, found: &mut Vec<Incident>) {
     }
 }
 
-/// What a monitor's own log says of itself: signs that it runs.
+/// Whether the event shows that its monitor is running.
 pub(in crate::input) fn is_alive(act: &Act) -> bool {
     let of_others = [What::Silent, What::Map, What::Skewed, What::Lacked, What::Lacks, What::OutOfMemory, What::Ended];
     let says = !of_others.contains(&act.what);

@@ -1,4 +1,4 @@
-//! Monitors that leave the quorum, and come back: what became of them meanwhile, as far as the logs tell.
+//! Infers why monitors left the quorum, and when they returned.
 
 use std::collections::BTreeSet;
 
@@ -11,25 +11,25 @@ use crate::input::logs::parse::event::{Seen, What};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
-/// Leases are given every 3 s. Peons miss their leader 10 s after the last one; a leader misses a peon 10 s after the
-/// first one that it didn't answer. Some room for busy hosts.
+/// The longest and shortest time from a failure to its timeout, with a margin for busy hosts. The timeout fires 10 s
+/// after the last lease (on a peon) or after the first unacknowledged lease (on the leader).
 pub(super) const LEADER_LOST: (i64, i64) = (10_700_000, 6_300_000);
 const PEON_LOST: (i64, i64) = (13_700_000, 9_300_000);
 const LEASE_INTERVAL: i64 = 3 * SECOND;
-/// A monitor that was only left out by an election calls the next one that soon.
-const LEFT_OUT: i64 = 12 * SECOND;
-/// Two that miss each other do so that close.
-const MUTUAL: i64 = 8 * SECOND;
-/// Connections find together again that late after a link was mended.
-const MENDED: i64 = 75 * SECOND;
+/// A monitor that an election merely left out calls the next one within this time.
+const MAX_REJOIN_DELAY: i64 = 12 * SECOND;
+/// The timeouts on both sides of a network fault are at most this far apart.
+const MAX_TIMEOUT_SPREAD: i64 = 8 * SECOND;
+/// Monitors reconnect within this time after a link is repaired.
+const MAX_RECONNECT_DELAY: i64 = 75 * SECOND;
 
-/// A monitor that is missing since an election.
-struct Gone {
+/// A monitor that has been out of quorum since an election.
+struct Absence {
     mon: usize,
     when: When,
-    /// When it was missed.
+    /// When the others detected the failure.
     missed: Instant,
-    /// Did somebody miss it? Else it may only have been left out.
+    /// Whether a failure was detected. Otherwise the election may only have left it out.
     is_missed: bool,
     lines: Vec<u32>,
 }
@@ -43,37 +43,37 @@ pub(in crate::input) fn find(
     let has_details =
         merged.acts.iter().any(|act| matches!(act.what, What::Round | What::RoundBumped | What::FirstBoot));
     let by_mon = vec![Vec::new(); merged.mons.len()];
-    let mut look = Look { merged, by_mon, has_details, end, found: Vec::new() };
-    for (place, act) in merged.acts.iter().enumerate().filter(|(_, act)| act.mon < merged.mons.len()) {
-        look.by_mon[act.mon].push(place);
+    let mut tracker = Tracker { merged, by_mon, has_details, end, found: Vec::new() };
+    for (index, act) in merged.acts.iter().enumerate().filter(|(_, act)| act.mon < merged.mons.len()) {
+        tracker.by_mon[act.mon].push(index);
     }
     let won: Vec<&Election> = elections.iter().filter(|election| election.quorum.is_some()).collect();
-    let mut gone: Vec<Gone> = Vec::new();
-    for (place, election) in won.iter().enumerate().filter(|(_, election)| !election.is_reign()) {
+    let mut gone: Vec<Absence> = Vec::new();
+    for (index, election) in won.iter().enumerate().filter(|(_, election)| !election.is_reign()) {
         let quorum = election.quorum.as_deref().unwrap_or_default();
-        let before = place.checked_sub(1).map(|before| won[before]);
-        for mon in look.missing(before, election) {
+        let before = index.checked_sub(1).map(|before| won[before]);
+        for mon in tracker.missing(before, election) {
             if !gone.iter().any(|gone| gone.mon == mon) {
-                gone.push(look.gone(mon, before, election));
+                gone.push(tracker.gone(mon, before, election));
             }
         }
         if let Some(reign) = before.filter(|before| before.is_reign()) {
-            look.returned_first(reign, election);
+            tracker.record_initial_returns(reign, election);
         }
-        let (back, still): (Vec<Gone>, Vec<Gone>) = gone.drain(..).partition(|gone| quorum.contains(&gone.mon));
+        let (back, still): (Vec<Absence>, Vec<Absence>) = gone.drain(..).partition(|gone| quorum.contains(&gone.mon));
         gone = still;
-        look.returned(back, election, election.won_at.unwrap_or(election.at));
+        tracker.returned(back, election, election.won_at.unwrap_or(election.at));
     }
     if let Some(last) = won.last() {
-        gone.extend(look.missed_at_last(last, elections.last()));
+        gone.extend(tracker.final_leader_loss(last, elections.last()));
     }
-    look.returned_never(gone);
-    look.unseen_stops(elections);
-    let mut found = look.found;
-    // While two take turns, others are left out now and then.
+    tracker.record_unreturned(gone);
+    tracker.record_implied_stops(elections);
+    let mut found = tracker.found;
+    // The elections that a broken link causes also leave out healthy monitors.
     let broken = Timeline::of(broken, |link| link.kind == Kind::BrokenLink);
     found.retain(|incident| {
-        !broken.recent(incident.when.to.plus(MUTUAL)).any(|link| {
+        !broken.recent(incident.when.to.plus(MAX_TIMEOUT_SPREAD)).any(|link| {
             let is_then =
                 incident.when.to >= link.when.from && link.until.is_none_or(|until| incident.when.from <= until);
             is_then && matches!(incident.kind, Kind::CutOff | Kind::Lost | Kind::Back | Kind::Freeze)
@@ -82,26 +82,26 @@ pub(in crate::input) fn find(
     joined(found)
 }
 
-struct Look<'a> {
+struct Tracker<'a> {
     merged: &'a Merged,
     by_mon: Vec<Vec<usize>>,
-    /// Do the logs say more than who called and who won?
+    /// Whether the logs have more than calls and victories.
     has_details: bool,
     end: Instant,
     found: Vec<Incident>,
 }
 
-impl Look<'_> {
-    /// What a monitor did in a time, both ends included.
+impl Tracker<'_> {
+    /// A monitor's events in a period, both ends included.
     fn acts(&self, mon: usize, from: Instant, to: Instant) -> impl DoubleEndedIterator<Item = &Act> {
-        let places = &self.by_mon[mon];
+        let indices = &self.by_mon[mon];
         let acts = &self.merged.acts;
-        let first = places.partition_point(|place| acts[*place].at < from);
-        let last = places.partition_point(|place| acts[*place].at <= to).max(first);
-        places[first..last].iter().map(|place| &acts[*place])
+        let first = indices.partition_point(|index| acts[*index].at < from);
+        let last = indices.partition_point(|index| acts[*index].at <= to).max(first);
+        indices[first..last].iter().map(|index| &acts[*index])
     }
 
-    /// Who was in the quorum before, but not any more; or only because it was started anew while the others elected.
+    /// The members of the previous quorum that are not in this one, or that restarted during the election.
     fn missing(&self, before: Option<&Election>, election: &Election) -> Vec<usize> {
         let is_loss =
             matches!(election.reason, Reason::Unknown | Reason::Lease | Reason::PeonLost | Reason::AcceptTimeout);
@@ -110,16 +110,16 @@ impl Look<'_> {
         let is_removed = |mon: &usize| election.reason == Reason::Monmap && monmap.is_some_and(|it| !it.contains(mon));
         let missing = |mon: &usize| !election.quorum.as_ref().is_some_and(|it| it.contains(mon)) && !is_removed(mon);
         let is_missed = matches!(election.reason, Reason::Lease | Reason::PeonLost);
-        let is_anew = |mon: &usize| is_missed && self.start(*mon, election.at, until).is_some();
+        let has_restarted = |mon: &usize| is_missed && self.start(*mon, election.at, until).is_some();
         match before.and_then(|before| Some((before, before.quorum.as_ref()?))) {
             Some((before, quorum)) if is_loss || !before.is_reign() => {
-                // Who has just started was gone before the logs begin.
+                // A monitor that has just started was already down when the logs began.
                 let starts = |mon: &usize| self.start(*mon, Instant(i64::MIN), until).is_some();
-                let is_new = |mon: &usize| before.is_reign() && starts(mon) && !is_anew(mon);
-                let gone = quorum.iter().copied().filter(|mon| missing(mon) || is_anew(mon));
+                let is_new = |mon: &usize| before.is_reign() && starts(mon) && !has_restarted(mon);
+                let gone = quorum.iter().copied().filter(|mon| missing(mon) || has_restarted(mon));
                 gone.filter(|mon| !is_new(mon)).collect()
             }
-            // The log begins in the middle: whoever has a rank should be there.
+            // The previous quorum is unknown, so every member of the monmap is expected.
             None if is_loss => {
                 let starts = |mon: &usize| self.start(*mon, Instant(i64::MIN), until).is_some();
                 let gone = victories::members(self.merged, until).into_iter().filter(missing);
@@ -136,8 +136,8 @@ impl Look<'_> {
         same_or_higher.all(|other| other.ranked_at > Some(at))
     }
 
-    /// A leader that is missed after the last election: too few are left to hold another.
-    fn missed_at_last(&self, last: &Election, latest: Option<&Election>) -> Option<Gone> {
+    /// A leader that fails after the last election, when too few monitors remain to hold another.
+    fn final_leader_loss(&self, last: &Election, latest: Option<&Election>) -> Option<Absence> {
         let (leader, won_at) = (last.won_by?, last.won_at?);
         if latest.is_some_and(|latest| latest.quorum.is_none()) {
             return None;
@@ -146,10 +146,10 @@ impl Look<'_> {
         let mut after = acts[acts.partition_point(|act| act.at <= won_at)..].iter();
         let missed = after.find(|act| act.what == What::LeaseTimeout && act.mon != leader)?;
         let when = When { from: missed.at.plus(-LEADER_LOST.0), to: missed.at.plus(-LEADER_LOST.1) };
-        Some(Gone { mon: leader, when, missed: missed.at, is_missed: true, lines: vec![missed.line] })
+        Some(Absence { mon: leader, when, missed: missed.at, is_missed: true, lines: vec![missed.line] })
     }
 
-    fn gone(&self, mon: usize, before: Option<&Election>, election: &Election) -> Gone {
+    fn gone(&self, mon: usize, before: Option<&Election>, election: &Election) -> Absence {
         let since = before.and_then(|before| before.won_at).unwrap_or(Instant(i64::MIN));
         let until = election.won_at.unwrap_or(election.at);
         let acts = &self.merged.acts;
@@ -158,7 +158,7 @@ impl Look<'_> {
             Some(before) => before.won_by == Some(mon),
             None => acts.iter().any(|act| act.what == What::LeaseTimeout),
         };
-        let (whats, room): (&[What], (i64, i64)) = if is_leader {
+        let (whats, delay): (&[What], (i64, i64)) = if is_leader {
             (&[What::LeaseTimeout], LEADER_LOST)
         } else {
             (&[What::LeaseAckTimeout, What::AcceptTimeout], PEON_LOST)
@@ -168,28 +168,28 @@ impl Look<'_> {
         let rank = |mon: usize| self.merged.mons[mon].rank.unwrap_or(u8::MAX);
         let may_have_led = is_leader || before.is_none() && election.won_by.is_some_and(|new| rank(mon) < rank(new));
         // Without a timeout in the logs, a peon may have been there until the election began.
-        let room = if sign.is_some() { room } else { (PEON_LOST.0, if may_have_led { LEADER_LOST.1 } else { 0 }) };
+        let delay = if sign.is_some() { delay } else { (PEON_LOST.0, if may_have_led { LEADER_LOST.1 } else { 0 }) };
         let when = if sign.is_none() && election.called_by == [mon] {
             // It was there until it called.
             When::at(election.at)
         } else {
-            let [from, to] = [room.0, room.1].map(|before| missed.plus(-before).max(since.plus(1)));
+            let [from, to] = [delay.0, delay.1].map(|before| missed.plus(-before).max(since.plus(1)));
             When { from, to }
         };
         let lines = sign.map(|sign| sign.line).into_iter().chain(election.lines.iter().copied()).collect();
-        // Only the log of the cluster may be there, which has no timeouts.
+        // The cluster log has no timeouts.
         let is_quiet = || !self.merged.mons.iter().any(|mon| mon.log.is_some());
         let is_missed = sign.is_some() || is_leader || election.reason == Reason::PeonLost || is_quiet();
-        Gone { mon, when, missed, is_missed, lines }
+        Absence { mon, when, missed, is_missed, lines }
     }
 
-    fn push(&mut self, kind: Kind, gone: &Gone, when: When, is: Sure, until: Option<Instant>) {
+    fn push(&mut self, kind: Kind, gone: &Absence, when: When, is: Sure, until: Option<Instant>) {
         let incident = Incident::new(kind, vec![gone.mon], when, is);
         self.found.push(Incident { lines: gone.lines.clone(), until, ..incident });
     }
 
-    /// The last word of a monitor before it was silent, if that is its own log's.
-    fn last_word(&self, mon: usize, before: Instant) -> Option<Instant> {
+    /// The time of the last event in the monitor's own log, up to `before`.
+    fn last_logged(&self, mon: usize, before: Instant) -> Option<Instant> {
         let own = |act: &&Act| act.seen == Seen::Own;
         Some(self.acts(mon, Instant(i64::MIN), before).rev().find(own)?.at)
     }
@@ -198,8 +198,8 @@ impl Look<'_> {
         self.acts(mon, from, to).find(|act| act.what == What::Starts)
     }
 
-    /// Somebody, or the process itself, said why it goes.
-    fn is_explained(&self, gone: &Gone, until: Instant) -> bool {
+    /// Whether a log line states why the monitor left.
+    fn is_explained(&self, gone: &Absence, until: Instant) -> bool {
         let says = |act: &Act| act.what.ends() || matches!(act.what, What::Exits | What::Absent);
         let from = gone.when.from.plus(-SECOND);
         let acts = &self.merged.acts;
@@ -210,54 +210,54 @@ impl Look<'_> {
         self.acts(gone.mon, from, until).any(says) || all.iter().take_while(|act| act.at <= until).any(is_removed)
     }
 
-    /// It missed its leader when it was missed itself, and found nobody with whom to elect.
-    fn is_deaf(&self, gone: &Gone) -> bool {
-        let mut near = self.acts(gone.mon, gone.missed.plus(-MUTUAL), gone.missed.plus(MUTUAL));
+    /// Its own lease timeout fired at about the same time, and it then reached no majority.
+    fn is_isolated(&self, gone: &Absence) -> bool {
+        let mut near = self.acts(gone.mon, gone.missed.plus(-MAX_TIMEOUT_SPREAD), gone.missed.plus(MAX_TIMEOUT_SPREAD));
         let missed = near.find(|act| act.what == What::LeaseTimeout).map(|act| act.at);
         missed.is_some_and(|at| !self.acts(gone.mon, at, at.plus(3 * SECOND)).any(is_call))
     }
 
-    fn returned(&mut self, back: Vec<Gone>, election: &Election, at: Instant) {
-        // Whoever is alive among them was cut off together with the others.
-        let alive = |gone: &Gone| self.acts(gone.mon, gone.when.to, election.at.plus(-SECOND)).any(is_alive);
+    fn returned(&mut self, back: Vec<Absence>, election: &Election, at: Instant) {
+        // If one of the monitors that return together kept running, they were cut off together.
+        let alive = |gone: &Absence| self.acts(gone.mon, gone.when.to, election.at.plus(-SECOND)).any(is_alive);
         let was_cut = back.iter().any(|gone| self.start(gone.mon, gone.when.from, at).is_none() && alive(gone));
         for gone in back {
             if self.is_explained(&gone, gone.missed) {
                 continue;
             }
             if let Some(start) = self.start(gone.mon, gone.when.from, at).copied() {
-                let last = self.last_word(gone.mon, start.at.plus(-1)).unwrap_or(gone.when.from);
+                let last = self.last_logged(gone.mon, start.at.plus(-1)).unwrap_or(gone.when.from);
                 let to = gone.when.to.min(start.at);
                 let when = When { from: gone.when.from.max(last).min(to), to };
                 self.push(Kind::Stop, &gone, when, Sure::Concluded, Some(start.at));
                 continue;
             }
             let lives = || self.acts(gone.mon, gone.when.to, election.at.plus(-SECOND)).any(is_alive);
-            let is_deaf = self.is_deaf(&gone);
-            if !is_deaf && at.since(gone.missed) < LEFT_OUT && (!gone.is_missed || lives()) {
+            let is_isolated = self.is_isolated(&gone);
+            if !is_isolated && at.since(gone.missed) < MAX_REJOIN_DELAY && (!gone.is_missed || lives()) {
                 continue;
             }
             let first = self.acts(gone.mon, gone.missed, at).find(|act| is_alive(act) && act.seen == Seen::Own);
             let has_log = self.has_details && self.merged.mons[gone.mon].log.is_some();
-            let returned = When { from: gone.when.to.max(election.at.plus(-MENDED)), to: at };
+            let returned = When { from: gone.when.to.max(election.at.plus(-MAX_RECONNECT_DELAY)), to: at };
             let (kind, back) = match first {
                 _ if self.merged.has_anonymous_event(gone.when.from.plus(-SECOND), at) => (Kind::Lost, returned),
-                _ if (was_cut || is_deaf) && self.has_details => (Kind::CutOff, returned),
+                _ if (was_cut || is_isolated) && self.has_details => (Kind::CutOff, returned),
                 Some(first) if has_log => (Kind::Freeze, When::at(first.at)),
                 _ => (Kind::Lost, returned),
             };
             self.push(kind, &gone, gone.when, Sure::Concluded, Some(back.to));
-            self.push(Kind::Back, &Gone { lines: election.lines.clone(), ..gone }, back, Sure::Concluded, None);
+            self.push(Kind::Back, &Absence { lines: election.lines.clone(), ..gone }, back, Sure::Concluded, None);
         }
     }
 
-    /// Who was missing already when the logs began.
-    fn returned_first(&mut self, reign: &Election, election: &Election) {
+    /// Records the return of monitors that were already out of quorum when the logs began.
+    fn record_initial_returns(&mut self, reign: &Election, election: &Election) {
         let members = |election: &Election| election.quorum.clone().unwrap_or_default();
         let (before, at) = (members(reign), election.won_at.unwrap_or(election.at));
         for mon in members(election).into_iter().filter(|mon| !before.contains(mon)) {
-            let is_told = |act: &Act| matches!(act.what, What::Starts | What::Enters | What::Joins);
-            if !before.is_empty() && !self.acts(mon, reign.at, at).any(is_told) {
+            let is_logged = |act: &Act| matches!(act.what, What::Starts | What::Enters | What::Joins);
+            if !before.is_empty() && !self.acts(mon, reign.at, at).any(is_logged) {
                 let when = When { from: reign.at, to: at };
                 let incident = Incident::new(Kind::Back, vec![mon], when, Sure::Concluded);
                 self.found.push(Incident { lines: election.lines.clone(), ..incident });
@@ -265,24 +265,26 @@ impl Look<'_> {
         }
     }
 
-    fn returned_never(&mut self, gone: Vec<Gone>) {
+    fn record_unreturned(&mut self, gone: Vec<Absence>) {
         for gone in gone {
             let lives = self.acts(gone.mon, gone.when.to, self.end).any(is_alive);
-            let is_deaf = self.is_deaf(&gone);
-            if !is_deaf && self.end.since(gone.missed) < LEFT_OUT && lives || self.is_explained(&gone, gone.missed) {
+            let is_isolated = self.is_isolated(&gone);
+            if !is_isolated && self.end.since(gone.missed) < MAX_REJOIN_DELAY && lives
+                || self.is_explained(&gone, gone.missed)
+            {
                 continue;
             }
             let start = self.start(gone.mon, gone.when.from, self.end).copied();
             let is_alive = self.acts(gone.mon, gone.missed.plus(SECOND), self.end).any(is_alive);
             let log = self.merged.mons[gone.mon].log;
-            let last = self.last_word(gone.mon, start.map_or(self.end, |start| start.at.plus(-1)));
+            let last = self.last_logged(gone.mon, start.map_or(self.end, |start| start.at.plus(-1)));
             let last = last.max(log.map(|(_, to)| to).filter(|_| start.is_none()));
             let narrow =
                 When { from: gone.when.from.max(last.unwrap_or(gone.when.from)).min(gone.when.to), to: gone.when.to };
             let may_have_left = self.merged.has_anonymous_event(gone.when.from.plus(-SECOND), self.end);
             match log {
                 _ if start.is_some() => self.push(Kind::Stop, &gone, narrow, Sure::Concluded, None),
-                _ if (is_alive || is_deaf) && self.has_details && !may_have_left => {
+                _ if (is_alive || is_isolated) && self.has_details && !may_have_left => {
                     self.push(Kind::CutOff, &gone, gone.when, Sure::Concluded, None)
                 }
                 Some((_, to)) if to <= gone.missed => self.push(Kind::Stop, &gone, narrow, Sure::Concluded, None),
@@ -291,8 +293,8 @@ impl Look<'_> {
         }
     }
 
-    /// A process that starts had ended before, even if it was back before anybody missed it.
-    fn unseen_stops(&mut self, elections: &[Election]) {
+    /// A start implies an earlier stop, even if no election shows it.
+    fn record_implied_stops(&mut self, elections: &[Election]) {
         let stops = self.found.iter().filter(|incident| incident.kind == Kind::Stop);
         let stops = stops.flat_map(|stop| stop.monitors.iter().map(|mon| (*mon, stop.until)));
         let known: BTreeSet<(usize, Option<Instant>)> = stops.collect();
@@ -303,20 +305,20 @@ impl Look<'_> {
             let mut since = Instant(i64::MIN);
             for (start, line) in starts {
                 let before = std::mem::replace(&mut since, start.plus(1));
-                let is_told = |act: &Act| act.what.ends();
-                if known.contains(&(mon, Some(start))) || self.acts(mon, before, start).any(is_told) {
+                let is_logged = |act: &Act| act.what.ends();
+                if known.contains(&(mon, Some(start))) || self.acts(mon, before, start).any(is_logged) {
                     continue;
                 }
                 let earlier = elections[..elections.partition_point(|election| at(election) < start)].iter().rev();
                 let mut earlier = earlier.take_while(|election| at(election) >= before && !election.is_reign());
                 let was_in =
                     |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
-                let word = self.last_word(mon, start.plus(-1)).filter(|last| *last >= before);
+                let logged = self.last_logged(mon, start.plus(-1)).filter(|last| *last >= before);
                 // Lines without a rank may be from `--mkfs`, and those after an earlier start from a failed attempt.
                 let ranked_at =
-                    self.merged.mons[mon].ranked_at.filter(|at| before == Instant(i64::MIN) && Some(*at) <= word);
+                    self.merged.mons[mon].ranked_at.filter(|at| before == Instant(i64::MIN) && Some(*at) <= logged);
                 let Some(member) = earlier.find(was_in).map(at).or(ranked_at) else { continue };
-                let from = word.map_or(member, |word| word.max(member));
+                let from = logged.map_or(member, |logged| logged.max(member));
                 // Had it still been running when the leases stopped, it would have logged a timeout or a call too.
                 let silence = self.merged.between(from.plus(LEASE_INTERVAL), start);
                 let timeout = silence.iter().find(|act| act.what == What::LeaseTimeout);
@@ -331,7 +333,7 @@ impl Look<'_> {
     }
 }
 
-/// What happened to several monitors at once is one incident.
+/// Merges simultaneous incidents of the same kind.
 fn joined(found: Vec<Incident>) -> Vec<Incident> {
     let mut joined: Vec<Incident> = Vec::new();
     for incident in found {

@@ -58,7 +58,7 @@ pub(in crate::input) fn find(merged: &Merged) -> Vec<Victory> {
     found.extend(unsaid(merged, &found));
     found.sort_by_key(|victory| victory.at);
     found.extend(committed(merged, &found));
-    found.sort_by_key(|victory| victory.at);
+    found.sort_by_key(|victory| (victory.at, victory.epoch));
     name_epochs(merged, &mut found);
     found
 }
