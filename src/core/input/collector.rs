@@ -1,4 +1,4 @@
-//! Passes each line of each file to the readers for logs, messages and status output, and combines their results.
+//! Passes each line of each file to the parsers for logs and status output, and combines their results.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,7 +6,8 @@ use super::decode::{Problem, Sink};
 use super::file_names::{self, KnownNames};
 use super::logs::{Assumed, LogReader, Trouble, Window};
 use super::masked_copy::MaskedCopy;
-use super::messages::{Scanner, is_other_daemons_log, parse_file_name, restore_at_sign};
+use super::logs::parse::mentions::restore_at_sign;
+use super::logs::parse::origin::is_comment;
 use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
 use super::own_report::ReportFilter;
 use super::reader::{Input, Progress};
@@ -52,7 +53,6 @@ pub(super) struct Collector {
 
 #[derive(Default)]
 struct OpenFile {
-    scanner: Scanner,
     lines: u64,
     timed_lines: u64,
     has_text: bool,
@@ -70,8 +70,7 @@ impl Sink for Collector {
         self.logs.begin(name);
         self.copy.iter_mut().for_each(|copy| copy.begin(name));
         self.file = OpenFile {
-            scanner: Scanner::new(self.evidence.files.len()),
-            is_other_daemons: is_other_daemons_log(name),
+            is_other_daemons: file_names::is_other_daemons_log(name),
             ..OpenFile::default()
         };
         self.evidence.files.push(name.to_owned());
@@ -102,13 +101,9 @@ impl Sink for Collector {
         if file.is_other_daemons {
             return;
         }
-        let is_in_window = entry.map(|entry| self.window.contains(entry.at));
-        if entry.is_some_and(|entry| entry.is_ceph) {
-            self.has_entry_in_window |= is_in_window == Some(true);
+        if let Some(entry) = entry.filter(|entry| entry.is_ceph) {
+            self.has_entry_in_window |= self.window.contains(entry.at);
             self.evidence.is_outside_window = !self.has_entry_in_window;
-        }
-        if is_in_window != Some(false) {
-            file.scanner.line(file.lines, line, entry.as_ref());
         }
         match entry {
             Some(entry) if entry.is_ceph => {
@@ -118,25 +113,23 @@ impl Sink for Collector {
             _ => {
                 file.timed_lines += u64::from(entry.is_some() && line.len() < MAX_LOG_LINE_BYTES);
                 let is_log = file.has_ceph_log || 2 * file.timed_lines > file.lines;
-                file.status.push(line, file.lines, is_log);
+                file.status.push(if is_comment(line) { b"#" } else { line }, file.lines, is_log);
             }
         }
     }
 
     fn end(&mut self, problem: Option<Problem>) {
-        self.logs.end(problem.as_ref());
+        let parsed = self.logs.end(problem.as_ref());
         if matches!(problem, Some(Problem::Unsupported(_))) {
             self.copy.iter_mut().for_each(MaskedCopy::discard_file);
         }
         let mut file = std::mem::take(&mut self.file);
         let index = self.evidence.files.len().saturating_sub(1);
         let name = self.evidence.files.last().cloned().unwrap_or_default();
-        let file_name = parse_file_name(&name);
-        let certain = file_name.as_ref().filter(|it| it.is_certain).map(|it| it.monitor);
-        let scanned = std::mem::take(&mut file.scanner).finish(certain);
-        self.guesses.extend(certain.filter(|_| !scanned.has_named_writer).map(|name| (index, name.to_owned())));
-        self.ranks.extend(scanned.ranks);
-        let mut found = scanned.observations;
+        let file_name = file_names::parse(&name);
+        self.guesses.extend(parsed.guessed_writer.map(|name| (index, name)));
+        self.ranks.extend(parsed.ranks);
+        let mut found = parsed.observations;
 
         let mut error = None;
         if file.status.is_too_long {
@@ -175,7 +168,7 @@ impl Sink for Collector {
                 observation
             }));
         }
-        if let Some(host) = scanned.host {
+        if let Some(host) = parsed.host {
             let unattributed = found.iter().filter(|it| it.monitors == [""]);
             self.tentative.extend(unattributed.map(|it| Observation { monitors: vec![host.clone()], ..it.clone() }));
         }
@@ -262,10 +255,8 @@ impl Collector {
         if observations.iter().filter(|it| is_unnamed_silence(it)).count() == 1 {
             observations.retain(|it| !is_unnamed_silence(it));
         }
-        if observations.iter().any(Observation::is_status) {
-            let silence = |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
-            observations.extend(empty_outputs.into_iter().map(silence));
-        }
+        let silence = |file| Observation::new(Fact::NoAnswer, Vec::new(), Source { file, ..Source::default() });
+        observations.extend(empty_outputs.into_iter().map(silence));
         for mut observation in tentative {
             let name = known.resolve(&observation.monitors[0]).unwrap_or(&observation.monitors[0]).to_owned();
             let is_known =

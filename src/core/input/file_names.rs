@@ -1,10 +1,56 @@
-//! Checks the monitor names that were taken from file names against the monmaps in the input.
+//! Takes monitor names from file names, and checks them against the monmaps in the input.
 
 use std::collections::BTreeSet;
 
+use super::logs::parse::mentions;
 use super::observation::{Fact, Observation};
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
+
+/// Whether this is one of the logs beside a monitor's in `/var/log/ceph`. They may quote old status output.
+pub(super) fn is_other_daemons_log(path: &str) -> bool {
+    const STARTS: [&str; 6] = ["ceph-osd.", "ceph-mgr.", "ceph-mds.", "ceph-client.", "ceph-volume", "cephadm.log"];
+    let name = base_name(path);
+    name.contains(".log") && STARTS.iter().any(|start| name.starts_with(start))
+}
+
+/// What a file name says about its contents.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct FileName<'a> {
+    pub monitor: &'a str,
+    /// `false` if the name is just a word, which counts only if the input has a monitor of that name.
+    pub is_certain: bool,
+    pub is_log: bool,
+}
+
+pub(super) fn parse(path: &str) -> Option<FileName<'_>> {
+    const EXTENSIONS: [&str; 5] = [".gz", ".txt", ".json", ".out", ".err"];
+    let mut stem = base_name(path);
+    while let Some(rest) = EXTENSIONS.iter().find_map(|extension| stem.strip_suffix(extension)) {
+        stem = rest;
+    }
+    let is_log = stem.contains(".log") || stem.contains("journal");
+    let stem = stem.split(".log").next()?;
+    let without = |stem: &'_ str, words: &[&str]| -> Option<(usize, usize)> {
+        words.iter().find_map(|word| {
+            let start = stem.strip_prefix(word).filter(|rest| rest.starts_with(SEPARATORS)).map(|_| word.len() + 1);
+            let end = || stem.strip_suffix(word)?.strip_suffix(SEPARATORS).map(str::len);
+            start.map(|start| (start, stem.len())).or_else(|| Some((0, end()?)))
+        })
+    };
+    if ["mon_status", "mon-status"].contains(&stem) {
+        return None;
+    }
+    let command = without(stem, &["mon_status", "mon-status"]);
+    let stem = command.or_else(|| without(stem, &["status"])).map_or(stem, |(start, end)| &stem[start..end]);
+    let named = stem.strip_prefix("ceph-mon.").or_else(|| stem.strip_prefix("mon."));
+    let monitor = named.unwrap_or(stem);
+    mentions::exact(monitor.as_bytes()).is_some().then_some(FileName {
+        monitor,
+        is_certain: command.is_some() || named.is_some(),
+        is_log,
+    })
+}
 
 /// The names that the contents of the input confirm.
 pub(super) struct KnownNames {
@@ -139,6 +185,20 @@ mod tests {
     fn without_a_monmap_only_dates_and_extensions_are_removed() {
         for (guess, name) in [("b.20260301", "b"), ("b.txt.old", "b"), ("node-2001.lan", "node-2001.lan")] {
             assert_eq!(known(&[]).resolve(guess), Some(name));
+        }
+    }
+
+    #[test]
+    fn names_in_file_names() {
+        for (path, expected) in [
+            ("out/mon_status.c.txt.gz", Some(("c", true, false))),
+            ("node-1.mon_status.json", Some(("node-1", true, false))),
+            ("ceph-mon.a.log.2.gz", Some(("a", true, true))),
+            ("mon.b.json", Some(("b", true, false))),
+            ("status-b.txt", Some(("b", false, false))),
+            ("mon_status.json", None),
+        ] {
+            assert_eq!(parse(path).map(|it| (it.monitor, it.is_certain, it.is_log)), expected, "{path}");
         }
     }
 }

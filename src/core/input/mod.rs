@@ -1,12 +1,12 @@
 //! Reads what users bring: scenarios, status output and logs, in any number of files.
 //!
 //! ```text
-//!                          +-- status ---- cluster to simulate
-//! bytes -- decode -- lines +-- messages -- observations
-//!                          +-- logs ------ timeline
+//!                          +-- status -- observations, cluster to simulate
+//! bytes -- decode -- lines +
+//!                          +-- logs ---- observations, timeline
 //! ```
 //!
-//! [`Reader`] runs all three, and the status output and the timeline also yield observations. A single text that
+//! [`Reader`] runs both parsers, and the timeline yields further observations. A single text that
 //! should become a scenario needs only the status reader: see [`read`].
 
 pub(crate) mod anonymize;

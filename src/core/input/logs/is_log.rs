@@ -3,7 +3,7 @@
 use memchr::memmem;
 
 use crate::input::decode::{Decoder, Problem, Sink};
-use crate::input::logs::parse::around;
+use crate::input::logs::parse::header;
 use crate::input::logs::reader::LogReader;
 
 /// So much of a file tells.
@@ -48,7 +48,7 @@ impl Sink for Sample {
     }
 
     fn line(&mut self, line: &[u8]) {
-        let bare = around::unquoted(line);
+        let bare = header::unquoted(line);
         self.lines += u64::from(!bare.is_empty());
         if self.logs.line(line).is_some() {
             self.entries += 1;

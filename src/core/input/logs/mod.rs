@@ -1,14 +1,11 @@
-//! Logs of monitors, read as the run that they tell of.
+//! Reconstructs what happened from the monitors' logs.
 //!
 //! ```text
-//! chunks --decode--> lines --around--> time, who, text --forms--> events
+//! chunks --decode--> lines --header, table, blocks--> events and observations
 //! events --times, merge, clocks--> one sequence --> victories --> elections, incidents --> outages, states, findings
 //! ```
 //!
 //! The first line is the work of `parse`, the second that of `analysis`.
-//!
-//! [`Reader`] is fed piece by piece, tells its progress, and gives a [`Run`] at the end. It does no I/O, so that a
-//! browser's worker can stream a file through it.
 
 mod analysis;
 mod is_log;
@@ -27,5 +24,5 @@ pub use like_this::like_this;
 pub use parse::instant::Instant;
 pub use parse::kept::Line;
 pub use reader::{Assumed, Window};
-pub(super) use reader::{LogLine, LogReader};
+pub(super) use reader::LogReader;
 pub use run::{Election, File, Finding, Kind, Outage, Reason, Run, State, Stretch, Sure, Trouble, When};

@@ -1,9 +1,9 @@
-//! Collects the events of log files, line by line.
+//! Collects the events and observations of files, line by line.
 
 use crate::input::decode::Problem;
 use crate::input::logs::parse::found::Found;
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::parse::source::Source;
+use crate::input::logs::parse::parser::{FileParser, ParsedFile};
 use crate::input::logs::run::{File, Run, Trouble};
 use crate::text::Said;
 
@@ -46,8 +46,6 @@ impl Window {
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct LogLine<'a> {
     pub at: Instant,
-    /// The debug level of a line in a daemon's own log; -1 is an error.
-    pub level: Option<i8>,
     /// Whether it is in the format of a Ceph log, and not that of another tool.
     pub is_ceph: bool,
     /// What follows the timestamps, the thread and the level.
@@ -62,7 +60,7 @@ pub(in crate::input) struct LogReader {
     /// Indices of the files that have their newest line first.
     reversed: Vec<usize>,
     unsupported: Vec<(usize, Said)>,
-    source: Option<Source>,
+    parser: Option<FileParser>,
 }
 
 impl LogReader {
@@ -73,32 +71,30 @@ impl LogReader {
     /// Starts the next file. Its name may identify the monitor that wrote it.
     pub fn begin(&mut self, name: &str) {
         self.end(None);
-        self.source = Some(Source::new(self.files.len(), name, self.assumed, &mut self.found));
+        self.parser = Some(FileParser::new(self.files.len(), name, self.assumed, &mut self.found));
         self.files.push(File { name: name.to_owned(), ..File::default() });
     }
 
     /// Returns `None` for a line without a timestamp. The time is provisional: see `Run::corrected_time`.
     pub fn line<'a>(&mut self, line: &'a [u8]) -> Option<LogLine<'a>> {
-        self.source.as_mut()?.line(line, &mut self.found)
+        self.parser.as_mut()?.line(line, &mut self.found)
     }
 
-    pub fn end(&mut self, problem: Option<&Problem>) {
-        let Some(mut source) = self.source.take() else { return };
+    pub fn end(&mut self, problem: Option<&Problem>) -> ParsedFile {
+        let Some(parser) = self.parser.take() else { return ParsedFile::default() };
         let index = self.files.len() - 1;
-        if source.end(&mut self.found) {
-            self.reversed.push(index);
-        }
+        let file = &mut self.files[index];
+        let parsed = parser.finish(file, &mut self.found);
+        self.reversed.extend(parsed.is_reversed.then_some(index));
         if let Some(Problem::Unsupported(message)) = problem {
             self.unsupported.push((index, message.clone()));
         }
-        let file = &mut self.files[index];
-        (file.lines, file.entries) = (source.lines, source.entries);
-        (file.level, file.since) = (source.level, source.since);
         file.trouble = match problem {
             Some(Problem::Truncated) => Some(Trouble::Cut),
             Some(Problem::Damaged) => Some(Trouble::Damaged),
-            _ => (source.entries == 0).then_some(Trouble::NoLog),
+            _ => (file.entries == 0).then_some(Trouble::NoLog),
         };
+        parsed
     }
 
     pub fn event_count(&self) -> u64 {

@@ -59,11 +59,6 @@ impl Found {
                 || self.window.until.is_some_and(|until| event.at.plus(-margin) > until))
     }
 
-    pub fn truncate(&mut self, length: usize) {
-        self.events.truncate(length);
-        self.kept.truncate(length);
-    }
-
     pub fn is_full(&self) -> bool {
         self.events.len() >= MAX_EVENTS || self.kept.text_bytes() >= MAX_TEXT_BYTES
     }

@@ -32,13 +32,6 @@ impl Kept {
         self.text.len()
     }
 
-    pub(in crate::input) fn truncate(&mut self, length: usize) {
-        if let Some(first_dropped) = self.lines.get(length) {
-            self.text.truncate(first_dropped.start as usize);
-            self.lines.truncate(length);
-        }
-    }
-
     /// Keeps only the lines with these ascending indices, and replaces each index by the new one.
     pub(in crate::input) fn retain<'a>(&mut self, indices: impl Iterator<Item = &'a mut u32>) {
         let (mut count, mut bytes) = (0, 0);

@@ -1,14 +1,31 @@
-//! What a line of a log says.
+//! Parses the lines of logs and pastes.
+//!
+//! ```text
+//!                                                       +-- recorder -- events of the timeline
+//! lines -- header, wrapping -- table -- origin, blocks -+
+//!          (records)          (meaning) (source)        +-- matches, states -- observations
+//! ```
+//!
+//! `parser` runs these steps for one file.
 
-pub(in crate::input) mod around;
+mod blocks;
 pub(in crate::input) mod commands;
 pub(in crate::input) mod event;
-pub(in crate::input) mod forms;
 pub(in crate::input) mod found;
+pub(super) mod header;
 pub(in crate::input) mod instant;
 pub(in crate::input) mod kept;
+mod matches;
+pub(in crate::input) mod mentions;
 pub(in crate::input) mod names;
-pub(in crate::input) mod source;
+pub(in crate::input) mod origin;
+pub(super) mod parser;
+mod pattern;
+mod recorder;
 pub(in crate::input) mod stamp;
+mod states;
+mod table;
+mod tally;
 pub(in crate::input) mod timebase;
-pub(in crate::input) mod writers;
+mod values;
+mod wrapping;

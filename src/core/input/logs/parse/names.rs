@@ -52,15 +52,6 @@ impl Names {
         Who::Name(self.names.len() as u16 - 1)
     }
 
-    /// Whose log a file is, by its name: `ceph-mon.a.log.1.gz`.
-    pub(in crate::input) fn owner_of(&mut self, file: &[u8]) -> Who {
-        let name = file.rsplit(|byte| matches!(byte, b'/' | b'\\')).next().unwrap_or_default();
-        let name = name.strip_prefix(b"ceph-").unwrap_or(name);
-        let Some(name) = name.strip_prefix(b"mon.") else { return Who::Nobody };
-        let Some(end) = memchr::memmem::find(name, b".log") else { return Who::Nobody };
-        self.name(&name[..end])
-    }
-
     /// Notes which rank a monitor has; true: it had another, or none.
     pub(in crate::input) fn is_new_rank(&mut self, who: Who, rank: u8) -> bool {
         self.ranks.insert(who, rank) != Some(rank)

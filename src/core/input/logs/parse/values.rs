@@ -1,6 +1,7 @@
 //! Extracts monitors and values from the messages in the table.
 
-use super::names;
+use super::mentions;
+use super::origin::{self, Source};
 use crate::input::observation::{Fact, Message, Quorum, unnamed};
 use crate::input::status;
 
@@ -18,6 +19,7 @@ pub(super) struct Parsed {
     pub about: About,
 }
 
+#[derive(PartialEq, Eq)]
 pub(super) enum About {
     /// The monitor that wrote the line. It is followed by the `peers` that the line names.
     Writer {
@@ -25,6 +27,9 @@ pub(super) enum About {
     },
     /// The same, but the line is dropped unless it is known to come from a monitor.
     Daemon,
+    /// The monitor that a command tried to reach.
+    Target,
+    Client,
     Monitors(Vec<String>),
 }
 
@@ -80,12 +85,53 @@ pub(super) fn oom_kill(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
 
 /// A line about a systemd unit or a pod, which counts only if that is a monitor's.
 pub(super) fn unit(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    Some(plain(message, About::Monitors(vec![names::in_line(hit.line)?.to_owned()])))
+    (origin::of_mention(hit.line).source == Source::Monitor).then(|| plain(message, writer()))
 }
 
-/// `ExecStart=/usr/bin/ceph-mon … (code=exited, status=28)` in the output of `systemctl status`.
-pub(super) fn own_process(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    hit.before.contains("/ceph-mon ").then(|| plain(message, writer()))
+/// A state or error of a container. A row of `kubectl get` names its pod; other lines concern that of their block.
+pub(super) fn container(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    // Units remove the old container before each start, and `exec` does not start one.
+    const ROUTINE: [&str; 4] = ["o such container", "is not running", "exec failed", "-canary"];
+    let is_column = |word: &str| word.split_once('/').is_some_and(|(kind, _)| kind == "pod" || number(kind).is_some());
+    if ROUTINE.iter().any(|words| hit.line.contains(words)) {
+        None
+    } else if hit.line.split_whitespace().take(5).any(is_column) {
+        unit(hit, message)
+    } else {
+        Some(plain(message, About::Daemon))
+    }
+}
+
+/// `unable to find container "ceph-FSID-mon-a"`, from `cephadm enter`.
+pub(super) fn missing_container(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    hit.after.contains("-mon").then_some(Parsed { fact: Fact::Process { is_running: false }, about: About::Target })
+}
+
+/// `microceph.mon  enabled  inactive  -`, from `snap services`. The service is disabled on a host without a monitor.
+pub(super) fn snap_service(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    let mut columns = hit.after.split_whitespace();
+    let is_running = match (columns.next()?, columns.next()?) {
+        ("enabled" | "disabled", "active") => true,
+        ("enabled", "inactive") => false,
+        _ => return None,
+    };
+    Some(Parsed { fact: Fact::Process { is_running }, about: writer() })
+}
+
+/// `unable to find a keyring on /etc/ceph/ceph.client.admin.keyring`. Daemons log the same about their own keyrings.
+pub(super) fn client_keyring(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let is_daemons = hit.after.contains("mon.") || origin::of_mention(hit.after).source != Source::Unknown;
+    (hit.after.contains("client.") || !is_daemons).then(|| plain(message, About::Client))
+}
+
+/// `ExecStart=/usr/bin/ceph-mon … (code=exited, status=28)` or `Main PID: …` in the output of `systemctl status`.
+pub(super) fn main_process(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let message = match number(hit.after)? {
+        "0" => return None,
+        "28" => Message::DiskFull,
+        _ => message,
+    };
+    ["ExecStart=", "Main PID:"].iter().any(|field| hit.before.contains(field)).then(|| plain(message, About::Daemon))
 }
 
 /// `Main process exited, code=killed, status=6/ABRT`. Containers report a signal as 128 plus its number.
@@ -118,7 +164,7 @@ pub(super) fn socket_error(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
         "2" => Message::SocketMissing,
         _ => return None,
     };
-    Some(plain(message, writer()))
+    Some(plain(message, About::Target))
 }
 
 /// `monitor data directory at '…' does not exist: have you run 'mkfs'?`, or `is empty`.
@@ -171,7 +217,7 @@ pub(super) fn scrub_result(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
 pub(super) fn rejected_join(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let name = last_word(hit.before);
     let is_rejection = name == first_word(hit.after) || hit.after.contains("lacks a crush_location");
-    let monitors = names::list(name);
+    let monitors = mentions::list(name);
     (is_rejection && monitors.len() == 1).then(|| plain(message, About::Monitors(monitors)))
 }
 
@@ -189,7 +235,8 @@ pub(super) fn bind_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
 
 /// A client logs the same function name when the monitors reject its key.
 pub(super) fn auth_rejected(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    (!hit.before.contains("monclient")).then(|| plain(message, About::Daemon))
+    let is_client = hit.before.contains("monclient");
+    Some(if is_client { plain(Message::ClientDenied, About::Client) } else { plain(message, About::Daemon) })
 }
 
 /// The audit entry for a command on the admin socket. Every monitor logs it, so only the local copy counts.
@@ -212,7 +259,7 @@ pub(super) fn own_slow_ops(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
 
 /// `… blocked for 30 sec, mon.a has slow ops`, or `daemons [osd.1,mon.a] have slow ops`.
 pub(super) fn slow_daemons(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    let monitors = names::prefixed(hit.after.split(" slow ops").next()?);
+    let monitors = mentions::prefixed(hit.after.split(" slow ops").next()?);
     (!monitors.is_empty()).then(|| plain(message, About::Monitors(monitors)))
 }
 
@@ -239,7 +286,7 @@ pub(super) fn future_stamp(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
         return None;
     };
     // The cluster log names its author, who need not be the monitor that wrote the file.
-    let about = match names::author(hit.line) {
+    let about = match mentions::author(hit.line) {
         Some(author) => About::Monitors([vec![author], peers].concat()),
         None if hit.before.contains("log_channel(") || hit.before.starts_with("log ") => About::Writer { peers },
         None => About::Monitors([vec![String::new()], peers].concat()),
@@ -251,18 +298,18 @@ pub(super) fn future_stamp(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
 pub(super) fn listed_after(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let words = hit.after.split(';').next()?.split_whitespace();
     let list: Vec<&str> = words.take_while(|word| word.starts_with("mon.") || *word == "and").collect();
-    Some(plain(message, About::Monitors(names::prefixed(&list.join(" ")))))
+    Some(plain(message, About::Monitors(mentions::prefixed(&list.join(" ")))))
 }
 
 /// `mon c is low on …`, `mons a,b are low on …`
 pub(super) fn listed_before(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let mut words = hit.before.split_whitespace().rev().skip(1);
     let (list, noun) = (words.next()?, words.next()?);
-    (noun.ends_with("mon") || noun.ends_with("mons")).then(|| plain(message, About::Monitors(names::list(list))))
+    (noun.ends_with("mon") || noun.ends_with("mons")).then(|| plain(message, About::Monitors(mentions::list(list))))
 }
 
 fn last_named(text: &str) -> Option<About> {
-    Some(About::Monitors(vec![names::prefixed(text.rsplit(';').next()?).pop()?]))
+    Some(About::Monitors(vec![mentions::prefixed(text.rsplit(';').next()?).pop()?]))
 }
 
 /// `mon.c (rank 2) addr … is down (out of quorum)`
@@ -282,7 +329,7 @@ pub(super) fn measured_skew(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let seconds = number(hit.after).filter(|_| hit.after.contains("> max"))?;
     let subject = hit.before.rsplit([']', ';']).next()?;
     let subject = if hit.before.contains("addr ") { hit.before } else { subject };
-    let monitor = match (names::prefixed(subject).pop(), subject.split_whitespace().last()) {
+    let monitor = match (mentions::prefixed(subject).pop(), subject.split_whitespace().last()) {
         (_, Some(word)) if word.parse::<u8>().is_ok() => unnamed(word),
         (Some(name), _) if name.parse::<u8>().is_ok() && !subject.contains("addr ") => unnamed(name),
         (name, _) => name?,
@@ -294,7 +341,7 @@ pub(super) fn measured_skew(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
 pub(super) fn monitors_down(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
     let counts = hit.before.rsplit(|c: char| !c.is_ascii_digit() && c != '/').next()?;
     let (down, size) = counts.split_once('/').map_or((counts, None), |(down, size)| (down, size.parse().ok()));
-    let members = names::list(hit.after.split_whitespace().nth(usize::from(size.is_none()))?);
+    let members = mentions::list(hit.after.split_whitespace().nth(usize::from(size.is_none()))?);
     let counted = down.parse::<usize>().ok()?.checked_add(members.len())?;
     let ranks = first_word(hit.after).split(',').count();
     // A truncated list is not a smaller quorum.
@@ -354,27 +401,28 @@ pub(super) fn rook_mark(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
         text if text.contains("out of quorum") => message,
         _ => return None,
     };
-    Some(valued(message, "", About::Monitors(names::list(first_word(hit.after).trim_matches(['"', '\\'])))))
+    Some(valued(message, "", About::Monitors(mentions::list(first_word(hit.after).trim_matches(['"', '\\'])))))
 }
 
 /// `mon "h" not found in quorum`
 pub(super) fn rook_missing(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let name = hit.before.rsplit_once(" mon ").filter(|(_, name)| !name.contains(' '))?.1.trim_matches(['"', '\\']);
-    Some(plain(message, About::Monitors(names::list(name.trim_start_matches("rook-ceph-mon-")))))
+    Some(plain(message, About::Monitors(mentions::list(name.trim_start_matches("rook-ceph-mon-")))))
 }
 
-pub(super) fn named_after(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    let monitors = names::list(first_word(hit.after).trim_matches(['"', '\\']));
-    (!monitors.is_empty()).then(|| plain(message, About::Monitors(monitors)))
+/// `op-mon: removed monitor h`, or since Rook 1.19 `op-mon: [NAMESPACE] removed monitor h`.
+pub(super) fn rook_removed(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let monitors = mentions::list(first_word(hit.after).trim_matches(['"', '\\']));
+    (hit.before.contains("op-mon:") && !monitors.is_empty()).then(|| plain(message, About::Monitors(monitors)))
 }
 
 /// `command 'ceph -s' failed: got timeout`
 pub(super) fn proxmox_timeout(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    cluster(hit, message).filter(|_| hit.before.contains("command 'ceph "))
+    hit.before.contains("command 'ceph ").then(|| plain(message, About::Client))
 }
 
 pub(super) fn client_timeout(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let is_alone = !hit.is_logged && hit.before.trim().is_empty() && hit.after.trim().is_empty();
     let is_client = ["authenticate ", "RADOS "].iter().any(|word| hit.before.ends_with(word));
-    cluster(hit, message).filter(|_| is_alone || is_client)
+    (is_alone || is_client).then(|| plain(message, About::Client))
 }

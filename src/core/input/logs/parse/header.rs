@@ -1,61 +1,129 @@
-//! What surrounds a line's text: the time, the thread, the monitor's state; and what other people's tools put in front
-//! of that.
+//! Parses the header of a log line: timestamps, thread, level and the monitor's prefix, and what other tools add.
 
 use memchr::{memchr, memchr_iter, memmem};
 
-use crate::input::logs::parse::event::Seen;
-use crate::input::logs::parse::forms::Place;
-use crate::input::logs::parse::stamp::{self, Stamp};
+use super::event::Seen;
+use super::mentions;
+use super::stamp::{self, Stamp};
 
-/// A line taken apart.
+/// A line that has a timestamp.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::input) struct Entry<'a> {
-    pub(in crate::input) stamp: Stamp,
-    /// The same instant by whoever handed the line on: `Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09…`
-    pub(in crate::input) outer: Option<Stamp>,
-    /// `None`: it says nothing of monitors.
-    pub(in crate::input) said: Option<Said<'a>>,
-    /// The log's name, where `grep` put it in front.
-    pub(in crate::input) label: &'a [u8],
-    /// Does a monitor's own log go on here?
-    pub(in crate::input) is_own: bool,
-    pub(in crate::input) level: Option<i8>,
+pub(super) struct Entry<'a> {
+    /// The text before the first timestamp, such as the file name that `grep` prints.
+    pub front: &'a [u8],
+    pub stamp: Stamp,
+    /// The timestamp of the tool that relayed the line: `Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09…`
+    pub outer: Option<Stamp>,
+    /// Whether it has a thread ID, as in the log that a Ceph program writes itself.
+    pub is_native: bool,
+    pub level: Option<i8>,
     /// What follows the timestamps, the thread and the level.
-    pub(in crate::input) message: &'a [u8],
+    pub message: &'a [u8],
+    /// `None` if no pattern of the table can apply.
+    pub body: Option<Body<'a>>,
 }
 
+impl Entry<'_> {
+    /// Faults are logged at level 1 or below, except RocksDB's. The messenger's trace has level 1 too.
+    pub fn is_debug(&self) -> bool {
+        match self.level {
+            None | Some(..=0) => false,
+            Some(1) => self.message.starts_with(b"--"),
+            Some(2..=3) => !self.message.starts_with(b"rocksdb:"),
+            Some(_) => true,
+        }
+    }
+
+    /// Commands and status output have times within their lines: `Active: failed since Tue 2026-03-01 10:00:00 UTC`.
+    pub fn starts_line(&self) -> bool {
+        self.front == b"debug " || !self.front.iter().any(u8::is_ascii_alphabetic)
+    }
+
+    /// Whether `grep` selected the line, so that its neighbors are missing.
+    pub fn is_excerpt(&self) -> bool {
+        self.front.ends_with(b":") && !self.front.contains(&b' ')
+    }
+
+    pub fn thread<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
+        let words = line[..line.len() - self.message.len()].rsplit(|byte| *byte == b' ');
+        self.level.and(words.filter(|word| !word.is_empty()).nth(1))
+    }
+}
+
+/// The part of a monitor or its host that writes a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Component {
+    /// `log_channel(cluster) log [INF] : …`, and the cluster log.
+    Cluster,
+    /// `log_channel(audit) log [INF] : …`, and the audit log.
+    Audit,
+    /// `mon.a@0(leader) e3 …`
+    Monitor,
+    /// `mon.a@0(electing).elector(57) …`, `paxos.1).electionLogic(8) …`
+    Elector,
+    /// `mon.a@0(leader).paxos(paxos active c 1..13) …`
+    Paxos,
+    /// A line without a prefix.
+    Process,
+    /// `hv4 kernel: …`, `hv4 systemd[1]: …`
+    Host,
+}
+
+impl Component {
+    pub const COUNT: usize = Self::Host as usize + 1;
+}
+
+/// A message without its prefix, and the fields of that prefix. Missing fields are empty.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::input) struct Said<'a> {
-    pub(in crate::input) place: Place,
-    pub(in crate::input) text: &'a [u8],
-    pub(in crate::input) seen: Seen,
-    /// Who says so: its name and its rank, if the line has them.
-    pub(in crate::input) name: &'a [u8],
-    pub(in crate::input) rank: &'a [u8],
-    /// `peon`, where the line says what it is.
-    pub(in crate::input) state: &'a [u8],
-    /// The election epoch in front of the elector's lines.
-    pub(in crate::input) epoch: &'a [u8],
-    /// Is Paxos in the middle of a write?
-    pub(in crate::input) is_writing: bool,
+pub(super) struct Body<'a> {
+    pub component: Component,
+    pub text: &'a [u8],
+    pub seen: Seen,
+    /// `mon.a@0(leader)`
+    pub prefix: &'a [u8],
+    pub name: &'a [u8],
+    pub rank: &'a [u8],
+    pub state: &'a [u8],
+    /// The election epoch in the elector's prefix.
+    pub epoch: &'a [u8],
+    /// Whether Paxos is in the middle of a write.
+    pub is_writing: bool,
 }
 
-/// How much may stand in front of a time.
-const FRONT: usize = 160;
+impl<'a> Body<'a> {
+    pub const fn new(component: Component, text: &'a [u8]) -> Self {
+        let (text, seen) = (text.trim_ascii_start(), Seen::Own);
+        Self { component, text, seen, prefix: b"", name: b"", rank: b"", state: b"", epoch: b"", is_writing: false }
+    }
 
-/// What stands between two times in front of a text: the second is the monitor's own.
-const BETWEEN: [&[u8]; 9] =
+    pub const fn is_in_quorum(&self) -> bool {
+        matches!(self.state, b"peon" | b"leader")
+    }
+}
+
+/// `hut3 ceph-mon[1844]: …`. `snap logs` prints no host.
+pub(super) struct JournalPrefix<'a> {
+    pub host: Option<&'a str>,
+    pub program: &'a str,
+    pub rest: &'a [u8],
+}
+
+/// A timestamp or prefix further into a line is a quotation.
+const MAX_FRONT_BYTES: usize = 160;
+
+/// Text between a relay's timestamp and the monitor's own.
+const RELAY_SEPARATORS: [&[u8]; 9] =
     [b"debug ", b"log ", b": ", b"cluster ", b"audit ", b"stderr F ", b"stdout F ", b"stderr P ", b"> "];
 
-/// `None`: the line begins no entry.
-pub(in crate::input) fn entry(line: &[u8]) -> Option<Entry<'_>> {
+/// Returns `None` if the line has no timestamp.
+pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     let bare = line.strip_prefix(b"debug ").unwrap_or(line);
     if let [b'1' | b'2', ..] = bare
         && let Some(stamp) = stamp::read(bare)
         && let Some(rest) = bare[stamp.length..].strip_prefix(b" ")
         && let Some((level, message)) = after_thread(rest)
     {
-        return Some(Entry { stamp, outer: None, said: of_daemon(message), label: b"", is_own: true, level, message });
+        return Some(Entry { stamp, outer: None, body: parse_native(message), front: b"", is_native: true, level, message });
     }
     let line = unquoted(line);
     // `-- Logs begin at Mon 2022-10-03 06:11:01 CEST, end at …`
@@ -64,11 +132,10 @@ pub(in crate::input) fn entry(line: &[u8]) -> Option<Entry<'_>> {
         return None;
     }
     let (start, mut stamp) = next_stamp(line)?;
-    let label = line[..start].strip_suffix(b":").filter(|name| !name.contains(&b' ')).unwrap_or_default();
     let (first, mut outer) = (stamp, None);
     let mut rest = &line[start + stamp.length..];
     while let Some((at, own)) = next_stamp(rest)
-        && BETWEEN.iter().any(|words| rest[..at].ends_with(words))
+        && RELAY_SEPARATORS.iter().any(|words| rest[..at].ends_with(words))
         && !is_journal_prefix(rest[at + own.length..].trim_ascii_start())
     {
         (stamp, outer) = (own, Some(first));
@@ -76,21 +143,21 @@ pub(in crate::input) fn entry(line: &[u8]) -> Option<Entry<'_>> {
     }
     let rest = rest.trim_ascii_start();
     let own = after_thread(rest);
-    let (is_own, (level, message)) = (own.is_some(), own.unwrap_or((None, rest)));
-    let said = if is_own {
-        of_daemon(message)
+    let (is_native, (level, message)) = (own.is_some(), own.unwrap_or((None, rest)));
+    let body = if is_native {
+        parse_native(message)
     } else if rest.starts_with(b"mon") {
-        of_cluster(rest)
+        parse_cluster_log(rest)
     } else {
-        of_journal(rest)
+        parse_journal(rest)
     };
-    Some(Entry { stamp, outer, said, label, is_own, level, message })
+    Some(Entry { stamp, outer, body, front: &line[..start], is_native, level, message })
 }
 
 /// The offset of the next record, in a line into which several ran together because line breaks were lost.
 ///
 /// `entry` is the first record, and `message_start` the offset of its message.
-pub(in crate::input) fn next_record(line: &[u8], entry: &Entry<'_>, message_start: usize) -> Option<usize> {
+pub(super) fn next_record(line: &[u8], entry: &Entry<'_>, message_start: usize) -> Option<usize> {
     const MAX_DEBUG_LINE_BYTES: usize = 1_000;
     // Debug lines are most of a log, and some quote records of the cluster log.
     let is_debug = entry.level.is_some_and(|level| level > 1) || entry.message.starts_with(b"--");
@@ -109,19 +176,19 @@ pub(in crate::input) fn next_record(line: &[u8], entry: &Entry<'_>, message_star
 
 /// `box7 ceph-mon[29621]: `
 fn is_journal_prefix(text: &[u8]) -> bool {
-    let program = text[..text.len().min(FRONT)].split(|byte| *byte == b' ').nth(1).unwrap_or_default();
+    let program = text[..text.len().min(MAX_FRONT_BYTES)].split(|byte| *byte == b' ').nth(1).unwrap_or_default();
     program.ends_with(b"]:") || program == b"kernel:"
 }
 
 /// The year in which a journal ends, by its first line: `-- Logs begin at …, end at Thu 2022-12-08 10:31:00 CET. --`
-pub(in crate::input) fn year_of_journal(line: &[u8]) -> Option<i64> {
+pub(super) fn year_of_journal(line: &[u8]) -> Option<i64> {
     let line = unquoted(line).strip_prefix(b"-- ")?;
     let end = memmem::find(line, b"end at ").or_else(|| memmem::find(line, b"ends at "))?;
     Some(next_stamp(&line[end..])?.1.at.year())
 }
 
 /// Mails quote with `> `, and crash reports number their lines backwards: `   -9> `.
-pub(in crate::input) fn unquoted(line: &[u8]) -> &[u8] {
+pub(in crate::input::logs) fn unquoted(line: &[u8]) -> &[u8] {
     let mut line = line.trim_ascii_start();
     while let Some(rest) = line.strip_prefix(b">") {
         line = rest.trim_ascii_start();
@@ -129,9 +196,9 @@ pub(in crate::input) fn unquoted(line: &[u8]) -> &[u8] {
     line
 }
 
-/// The next time in the front of a line.
+/// The first timestamp near the start of a line, and its offset.
 fn next_stamp(line: &[u8]) -> Option<(usize, Stamp)> {
-    stamp::unix(line).map(|stamp| (0, stamp)).or_else(|| stamps(line, FRONT).next())
+    stamp::unix(line).map(|stamp| (0, stamp)).or_else(|| stamps(line, MAX_FRONT_BYTES).next())
 }
 
 /// The timestamps that start within `limit` bytes, and their offsets.
@@ -169,63 +236,79 @@ fn after_thread(rest: &[u8]) -> Option<(Option<i8>, &[u8])> {
     })
 }
 
-fn said(place: Place, text: &[u8]) -> Said<'_> {
-    let text = text.trim_ascii_start();
-    Said { place, text, seen: Seen::Own, name: b"", rank: b"", state: b"", epoch: b"", is_writing: false }
+pub(super) fn journal_prefix(line: &[u8]) -> Option<JournalPrefix<'_>> {
+    let (head, rest) = line.split_at(memchr(b'[', &line[..line.len().min(MAX_FRONT_BYTES)])?);
+    let digits = rest[1..].iter().take_while(|byte| byte.is_ascii_digit()).count();
+    let rest = rest[1 + digits..].strip_prefix(b"]:").filter(|_| digits > 0)?;
+    let mut words = head.rsplit(|byte| *byte == b' ').map(mentions::exact);
+    let (program, host) = (words.next()??, words.next().flatten());
+    Some(JournalPrefix { host: host.and_then(|host| host.split('.').next()), program, rest })
 }
 
-/// What a monitor writes into its own log.
-fn of_daemon(text: &[u8]) -> Option<Said<'_>> {
+/// Finds a monitor's message in a line whose header is missing or has an unknown format.
+pub(super) fn find_body(line: &[u8]) -> Option<Body<'_>> {
+    const STARTS: [&[u8]; 5] = [b"mon.", b"paxos.", b"log_channel(", b"log [", b"ceph version "];
+    let starts = (0..line.len().min(MAX_FRONT_BYTES)).filter(|at| matches!(line[*at], b'm' | b'p' | b'l' | b'c'));
+    starts
+        .map(|at| &line[at..])
+        .filter(|text| STARTS.iter().any(|start| text.starts_with(start)))
+        .filter_map(parse_native)
+        .find(|body| body.prefix.is_empty() || mentions::prefix(body.prefix).is_some())
+}
+
+/// A message in a monitor's own log.
+fn parse_native(text: &[u8]) -> Option<Body<'_>> {
     match text.first()? {
-        b'm' => of_monitor(text.strip_prefix(b"mon.")?),
+        b'm' => parse_prefixed(text),
         b'p' => {
             let (rank, rest) = split(text.strip_prefix(b"paxos.")?, b").electionLogic(")?;
             let (epoch, text) = split(rest, b") ")?;
-            Some(Said { rank, epoch, ..said(Place::Elector, text) })
+            Some(Body { rank, epoch, ..Body::new(Component::Elector, text) })
         }
         b'l' => {
-            let place = if text.starts_with(b"log_channel(audit)") { Place::Audit } else { Place::Cluster };
+            let component = if text.starts_with(b"log_channel(audit)") { Component::Audit } else { Component::Cluster };
             text.strip_prefix(b"log")?;
-            Some(said(place, split(text, b"] : ")?.1))
+            Some(Body::new(component, split(text, b"] : ")?.1))
         }
-        b'c' | b'e' | b'r' | b's' | b'*' => Some(said(Place::Daemon, text)),
+        b'c' | b'e' | b'r' | b's' | b'*' => Some(Body::new(Component::Process, text)),
         _ => None,
     }
 }
 
-/// `a@0(electing).elector(57) …`
-fn of_monitor(text: &[u8]) -> Option<Said<'_>> {
-    let (name, rest) = split(text, b"@")?;
+/// `mon.a@0(electing).elector(57) …`
+fn parse_prefixed(text: &[u8]) -> Option<Body<'_>> {
+    let (name, rest) = split(text.strip_prefix(b"mon.")?, b"@")?;
     let (rank, rest) = split(rest, b"(")?;
     let (state, rest) = split(rest, b")")?;
+    let prefix = &text[..text.len() - rest.len()];
     if let Some(rest) = rest.strip_prefix(b".elector(") {
-        let (epoch, text) = split(rest, b") ")?;
-        return Some(Said { name, rank, state, epoch, ..said(Place::Elector, text) });
+        let (epoch, text) = split(rest, b") ").unwrap_or_default();
+        return Some(Body { prefix, name, rank, state, epoch, ..Body::new(Component::Elector, text) });
     }
-    let (place, text) = match rest.first()? {
-        b' ' => (Place::Monitor, rest),
-        b'.' if rest.starts_with(b".paxos(") => (Place::Paxos, split(rest, b") ")?.1),
+    let (component, text) = match rest.first().unwrap_or(&b' ') {
+        b' ' => (Component::Monitor, rest),
+        b'.' if rest.starts_with(b".paxos(") => (Component::Paxos, split(rest, b") ").unwrap_or_default().1),
         b'.' if rest.starts_with(b".monmap v") || rest.starts_with(b".data_health(") => {
-            (Place::Monitor, &rest[memchr(b' ', rest)?..])
+            (Component::Monitor, &rest[memchr(b' ', rest)?..])
         }
-        // Nothing that matters here, but it is a monitor's log.
-        _ => (Place::Monitor, &b""[..]),
+        // Of the other services' lines, only the prefix is of use.
+        _ => (Component::Monitor, &b""[..]),
     };
     let mut text = text.trim_ascii_start();
-    // The epoch of its map: `e3 `, or `v3 `.
-    if place == Place::Monitor
+    // The monmap epoch: `e3 `, or `v3 `.
+    if component == Component::Monitor
         && let [b'e' | b'v', b'0'..=b'9', ..] = text
     {
-        text = text[memchr(b' ', text)?..].trim_ascii_start();
+        text = text[memchr(b' ', text).unwrap_or(text.len())..].trim_ascii_start();
     }
-    let is_writing = place == Place::Paxos && rest.starts_with(b".paxos(paxos updating");
-    Some(Said { name, rank, state, is_writing, ..said(place, text) })
+    let is_writing = component == Component::Paxos && rest.starts_with(b".paxos(paxos updating");
+    Some(Body { prefix, name, rank, state, is_writing, ..Body::new(component, text) })
 }
 
 /// `mon.b (mon.1) 26519 : cluster [INF] …`, and its older forms.
-fn of_cluster(line: &[u8]) -> Option<Said<'_>> {
-    let (front, text) = at_level(line)?;
-    let place = if front.ends_with(b"audit ") { Place::Audit } else { Place::Cluster };
+fn parse_cluster_log(line: &[u8]) -> Option<Body<'_>> {
+    let (front, text) = split_at_level(line)?;
+    let component = if front.ends_with(b"audit ") { Component::Audit } else { Component::Cluster };
     let mut words = front.split(|byte| *byte == b' ').filter(|word| !word.is_empty());
     let first = words.next()?.strip_prefix(b"mon")?;
     let first = first.strip_prefix(b".").unwrap_or(first);
@@ -238,12 +321,12 @@ fn of_cluster(line: &[u8]) -> Option<Said<'_>> {
         None if second.is_empty() && first.iter().all(u8::is_ascii_digit) => (&b""[..], first),
         None => (&b""[..], &b""[..]),
     };
-    Some(Said { seen: Seen::Copy, name, rank, ..said(place, text) })
+    Some(Body { seen: Seen::Copy, name, rank, ..Body::new(component, text) })
 }
 
-/// What stands before the level, and behind it: `[INF] `; in reef a number, as in `26519 : cluster 1 mon.b …`.
-fn at_level(line: &[u8]) -> Option<(&[u8], &[u8])> {
-    let front = &line[..line.len().min(FRONT)];
+/// Splits a line at its level: `[INF] `, or in Reef a number, as in `26519 : cluster 1 mon.b …`.
+fn split_at_level(line: &[u8]) -> Option<(&[u8], &[u8])> {
+    let front = &line[..line.len().min(MAX_FRONT_BYTES)];
     for channel in [&b" : cluster "[..], b" : audit "] {
         if let Some(at) = memmem::find(front, channel).map(|at| at + channel.len())
             && let [b'0'..=b'4', b' ', text @ ..] = &line[at..]
@@ -257,11 +340,11 @@ fn at_level(line: &[u8]) -> Option<(&[u8], &[u8])> {
 }
 
 /// `box7 ceph-mon[29621]: …`: since 17 monitors write to the journal themselves, without a time of their own.
-fn of_journal(line: &[u8]) -> Option<Said<'_>> {
-    let start = &line[..line.len().min(FRONT)];
-    for writer in [&b" systemd[1]: "[..], b" kernel: "] {
+fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
+    let start = &line[..line.len().min(MAX_FRONT_BYTES)];
+    for writer in [&b"systemd[1]: "[..], b" kernel: "] {
         if let Some(at) = memmem::find(start, writer) {
-            return Some(said(Place::Host, &line[at + writer.len()..]));
+            return Some(Body::new(Component::Host, &line[at + writer.len()..]));
         }
     }
     let (front, text) = split(line, b"]: ")?;
@@ -283,9 +366,9 @@ fn of_journal(line: &[u8]) -> Option<Said<'_>> {
     // `mon.a@0(leader) …` is its own, `mon.a@0 won leader election …` the cluster's.
     let has_state = || text.iter().take_while(|byte| **byte != b' ').any(|byte| *byte == b'(');
     if own.iter().any(|start| text.starts_with(start)) || text.starts_with(b"mon.") && has_state() {
-        return of_daemon(text);
+        return parse_native(text);
     }
-    Some(Said { seen: Seen::Late, ..said(Place::Cluster, text) })
+    Some(Body { seen: Seen::Late, ..Body::new(Component::Cluster, text) })
 }
 
 fn split<'a>(text: &'a [u8], at: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
@@ -298,13 +381,13 @@ fn split<'a>(text: &'a [u8], at: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
 mod tests {
     use super::*;
 
-    /// Place, who, and text of a line.
-    fn told(line: &str) -> String {
-        let Some(entry) = entry(line.as_bytes()) else { return "no entry".to_owned() };
-        let Some(said) = entry.said else { return "nothing".to_owned() };
+    /// The component, writer and text of a line.
+    fn describe(line: &str) -> String {
+        let Some(entry) = parse(line.as_bytes()) else { return "no entry".to_owned() };
+        let Some(body) = entry.body else { return "nothing".to_owned() };
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-        let who = format!("{}@{}", text(said.name), text(said.rank));
-        format!("{:?} {:?} {who} {} | {}", said.place, said.seen, entry.stamp.at.time_of_day(), text(said.text))
+        let who = format!("{}@{}", text(body.name), text(body.rank));
+        format!("{:?} {:?} {who} {} | {}", body.component, body.seen, entry.stamp.at.time_of_day(), text(body.text))
     }
 
     #[test]
@@ -322,7 +405,7 @@ mod tests {
             "Aug 05 14:12:15 host bash[64494]: debug 2022-04-14T09:31:50.041+0000 7f5994c52700  0 ",
             "Aug 05 09:31:50 host ceph-mon[64494]: ",
         ] {
-            assert_eq!(told(&format!("{front}log_channel(cluster) log [INF] : mon.b calling monitor election")), own);
+            assert_eq!(describe(&format!("{front}log_channel(cluster) log [INF] : mon.b calling monitor election")), own);
         }
     }
 
@@ -340,7 +423,7 @@ mod tests {
         ] {
             let level = if who.starts_with("Late") || front.ends_with('1') { "" } else { "[INF] " };
             let line = format!("{front} {level}mon.b calling monitor election");
-            assert_eq!(told(&line), format!("Cluster {who} 01:44:43 | mon.b calling monitor election"), "{line}");
+            assert_eq!(describe(&line), format!("Cluster {who} 01:44:43 | mon.b calling monitor election"), "{line}");
         }
     }
 
@@ -355,8 +438,8 @@ mod tests {
             ("mon.a@1(peon).osd e7 x", "Monitor Own a@1 10:00:00 | "),
             ("-- 10.0.0.1:6789/0 --> mon.0 10.0.0.2:6789/0 -- x", "nothing"),
         ] {
-            assert_eq!(told(&format!("2022-04-14 10:00:00.041123 7f5994c52700  1 {text}")), found);
+            assert_eq!(describe(&format!("2022-04-14 10:00:00.041123 7f5994c52700  1 {text}")), found);
         }
-        assert_eq!(told("10.25.6.16:6789/0 10 : [INF] mon.store1 calling new monitor election"), "no entry");
+        assert_eq!(describe("10.25.6.16:6789/0 10 : [INF] mon.store1 calling new monitor election"), "no entry");
     }
 }

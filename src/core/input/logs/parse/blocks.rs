@@ -1,0 +1,227 @@
+//! Splits a file into blocks with one source each, and decides which monitor wrote a line that names none.
+//!
+//! Such a line belongs to a monitor if the named lines on both sides agree, or if its block or file has only one
+//! monitor. Otherwise it belongs to an unnamed monitor, provided that it is known to come from a monitor at all.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem;
+
+use super::origin::{self, Origin, Source};
+use super::tally::Tally;
+use crate::input::observation::{Fact, Message, Observation};
+
+/// Stands in `Observation::monitors` for a monitor whose name is unknown.
+pub(super) const UNNAMED: &str = "";
+/// The same for a daemon that may not be a monitor.
+pub(super) const ANY_DAEMON: &str = "?";
+/// Damaged input can name any number of monitors and containers.
+const MAX_WRITERS: usize = 256;
+const MAX_TAGS: usize = 32;
+
+#[derive(Default)]
+struct Block {
+    source: Source,
+    /// The monitor in the heading or tag.
+    subject: Option<String>,
+    /// The monitor in the last line that named one, unless a process has started since.
+    writer: Option<String>,
+    writers: BTreeSet<String>,
+    is_starting: bool,
+    has_monitor_crash: bool,
+    /// Observations since the last named line.
+    pending: Tally,
+    /// Observations that the lines around them do not attribute.
+    ambiguous: Tally,
+}
+
+#[derive(Default)]
+pub(super) struct Blocks {
+    current: Block,
+    /// The container of the current block. The blocks of the others are suspended until their next line.
+    tag: String,
+    suspended: BTreeMap<String, Block>,
+    writers: BTreeSet<String>,
+    last_writer: String,
+    /// Changes to an earlier writer while time moves on, as in merged logs.
+    returns: u64,
+    /// Changes of writer at which time goes back, as in concatenated logs.
+    rewinds: u64,
+    /// Observations from blocks that have no single monitor.
+    unattributed: Tally,
+    pub attributed: Tally,
+}
+
+impl Block {
+    fn new(origin: Origin<'_>) -> Self {
+        Self { source: origin.source, subject: origin.monitor.map(str::to_owned), ..Self::default() }
+    }
+}
+
+impl Blocks {
+    pub const fn source(&self) -> Source {
+        self.current.source
+    }
+
+    pub const fn set_source(&mut self, source: Source) {
+        self.current.source = source;
+    }
+
+    pub fn tag(&self) -> &str {
+        &self.tag
+    }
+
+    /// The monitor that the last named line of this process named.
+    pub fn last_named(&self) -> Option<&str> {
+        self.current.writer.as_deref()
+    }
+
+    /// The monitor that an unnamed line probably belongs to, judging by the lines before it.
+    pub fn writer(&self) -> Option<&str> {
+        self.last_named().or(self.current.subject.as_deref()).filter(|_| !self.is_interleaved())
+    }
+
+    pub fn has_named_writer(&self) -> bool {
+        !self.writers.is_empty()
+    }
+
+    /// Whether several monitors' logs were merged by time, so that the lines around a line do not show who wrote it.
+    pub const fn is_interleaved(&self) -> bool {
+        self.returns > 2 * self.rewinds
+    }
+
+    pub fn begin(&mut self, origin: Origin<'_>) {
+        self.end_process();
+        let mut block = mem::replace(&mut self.current, Block::new(origin));
+        block.writers.extend(block.subject);
+        for mut observation in block.ambiguous.drain() {
+            if block.source == Source::Monitor {
+                observation = assign(observation, UNNAMED);
+            }
+            match only(&block.writers) {
+                Some(name) => self.attributed.add(assign(observation, name)),
+                None if self.tag.is_empty() && !is_reply(&observation) => self.unattributed.add(observation),
+                // Another container or command may concern another monitor than the rest of the file.
+                None if self.tag.is_empty() && self.writers.is_empty() => self.unattributed.add(observation),
+                None if observation.is_about(UNNAMED) => self.attributed.add(observation),
+                None => {}
+            }
+        }
+        self.writers.extend(block.writers.into_iter().take(MAX_WRITERS.saturating_sub(self.writers.len())));
+    }
+
+    /// Continues the block of a container, or with an empty tag, that of the lines without one.
+    pub fn switch_to(&mut self, tag: &str) {
+        let next = self.suspended.remove(tag).unwrap_or_else(|| Block::new(origin::of_label(tag)));
+        if self.suspended.len() < MAX_TAGS {
+            self.suspended.insert(self.tag.clone(), mem::take(&mut self.current));
+        } else {
+            self.begin(Origin::default());
+        }
+        (self.current, self.tag) = (next, tag.to_owned());
+        self.last_writer = self.last_named().unwrap_or_default().to_owned();
+    }
+
+    /// A process starts. Its lines are anonymous until it logs its name.
+    pub fn start_process(&mut self) {
+        self.end_process();
+        self.current.is_starting = true;
+    }
+
+    fn end_process(&mut self) {
+        self.resolve_pending(true);
+        self.current.writer = None;
+    }
+
+    /// Notes the monitor that a line names. `is_rewind` is `None` if the line has no timestamp.
+    pub fn name_writer(&mut self, name: &str, is_in_quorum: bool, is_rewind: Option<bool>) {
+        let block = &mut self.current;
+        if let Some(is_rewind) = is_rewind.filter(|_| self.last_writer != name) {
+            self.rewinds += u64::from(is_rewind && !self.last_writer.is_empty());
+            self.returns += u64::from(!is_rewind && block.writers.contains(name) && block.writers.contains(&self.last_writer));
+            name.clone_into(&mut self.last_writer);
+        }
+        let is_same = if mem::take(&mut block.is_starting) {
+            // A process that has just started is not in a quorum.
+            !is_in_quorum
+        } else {
+            block.writer.as_ref().or(block.subject.as_ref()).is_none_or(|known| known == name)
+        };
+        if block.writer.as_deref() != Some(name) {
+            block.writer = Some(name.to_owned());
+            block.writers.extend((block.writers.len() < MAX_WRITERS).then(|| name.to_owned()));
+        }
+        self.resolve_pending(is_same);
+    }
+
+    /// Gives the observations since the last named line to its writer, if `is_same_writer`.
+    #[inline]
+    pub fn resolve_pending(&mut self, is_same_writer: bool) {
+        if self.current.pending.is_empty() {
+            return;
+        }
+        let writer = self.current.writer.as_deref().filter(|_| is_same_writer && !self.is_interleaved());
+        for observation in self.current.pending.drain() {
+            match writer {
+                Some(name) => self.attributed.add(assign(observation, name)),
+                None => self.current.ambiguous.add(observation),
+            }
+        }
+    }
+
+    /// A crash report names its daemon only after its first lines.
+    pub fn identify_crash(&mut self, source: Source) {
+        self.current.has_monitor_crash |= source == Source::Monitor;
+        if source == Source::OtherDaemon && !self.current.has_monitor_crash {
+            let is_crash = |it: &Observation| it.is(Message::Crashed) || it.is(Message::CrashDetail);
+            self.current.pending.retain(|it| !(it.is_about(ANY_DAEMON) && is_crash(it)));
+        }
+    }
+
+    /// Adds an observation whose first monitor is [`UNNAMED`] or [`ANY_DAEMON`].
+    pub fn defer(&mut self, observation: Observation) {
+        match self.current.subject.as_deref().filter(|_| is_reply(&observation)) {
+            Some(subject) => self.attributed.add(assign(observation, subject)),
+            None => self.current.pending.add(observation),
+        }
+    }
+
+    /// Returns the file's only writer. `named_by_file` applies if no line names one.
+    pub fn finish(&mut self, named_by_file: Option<&str>) -> Option<String> {
+        self.begin(Origin::default());
+        while let Some(next) = self.suspended.pop_first() {
+            (self.tag, self.current) = next;
+            self.begin(Origin::default());
+        }
+        let owner = if self.writers.is_empty() { named_by_file } else { only(&self.writers) };
+        for observation in self.unattributed.drain() {
+            match owner.filter(|_| self.writers.is_empty() || !is_reply(&observation)) {
+                Some(name) => self.attributed.add(assign(observation, name)),
+                None if observation.is_about(UNNAMED) => self.attributed.add(observation),
+                None => {}
+            }
+        }
+        owner.map(str::to_owned)
+    }
+}
+
+fn only(names: &BTreeSet<String>) -> Option<&str> {
+    names.first().filter(|_| names.len() == 1).map(String::as_str)
+}
+
+/// Whether it is the answer to a command, and so concerns the monitor that the command named.
+fn is_reply(observation: &Observation) -> bool {
+    use Message::{ContainerFailed, Exited, RestartLoop, SocketMissing, SocketRefused};
+    observation.period.is_none()
+        && matches!(
+            observation.fact,
+            Fact::Process { .. } | Fact::Message(SocketMissing | SocketRefused | Exited | RestartLoop | ContainerFailed, _)
+        )
+}
+
+fn assign(mut observation: Observation, writer: &str) -> Observation {
+    if let Some(first) = observation.monitors.first_mut() {
+        writer.clone_into(first);
+    }
+    observation.reporter = Some(writer.to_owned()).filter(|name| name != UNNAMED);
+    observation
+}

@@ -1,0 +1,84 @@
+//! Finds the messages of the table anywhere in a line, and falls back on Ceph's general error forms.
+
+use std::sync::LazyLock;
+
+use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
+
+use super::table::{HARMLESS, ROWS, Subject};
+use super::values::{self, About, Hit, Parsed};
+use crate::input::detail;
+use crate::input::observation::{Fact, Message};
+
+/// Parsing a hit reads the whole line, and a paste that has lost its line breaks is one line.
+const MAX_HITS_PER_LINE: usize = 256;
+
+struct Searcher {
+    automaton: AhoCorasick,
+    rows: Vec<(&'static str, (Message, Subject))>,
+}
+
+static SEARCHER: LazyLock<Searcher> = LazyLock::new(|| {
+    let rows: Vec<_> = ROWS.iter().filter_map(|row| Some((row.keywords(), row.message?))).collect();
+    let mut builder = AhoCorasick::builder();
+    builder.match_kind(MatchKind::LeftmostLongest).kind(Some(AhoCorasickKind::DFA));
+    let automaton = builder.build(rows.iter().map(|row| row.0)).expect("the table is within the automaton's limits");
+    Searcher { automaton, rows }
+});
+
+pub(super) struct MessageMatch {
+    pub fact: Fact,
+    pub about: About,
+    pub offset: usize,
+    /// Empty if no row matched.
+    pub keywords: &'static str,
+}
+
+/// `is_logged` is true if the line has a timestamp, and `is_error` at log level -1.
+pub(super) fn find_messages(line: &str, is_logged: bool, is_error: bool) -> Vec<MessageMatch> {
+    let mut matches: Vec<MessageMatch> = Vec::new();
+    for hit in SEARCHER.automaton.find_iter(line).take(MAX_HITS_PER_LINE) {
+        let (keywords, (message, subject)) = SEARCHER.rows[hit.pattern()];
+        let parsed = match subject {
+            Subject::Writer => Some(values::plain(message, values::writer())),
+            Subject::Daemon => Some(values::plain(message, About::Daemon)),
+            // A client's error often has a specific part, followed by a general one.
+            Subject::Client if matches.iter().any(|it| it.about == About::Client) => None,
+            Subject::Client => Some(values::plain(message, About::Client)),
+            Subject::Parsed(parse) => {
+                parse(&Hit { line, before: &line[..hit.start()], after: &line[hit.end()..], is_logged }, message)
+            }
+        };
+        let Some(Parsed { fact, about }) = parsed else { continue };
+        // The rest of the line quotes the check that has cleared.
+        let is_last = matches!(fact, Fact::Message(Message::Cleared, Some(_)));
+        matches.push(MessageMatch { fact, about, offset: hit.start(), keywords });
+        if is_last {
+            break;
+        }
+    }
+    if matches.is_empty() {
+        matches.extend(find_general(line, is_error));
+    }
+    matches
+}
+
+fn find_general(line: &str, is_error: bool) -> Option<MessageMatch> {
+    let (message, about) = match detail::classify(line, is_error) {
+        Some(form) if form.is_monitors => (form.message, values::writer()),
+        Some(form) => (form.message, About::Daemon),
+        None if is_error => (Message::Unrecognized, About::Daemon),
+        None => return None,
+    };
+    let is_harmless = HARMLESS.iter().any(|words| line.contains(words));
+    (!is_harmless).then_some(MessageMatch { fact: Fact::Message(message, None), about, offset: 0, keywords: "" })
+}
+
+/// What a message that daemons log too means in a client's output.
+pub(super) const fn for_client(fact: &Fact) -> Option<Message> {
+    match fact {
+        Fact::Message(Message::AuthFailed, _) => Some(Message::ClientDenied),
+        Fact::Message(Message::CrashDetail, _) => None,
+        Fact::Message(..) => Some(Message::ClientError),
+        _ => None,
+    }
+}

@@ -1,0 +1,134 @@
+//! Finds monitor names in log prefixes, paths, units, pods and commands.
+
+use crate::input::observation::unnamed;
+use crate::mon::State;
+use crate::shell::is_uuid;
+
+const MAX_NAME_BYTES: usize = 64;
+
+/// `mon.a@0(leader)`, which begins most lines of a monitor's log.
+pub(super) struct Prefix<'a> {
+    pub name: &'a str,
+    pub rank: Option<u8>,
+    /// `None` while the monitor starts or shuts down.
+    pub state: Option<State>,
+}
+
+pub(super) fn prefix(text: &[u8]) -> Option<Prefix<'_>> {
+    let (name, rest) = str::from_utf8(text).ok()?.strip_prefix("mon.")?.split_once('@')?;
+    let (rank, state) = rest.strip_suffix(')')?.split_once('(')?;
+    let state = State::ALL.into_iter().find(|known| known.name() == state && *known != State::Down);
+    Some(Prefix { name: exact(name.as_bytes())?, rank: rank.parse::<i8>().ok()?.try_into().ok(), state })
+}
+
+/// The text, if all of it is a valid name.
+pub(in crate::input) fn exact(text: &[u8]) -> Option<&str> {
+    leading(str::from_utf8(text).ok()?).filter(|name| name.len() == text.len())
+}
+
+/// The name at the start of `text`.
+fn leading(text: &str) -> Option<&str> {
+    let end = text.find(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c)).unwrap_or(text.len());
+    let name = text[..end].trim_end_matches(['.', '-']);
+    (name.len() <= MAX_NAME_BYTES && name.starts_with(|c: char| c.is_ascii_alphanumeric())).then_some(name)
+}
+
+/// The names in `a,b,c`.
+pub(super) fn list(text: &str) -> Vec<String> {
+    text.split(',').map_while(leading).map(str::to_owned).collect()
+}
+
+/// Every `mon.NAME` in a text.
+pub(super) fn prefixed(text: &str) -> Vec<String> {
+    let words = text.split(|c: char| c.is_whitespace() || ",[\"'".contains(c));
+    words.filter_map(|word| leading(word.strip_prefix("mon.")?)).map(str::to_owned).collect()
+}
+
+/// The author of a line in the cluster log: `mon.a (mon.0) 41 : cluster [WRN] …`, or in old releases `mon.0 [INF] …`.
+pub(super) fn author(line: &str) -> Option<String> {
+    let name = leading(line.strip_prefix("mon.")?)?;
+    let rest = &line[4 + name.len()..];
+    let has_level = ["[INF]", "[WRN]", "[ERR]", "[DBG]", " : cluster "].iter().any(|level| rest.contains(level));
+    let is_rank = name.parse::<u8>().is_ok() && !rest.starts_with(" (mon.") && !rest.starts_with(" mon.");
+    (has_level && rest.starts_with(' ')).then(|| if is_rank { unnamed(name) } else { name.to_owned() })
+}
+
+/// The monitor that a unit, pod, path or command in this line belongs to.
+pub(super) fn in_line(line: &str) -> Option<&str> {
+    const BEFORE_NAME: &[&str] = &[
+        "ceph-mon@",
+        "@mon.",
+        "starting mon.",
+        "daemon mon.",
+        "tell mon.",
+        "--name mon.",
+        "ceph-mon.",
+        "/var/lib/rook/mon-",
+        "ceph-mon -i ",
+        "Ceph mon.",
+    ];
+    const SUFFIXES: [&str; 3] = [".service", ".asok", ".log"];
+    // `contains` rejects a line much faster than `split_once` does.
+    let line = Some(line).filter(|line| line.contains("mon"))?;
+    let after = |marker: &str| leading(line.contains(marker).then(|| line.split_once(marker))??.1);
+    let pod = || after("rook-ceph-mon-")?.split('-').next().filter(|name| *name != "endpoints");
+    let store = || after("/mon.").filter(|_| line.contains("/store.db"));
+    // The directory is `CLUSTER-NAME`.
+    let directory = || {
+        Some(after("/ceph/mon/").or_else(|| after("/mon/").filter(|it| it.starts_with("ceph-")))?.split_once('-')?.1)
+            .filter(|name| !name.is_empty())
+    };
+    let unlisted = || leading(line.split_once(" does not exist in monmap")?.0.rsplit_once("mon.")?.1);
+    // Early releases of Rook named monitors like their pods: `rook-ceph-mon0`.
+    let numbered_pod = || {
+        let (before, after) = line.split_once("rook-ceph-mon")?;
+        let rest = after.strip_prefix(char::is_numeric)?.trim_start_matches(char::is_numeric);
+        leading(&line[before.len()..line.len() - rest.len()])
+    };
+    // cephadm's containers are `ceph-FSID-mon-NAME`.
+    let container = || {
+        let (before, name) = line.split_once("-mon-").or_else(|| line.split_once("-mon."))?;
+        leading(name).filter(|_| before.rsplit("ceph-").next().is_some_and(is_uuid))
+    };
+    let teuthology = || after("tasks.ceph.mon.")?.split('.').next();
+    let marked = BEFORE_NAME.iter().find_map(|marker| after(marker));
+    let name = marked.or_else(directory).or_else(pod).or_else(store).or_else(unlisted);
+    let name = name.or_else(numbered_pod).or_else(container).or_else(teuthology)?;
+    let name = SUFFIXES.iter().find_map(|suffix| name.split_once(suffix)).map_or(name, |(name, _)| name);
+    // `ceph-mon.target` and `ceph-mon.service` name no monitor.
+    (!["target", "service", "log"].contains(&name)).then_some(name)
+}
+
+/// Mailing list archives hide addresses by writing `@` as ` at ` or `(a)`, also in `mon.a@0` and `ceph-mon@a`.
+pub(in crate::input) fn restore_at_sign(line: &str) -> Option<String> {
+    [" at ", "(a)"].into_iter().flat_map(|disguise| line.match_indices(disguise)).find_map(|(at, disguise)| {
+        let (before, after) = (&line[..at], &line[at + disguise.len()..]);
+        let word = before.rsplit(' ').next()?;
+        let rest = after.trim_start_matches(|c: char| c == '-' || c.is_ascii_digit());
+        let is_rank = rest.len() < after.len() && (rest.starts_with('(') || rest.starts_with(" won"));
+        let is_unit = word.ends_with("ceph-mon") && leading(after).is_some_and(|it| it.ends_with(".service"));
+        (word.starts_with("mon.") && is_rank || is_unit).then(|| format!("{before}@{after}"))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_in_lines() {
+        for (line, name) in [
+            ("ceph-mon@hut3.service: Start request repeated too quickly.", Some("hut3")),
+            ("ceph-2f1ae4f0@mon.node-1.lan.service: Failed", Some("node-1.lan")),
+            ("error opening mon data directory at '/var/lib/rook/mon-d/data': (22)", Some("d")),
+            ("IO error: /var/lib/ceph/mon/ceph-st-01/store.db/LOCK", Some("st-01")),
+            ("$ kubectl logs rook-ceph-mon-ab-6f7c9b58d-w4qzt", Some("ab")),
+            ("# ceph --admin-daemon /run/ceph/ceph-mon.b.asok mon_status", Some("b")),
+            ("error opening mon data directory at '/var/lib/ceph/mon/prod-node-1': (22)", Some("node-1")),
+            ("mon.lab2 does not exist in monmap, will attempt to join", Some("lab2")),
+            ("Reached target ceph-mon.target", None),
+        ] {
+            assert_eq!(in_line(line), name, "{line}");
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! Recognizes where text comes from: by the command or heading above it, by its prefix, or by its content.
+
+use super::mentions;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Source {
+    #[default]
+    Unknown,
+    /// A monitor, or systemd or a container runtime reporting on one.
+    Monitor,
+    /// The `ceph` command, or another user of librados.
+    Client,
+    /// The kernel, a shell utility, or a service that is not part of Ceph. It counts only where it mentions a monitor.
+    Host,
+    OtherDaemon,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Origin<'a> {
+    pub source: Source,
+    /// The monitor that wrote the text, or that a client was told to ask.
+    pub monitor: Option<&'a str>,
+}
+
+impl From<Source> for Origin<'_> {
+    fn from(source: Source) -> Self {
+        Self { source, monitor: None }
+    }
+}
+
+impl Origin<'_> {
+    pub fn or_else(self, other: impl FnOnce() -> Self) -> Self {
+        if self.source == Source::Unknown { other() } else { self }
+    }
+}
+
+const OTHER_DAEMONS: [&str; 7] = ["osd", "mgr", "mds", "rgw", "radosgw", "crashcollector", "exporter"];
+const CLIENTS: [&str; 5] = ["ceph", "rados", "rbd", "radosgw-admin", "microceph.ceph"];
+const UTILITIES: &str = "apt apt-get chmod chown cp dd df dnf du ip ls mkdir mount mv nc ping ps rm rsync scp ss tar yum";
+/// Commands whose arguments decide whose output follows.
+const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc podman \
+    pveceph pvesh snap ssh sudo systemctl tail timeout watch";
+/// A longer line is a paste that has lost its line breaks, so it has the output too.
+const MAX_HEADING_BYTES: usize = 400;
+
+fn is_in(list: &str, word: &str) -> bool {
+    list.split(' ').any(|it| it == word)
+}
+
+fn contains_any(text: &str, words: &[&str]) -> bool {
+    words.iter().any(|words| text.contains(words))
+}
+
+fn starts_with_any(text: &str, words: &[&str]) -> bool {
+    words.iter().any(|words| text.starts_with(words))
+}
+
+/// The daemon that a unit, pod, container or path in a message belongs to.
+pub(super) fn of_mention(text: &str) -> Origin<'_> {
+    const MONITOR: [&str; 6] = ["ceph-mon@", "ceph-mon:", "/ceph-mon ", "microceph.mon", "/ceph/mon/", "/store.db"];
+    let is_other = |daemon: &&str| {
+        text.match_indices(daemon).any(|(at, _)| {
+            let (before, after) = (&text[..at], &text[at + daemon.len()..]);
+            ["ceph-", "ceph.", "/ceph/", "@"].iter().any(|end| before.ends_with(end))
+                || before.ends_with('-') && after.starts_with('-')
+        })
+    };
+    match mentions::in_line(text) {
+        Some(name) => Origin { source: Source::Monitor, monitor: Some(name) },
+        None if contains_any(text, &MONITOR) => Source::Monitor.into(),
+        None if OTHER_DAEMONS.iter().any(is_other) => Source::OtherDaemon.into(),
+        None => Origin::default(),
+    }
+}
+
+/// The same for a command, or the name of a container or program, where a word such as `mon1` is enough.
+pub(super) fn of_label(text: &str) -> Origin<'_> {
+    let words = || text.split(|c: char| !c.is_ascii_alphabetic());
+    of_mention(text).or_else(|| {
+        match (words().any(|word| word == "mon"), words().any(|word| OTHER_DAEMONS.contains(&word))) {
+            (true, false) => Source::Monitor.into(),
+            (false, true) => Source::OtherDaemon.into(),
+            _ => Origin::default(),
+        }
+    })
+}
+
+/// The source of a journal line. `None` if the program has nothing to do with Ceph.
+pub(super) fn of_program(program: &str) -> Option<Source> {
+    Some(match (of_label(program).source, program) {
+        (_, "systemd" | "dockerd" | "containerd" | "kubelet") => Source::Host,
+        (_, "pvedaemon" | "microceph.daemon") => Source::Client,
+        // These pass on the output of a container.
+        (_, "bash" | "sh" | "podman" | "docker" | "conmon") => Source::Unknown,
+        (Source::Unknown, _) if !program.starts_with("ceph") || program.contains("crash") => return None,
+        (source, _) => source,
+    })
+}
+
+/// What the start of a message shows. `is_native` is true for a line in the format of Ceph's own logs.
+pub(super) fn of_content(text: &str, is_native: bool) -> Origin<'_> {
+    const CLIENT: [&str; 3] = ["monclient", "librados", "[errno "];
+    const OTHER: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];
+    if starts_with_any(text, &CLIENT) {
+        Source::Client.into()
+    } else if starts_with_any(text, &OTHER) {
+        // Status output and the cluster log have such lines among those about monitors.
+        if is_native { Source::OtherDaemon } else { Source::Host }.into()
+    } else if text.starts_with("ceph-mon: ") {
+        of_mention(text)
+    } else if let Some((_, process)) = text.strip_prefix("ceph version ").and_then(|it| it.split_once(", process ")) {
+        of_label(process)
+    } else {
+        Origin::default()
+    }
+}
+
+/// `I | op-mon: …`. Rook's operator quotes the output of the `ceph` commands that it runs.
+pub(super) fn is_operator_line(text: &str) -> bool {
+    matches!(text.as_bytes(), [b'A'..=b'Z', b' ', b'|', b' ', ..])
+}
+
+/// The daemon whose code a line of a crash report names.
+pub(super) fn of_crash(text: &str) -> Source {
+    const MONITOR: [&str; 6] = ["Monitor::", "Paxos::", "MonitorDBStore", "Elector::", ":ceph-mon", "ceph-mon("];
+    const OTHER: [&str; 8] =
+        ["(OSD::", "BlueStore::", "PG::", "MDSRank::", "(Mgr", ":ceph-osd", ":ceph-mgr", ":ceph-mds"];
+    if !contains_any(text, &["::", "thread_name:", "+0x", "src/mon/"]) {
+        Source::Unknown
+    } else if contains_any(text, &MONITOR) || text.contains("src/mon/") && !text.contains("MonClient") {
+        Source::Monitor
+    } else if contains_any(text, &OTHER) {
+        Source::OtherDaemon
+    } else {
+        Source::Unknown
+    }
+}
+
+/// Splits off the container's name that `docker compose` (`mon1 | `) or `kubectl logs --prefix` prints on each line.
+#[inline]
+pub(super) fn split_tag(line: &[u8]) -> Option<(&str, &[u8])> {
+    if line.first()?.is_ascii_digit() || line.starts_with(b"debug ") {
+        return None;
+    }
+    let line = line.trim_ascii_start();
+    let (tag, rest) = line.split_at(line.iter().take(MAX_HEADING_BYTES).position(|byte| *byte == b' ')?);
+    let is_name = || tag.iter().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(byte));
+    let rest = match rest.trim_ascii_start() {
+        _ if tag.starts_with(b"[pod/") => rest,
+        [b'|', rest @ ..] if is_name() => rest,
+        _ => return None,
+    };
+    Some((str::from_utf8(tag).ok()?, rest.trim_ascii_start()))
+}
+
+/// The origin of the lines below, if this line is a command, a comment, or the title of a file, unit or pod.
+pub(super) fn of_heading(text: &str) -> Option<Origin<'_>> {
+    if text.len() > MAX_HEADING_BYTES {
+        return None;
+    }
+    if is_comment(text.as_bytes()) || text.starts_with("==> ") {
+        return Some(of_mention(text));
+    }
+    if let Some(command) = strip_prompt(text) {
+        let has_output = command.contains(" HEALTH_") && !command.contains("grep ");
+        return (!has_output).then(|| of_command(command));
+    }
+    // `kubectl describe` also prints the names of volumes.
+    if let Some(pod) = text.strip_prefix("Name: ") {
+        return Some(of_mention(pod).or_else(|| Source::Host.into())).filter(|_| pod.contains(char::is_numeric));
+    }
+    let title = text.trim_start_matches(['●', '○', '×', '*', ' ']);
+    let (unit, description) = title.split_once(' ').unwrap_or((title, "-"));
+    let is_unit = [".service", ".target", ".mount"].iter().any(|kind| unit.ends_with(kind));
+    let is_title = is_unit && description.starts_with('-');
+    is_title.then(|| of_mention(unit).or_else(|| Source::Host.into()))
+}
+
+/// `#` is also root's prompt, so a comment is such a line without a known command.
+pub(in crate::input) fn is_comment(line: &[u8]) -> bool {
+    let Some(text) = line.trim_ascii_start().strip_prefix(b"# ") else { return false };
+    let text = String::from_utf8_lossy(text);
+    let program = program(&text);
+    !CLIENTS.contains(&program) && !is_in(UTILITIES, program) && !is_in(WRAPPERS, program)
+}
+
+fn program(command: &str) -> &str {
+    let path = command.split_whitespace().next().unwrap_or_default();
+    path.rsplit('/').next().unwrap_or(path)
+}
+
+fn strip_prompt(text: &str) -> Option<&str> {
+    const UNPROMPTED: [&str; 8] =
+        ["sudo ", "ceph daemon ", "ceph tell ", "ceph -s", "systemctl ", "kubectl ", "journalctl ", "docker logs "];
+    let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
+    if first.ends_with(['#', '$', '❯']) {
+        Some(rest)
+    } else if text.starts_with('[') {
+        ["]# ", "]$ ", "] # ", "] $ "].iter().find_map(|prompt| Some(text.split_once(prompt)?.1))
+    } else if contains_any(first, &[":~", ":/"]) {
+        rest.strip_prefix("# ").or_else(|| rest.strip_prefix("$ "))
+    } else {
+        starts_with_any(text, &UNPROMPTED).then_some(text)
+    }
+}
+
+fn of_command(command: &str) -> Origin<'_> {
+    // The pattern of a filter does not say whose output it filters.
+    let command = command.split('|').next().unwrap_or(command);
+    let inner = command.rsplit(" -- ").next().unwrap_or(command);
+    let is_prefix = |word: &&str| ["sudo", "timeout"].contains(word) || word.starts_with(|c: char| c == '-' || c.is_numeric());
+    let program = program(inner.split_whitespace().find(|word| !is_prefix(word)).unwrap_or_default());
+    let target = of_label(command);
+    if CLIENTS.contains(&program) {
+        let is_other = inner.contains("daemon ") && target.source == Source::OtherDaemon;
+        if is_other { target } else { Origin { source: Source::Client, ..target } }
+    } else if is_in(UTILITIES, program) {
+        Source::Host.into()
+    } else if ["ssh", "grep"].contains(&program) {
+        of_mention(command)
+    } else {
+        target
+    }
+}

@@ -1,0 +1,460 @@
+//! Parses one file: assembles its records, finds their source, and turns them into events and observations.
+
+use std::collections::BTreeMap;
+use std::mem;
+
+use super::blocks::{ANY_DAEMON, Blocks, UNNAMED};
+use super::event::{Seen, What};
+use super::found::Found;
+use super::header::{self, Body, Component, Entry};
+use super::instant::{Instant, SECOND};
+use super::matches::{self, MessageMatch};
+use super::origin::{self, Origin, Source};
+use super::pattern::{self, EventMatch};
+use super::recorder::Recorder;
+use super::states::States;
+use super::timebase::{FileClock, LineTime};
+use super::values::About;
+use super::{mentions, wrapping};
+use crate::input::detail::Detail;
+use crate::input::file_names;
+use crate::input::logs::reader::{Assumed, LogLine};
+use crate::input::logs::run::File;
+use crate::input::messages::excerpt_at;
+use crate::input::observation::{self, Fact, Observation, Period};
+
+/// The timestamps and prefixes of a record fit into this.
+const MAX_HEADER_BYTES: usize = 1_000;
+/// When time goes back so far, another log begins: the files were concatenated.
+const MIN_REWIND: i64 = 5 * SECOND;
+/// In wrapped text, the lines without a timestamp are at most so far apart.
+const MAX_UNWRAPPED_LINES: u64 = 20;
+
+/// A line, after wrapped lines have been joined and those that ran together have been split.
+pub(super) struct Record<'a> {
+    pub number: u64,
+    pub line: &'a [u8],
+    pub header: Option<(&'a Entry<'a>, LineTime)>,
+    pub body: Option<&'a Body<'a>>,
+    pub event: Option<&'a EventMatch<'a>>,
+}
+
+impl<'a> Record<'a> {
+    pub fn at(&self) -> Option<Instant> {
+        self.header.map(|(_, time)| time.at)
+    }
+
+    pub fn kind(&self) -> Option<What> {
+        self.event.map(|event| event.spec.kind)
+    }
+
+    fn is_native(&self) -> bool {
+        self.header.is_some_and(|(entry, _)| entry.is_native)
+    }
+
+    /// The writer's name according to its prefix or to the pattern. Empty if neither has it.
+    fn writer(&self) -> &'a [u8] {
+        let Some(body) = self.body.filter(|body| body.seen == Seen::Own) else { return b"" };
+        let is_about_writer = matches!(body.component, Component::Process | Component::Host)
+            || matches!(self.kind(), Some(What::Calls | What::Wins));
+        self.event.filter(|_| is_about_writer).map_or(body.name, |event| event.captures.mon)
+    }
+}
+
+/// What a file states, apart from the events of the timeline.
+#[derive(Default)]
+pub(in crate::input) struct ParsedFile {
+    pub observations: Vec<Observation>,
+    /// The rank that each monitor logged last.
+    pub ranks: BTreeMap<String, u8>,
+    /// The only host in a journal. Its monitor is often named after it.
+    pub host: Option<String>,
+    /// The monitor in the file's name, if no line names one.
+    pub guessed_writer: Option<String>,
+    pub is_reversed: bool,
+}
+
+pub(in crate::input::logs) struct FileParser {
+    file: usize,
+    named_by_file: Option<String>,
+    is_other_daemons: bool,
+    clock: FileClock,
+    blocks: Blocks,
+    recorder: Recorder,
+    states: States,
+    lines: u64,
+    entries: u64,
+    last_untimed_line: u64,
+    /// The number and time of the line in `buffer`, which the next line may continue.
+    held: Option<(u64, Option<LineTime>)>,
+    buffer: Vec<u8>,
+    /// The times of the previous record, and of the previous one in Ceph's own format.
+    previous: Option<Instant>,
+    previous_native: Option<Instant>,
+    /// The thread of the previous line, if a client wrote it.
+    client_thread: Option<Vec<u8>>,
+    /// The first two hosts whose journals have lines by or about a monitor.
+    hosts: Vec<String>,
+}
+
+impl FileParser {
+    pub fn new(file: usize, name: &str, assumed: Assumed, found: &mut Found) -> Self {
+        let file_name = file_names::parse(name).filter(|it| it.is_certain);
+        Self {
+            file,
+            named_by_file: file_name.as_ref().map(|it| it.monitor.to_owned()),
+            is_other_daemons: file_names::is_other_daemons_log(name),
+            clock: FileClock::new(file, assumed, &found.timebase),
+            blocks: Blocks::default(),
+            recorder: Recorder::new(file, file_name.filter(|it| it.is_log).map(|it| it.monitor), found),
+            states: States::new(file),
+            lines: 0,
+            entries: 0,
+            last_untimed_line: 0,
+            held: None,
+            buffer: Vec::new(),
+            previous: None,
+            previous_native: None,
+            client_thread: None,
+            hosts: Vec::new(),
+        }
+    }
+
+    /// If several records ran together, the result has the time of the first and the rest of the line as its message.
+    pub fn line<'a>(&mut self, line: &'a [u8], found: &mut Found) -> Option<LogLine<'a>> {
+        self.lines += 1;
+        let (tag, line) = origin::split_tag(line).unwrap_or(("", line));
+        if !tag.is_empty() {
+            self.release(found);
+            self.switch_to(tag, found);
+        }
+        let Some(entry) = &header::parse(line) else {
+            self.clock.end_year = header::year_of_journal(line).or(self.clock.end_year);
+            self.untimed_line(tag, line, found);
+            return None;
+        };
+        self.entries += 1;
+        let is_ceph = entry.is_native || entry.body.is_some();
+        let time = self.read_time(entry, found);
+        let is_run_together = header::next_record(line, entry, line.len() - entry.message.len()).is_some();
+        if !is_ceph && !is_run_together && !entry.starts_line() {
+            self.untimed_line(tag, line, found);
+        } else if !self.is_other_daemons {
+            self.release(found);
+            self.switch_to(tag, found);
+            let is_wrapped_text = self.lines - self.last_untimed_line <= MAX_UNWRAPPED_LINES;
+            if is_run_together {
+                self.split_records(line, found);
+            } else if wrapping::may_continue(line) && (is_wrapped_text || !entry.is_debug()) {
+                self.hold(line, Some(time));
+            } else {
+                self.record(self.lines, line, Some((entry, time)), found);
+            }
+        }
+        Some(LogLine { at: time.at, is_ceph, message: entry.message })
+    }
+
+    fn read_time(&mut self, entry: &Entry<'_>, found: &mut Found) -> LineTime {
+        self.clock.read(&entry.stamp, entry.outer.as_ref(), self.lines, &mut found.timebase)
+    }
+
+    fn untimed_line(&mut self, tag: &str, line: &[u8], found: &mut Found) {
+        if self.is_other_daemons {
+            return;
+        }
+        self.last_untimed_line = self.lines;
+        let text = String::from_utf8_lossy(header::unquoted(line).trim_ascii_end());
+        let heading = origin::of_heading(&text).filter(|_| tag.is_empty());
+        if self.held.is_some() && heading.is_none() && wrapping::join(&mut self.buffer, line) {
+            if !wrapping::may_continue(line) {
+                self.release(found);
+            }
+            return;
+        }
+        self.release(found);
+        self.switch_to(tag, found);
+        match heading {
+            Some(origin) => self.begin_block(origin, found),
+            None if wrapping::is_open_list(&text) => self.hold(line, None),
+            None => self.record(self.lines, line, None, found),
+        }
+    }
+
+    fn hold(&mut self, line: &[u8], time: Option<LineTime>) {
+        self.held = Some((self.lines, time));
+        line.clone_into(&mut self.buffer);
+    }
+
+    #[inline]
+    fn release(&mut self, found: &mut Found) {
+        if let Some((number, time)) = self.held.take() {
+            let line = mem::take(&mut self.buffer);
+            self.record(number, &line, header::parse(&line).as_ref().zip(time), found);
+            self.buffer = line;
+        }
+    }
+
+    fn split_records(&mut self, mut rest: &[u8], found: &mut Found) {
+        while !rest.is_empty() {
+            let head = &rest[..rest.len().min(MAX_HEADER_BYTES)];
+            let next = header::parse(head).and_then(|it| header::next_record(rest, &it, head.len() - it.message.len()));
+            let (line, after) = rest.split_at(next.filter(|next| *next > 0).unwrap_or(rest.len()));
+            let line = line.strip_suffix(b"debug ").unwrap_or(line).trim_ascii_end();
+            let entry = header::parse(line);
+            let header = entry.as_ref().map(|entry| (entry, self.read_time(entry, found)));
+            self.record(self.lines, line, header, found);
+            rest = after;
+        }
+    }
+
+    fn begin_block(&mut self, origin: Origin<'_>, found: &mut Found) {
+        self.recorder.end_section(self.blocks.writer(), found);
+        self.blocks.begin(origin);
+        (self.previous_native, self.client_thread) = (None, None);
+    }
+
+    #[inline]
+    fn switch_to(&mut self, tag: &str, found: &mut Found) {
+        if !tag.bytes().eq(self.blocks.tag().bytes()) {
+            self.recorder.end_section(self.blocks.writer(), found);
+            self.blocks.switch_to(tag);
+            self.previous_native = None;
+        }
+    }
+
+    fn record(&mut self, number: u64, line: &[u8], header: Option<(&Entry<'_>, LineTime)>, found: &mut Found) {
+        let embedded;
+        let body = match header {
+            Some((entry, _)) if entry.is_native || entry.body.is_some() => entry.body.as_ref(),
+            _ => {
+                embedded = header::find_body(line);
+                embedded.as_ref()
+            }
+        };
+        let event = body.and_then(pattern::find_event);
+        let record = Record { number, line, header, body, event: event.as_ref() };
+        if let Some((entry, time)) = header.filter(|(entry, _)| entry.is_native) {
+            let is_rewind = self.previous_native.is_some_and(|previous| previous.since(time.at) > MIN_REWIND);
+            // A crash report repeats recent lines, numbered like `-9> `.
+            let is_next_log = is_rewind && !self.clock.is_reversed() && !entry.front.ends_with(b"> ");
+            if is_next_log && self.blocks.tag().is_empty() || self.blocks.source() == Source::Host {
+                self.begin_block(Origin::default(), found);
+            }
+            self.previous_native = Some(time.at);
+        }
+        match header {
+            Some((entry, _)) if entry.is_debug() => self.debug_record(&record, entry, found),
+            _ => self.searched_record(&record, found),
+        }
+        self.previous = record.at().or(self.previous);
+    }
+
+    /// Debug lines are most of a large log. They report no faults, so they are not searched.
+    fn debug_record(&mut self, record: &Record<'_>, entry: &Entry<'_>, found: &mut Found) {
+        let mut name = record.writer();
+        if name.is_empty() && record.event.is_some() && !entry.front.is_empty() {
+            name = origin_in_front(entry).monitor.unwrap_or_default().as_bytes();
+        }
+        if name.is_empty() {
+            if matches!(self.blocks.source(), Source::Client | Source::OtherDaemon) && record.event.is_none() {
+                return;
+            }
+        } else if self.blocks.last_named().is_some_and(|last| last.as_bytes() == name) {
+            self.blocks.resolve_pending(true);
+        } else if let Some(name) = mentions::exact(name) {
+            self.enter(Source::Monitor, found);
+            self.name_writer(name, record);
+        }
+        self.track(record, name, found);
+    }
+
+    fn searched_record(&mut self, record: &Record<'_>, found: &mut Found) {
+        let entry = record.header.map(|(entry, _)| entry);
+        let mut message = entry.map_or_else(|| header::unquoted(record.line), |entry| entry.message);
+        let is_plain = entry.is_some_and(|it| it.is_native && it.outer.is_none() && it.front.is_empty());
+        let journal = if is_plain { None } else { header::journal_prefix(record.line) };
+        let outer = match &journal {
+            Some(journal) => {
+                message = if journal.rest.len() < message.len() { journal.rest } else { message };
+                let Some(source) = origin::of_program(journal.program).or(record.is_native().then_some(Source::Unknown))
+                else {
+                    return;
+                };
+                source.into()
+            }
+            None if record.body.is_some_and(|body| body.component == Component::Host) => Source::Host.into(),
+            None => entry.filter(|_| !is_plain).map(origin_in_front).unwrap_or_default(),
+        };
+        if outer.source == Source::OtherDaemon && record.writer().is_empty() {
+            return;
+        }
+        let text = String::from_utf8_lossy(message.trim_ascii());
+        let matches = matches::find_messages(&text, entry.is_some(), entry.is_some_and(|it| it.level == Some(-1)));
+        let origin = self.find_origin(record, &text, outer, &matches, found);
+        if record.kind() == Some(What::Starts) && origin.source != Source::OtherDaemon {
+            self.recorder.end_section(self.blocks.writer(), found);
+            self.blocks.start_process();
+        }
+        if let Some(name) = origin.monitor {
+            self.name_writer(name, record);
+        }
+        if let Some(journal) = journal.filter(|_| origin.source == Source::Monitor && self.hosts.len() < 2) {
+            self.hosts.extend(journal.host.filter(|host| self.hosts != [*host]).map(str::to_owned));
+        }
+        let source = if origin.source == Source::Unknown { self.blocks.source() } else { origin.source };
+        if !record.is_native() || !matches!(source, Source::Client | Source::OtherDaemon) {
+            self.track(record, origin.monitor.unwrap_or_default().as_bytes(), found);
+        }
+        // A client's log lines precede its result. Whatever follows was pasted without its command.
+        let is_result = entry.is_none() && !matches.iter().any(|it| it.about == About::Daemon);
+        if is_result && self.blocks.source() == Source::Client {
+            self.blocks.set_source(Source::Unknown);
+        }
+        if record.at().is_none_or(|at| found.window.contains(at)) {
+            matches.into_iter().for_each(|it| self.observe(it, record, &text, origin, source));
+        }
+    }
+
+    /// What the line itself shows about its origin. Begins a new block if that contradicts the current one.
+    fn find_origin<'a>(
+        &mut self,
+        record: &Record<'a>,
+        text: &'a str,
+        outer: Origin<'a>,
+        matches: &[MessageMatch],
+        found: &mut Found,
+    ) -> Origin<'a> {
+        let client_thread = self.client_thread.take();
+        if let Some(name) = mentions::exact(record.writer()) {
+            self.enter(Source::Monitor, found);
+            return Origin { source: Source::Monitor, monitor: Some(name) };
+        }
+        let has = |is_wanted: fn(&About) -> bool| matches.iter().any(|it| is_wanted(&it.about));
+        let thread = || record.header.and_then(|(entry, _)| entry.thread(record.line));
+        let mut origin = origin::of_content(text, record.is_native());
+        if has(|about| *about == About::Client) {
+            origin = Source::Client.into();
+        } else if has(|about| !matches!(about, About::Monitors(_))) {
+            origin = origin.or_else(|| origin::of_mention(text));
+        }
+        let is_monitors = has(|about| matches!(about, About::Writer { .. }))
+            || record.body.is_some_and(|body| body.component == Component::Elector)
+            || matches!(record.kind(), Some(What::Launched));
+        if origin.source != Source::Client && (is_monitors || outer.source == Source::Monitor) {
+            origin = Origin { source: Source::Monitor, monitor: origin.monitor.or(outer.monitor) };
+        }
+        origin = origin.or_else(|| outer);
+        if origin.source == Source::Unknown && client_thread.is_some() && client_thread.as_deref() == thread() {
+            origin = Source::Client.into();
+        }
+        if origin.source == Source::Unknown && origin::is_operator_line(text) {
+            origin = origin::of_mention(text.split(':').next().unwrap_or(text));
+            self.enter(origin.or_else(|| Source::Client.into()).source, found);
+        }
+        // Clients share the code of the monmap with monitors.
+        let crash = if self.blocks.source() == Source::Client { Source::Unknown } else { origin::of_crash(text) };
+        self.blocks.identify_crash(crash);
+        origin = origin.or_else(|| crash.into());
+        match origin.source {
+            Source::Monitor => self.enter(Source::Monitor, found),
+            Source::OtherDaemon if record.is_native() || crash == origin.source => self.enter(origin.source, found),
+            // Every other daemon is a client of the monitors.
+            Source::Client if record.is_native() && self.blocks.source() == Source::OtherDaemon => {
+                return Source::OtherDaemon.into();
+            }
+            Source::Client => self.client_thread = thread().map(<[u8]>::to_vec),
+            _ => {}
+        }
+        origin
+    }
+
+    /// Makes `source` that of the current block, or of a new one.
+    fn enter(&mut self, source: Source, found: &mut Found) {
+        match self.blocks.source() {
+            current if current == source => {}
+            Source::Unknown | Source::Client if source == Source::Monitor => self.blocks.set_source(source),
+            _ => self.begin_block(source.into(), found),
+        }
+    }
+
+    fn name_writer(&mut self, name: &str, record: &Record<'_>) {
+        let is_rewind = record.at().map(|at| Some(at) < self.previous);
+        self.blocks.name_writer(name, record.body.is_some_and(Body::is_in_quorum), is_rewind);
+    }
+
+    /// Passes a record to the timeline and to the monitors' states. `writer` is empty if the line names none.
+    #[inline]
+    fn track(&mut self, record: &Record<'_>, writer: &[u8], found: &mut Found) {
+        self.recorder.is_interleaved = self.blocks.is_interleaved();
+        self.recorder.is_reversed = self.clock.is_reversed();
+        self.recorder.record(record, writer, found);
+        if record.at().is_none_or(|at| found.window.contains(at)) {
+            self.states.record(record, self.blocks.writer());
+        }
+    }
+
+    /// `origin` is what the line shows, and `source` falls back on its block.
+    fn observe(&mut self, found: MessageMatch, record: &Record<'_>, text: &str, origin: Origin<'_>, source: Source) {
+        let MessageMatch { mut fact, about, offset, keywords } = found;
+        let (placeholder, others) = match (about, source) {
+            (About::Monitors(monitors), _) => (None, monitors),
+            (_, Source::OtherDaemon) | (About::Daemon, Source::Host) => return,
+            (About::Client, _) => (None, Vec::new()),
+            (About::Target, _) => (Some(UNNAMED), Vec::new()),
+            (_, Source::Client) => {
+                let Some(message) = matches::for_client(&fact) else { return };
+                fact = Fact::Message(message, None);
+                (None, Vec::new())
+            }
+            (About::Writer { peers }, _) => (Some(UNNAMED), peers),
+            (About::Daemon, _) if origin.source == Source::Monitor => (Some(UNNAMED), Vec::new()),
+            (About::Daemon, _) => (Some(ANY_DAEMON), Vec::new()),
+        };
+        let writer = placeholder.map(|placeholder| origin.monitor.unwrap_or(placeholder).to_owned());
+        let quote = observation::Source {
+            file: self.file,
+            line: record.number,
+            text: excerpt_at(text, offset),
+            summary: keywords,
+        };
+        let mut observation = Observation::new(fact, writer.into_iter().chain(others).collect(), quote);
+        observation.detail = Detail::parse(&observation.fact, text);
+        observation.period = record.at().map(Period::at);
+        observation.reporter = mentions::author(text).or_else(|| origin.monitor.map(str::to_owned));
+        if placeholder.is_some() && origin.monitor.is_none() {
+            self.blocks.defer(observation);
+        } else {
+            self.blocks.attributed.add(observation);
+        }
+    }
+
+    pub fn finish(mut self, file: &mut File, found: &mut Found) -> ParsedFile {
+        self.release(found);
+        self.recorder.end_section(self.blocks.writer(), found);
+        self.clock.finish(&mut found.timebase);
+        if self.blocks.is_interleaved() {
+            self.recorder.forget_inferred_writers(found);
+        }
+        (file.lines, file.entries) = (self.lines, self.entries);
+        (file.level, file.since) = (self.recorder.level, self.recorder.since);
+        let owner = self.blocks.finish(self.named_by_file.as_deref());
+        let mut observations: Vec<Observation> = self.blocks.attributed.drain().collect();
+        ParsedFile {
+            ranks: self.states.finish(owner, &mut observations),
+            observations,
+            host: self.hosts.pop().filter(|_| self.hosts.is_empty()),
+            guessed_writer: self.named_by_file.filter(|_| !self.blocks.has_named_writer()),
+            is_reversed: self.clock.is_reversed(),
+        }
+    }
+}
+
+/// `grep` and log collectors put the name of the file or pod before the timestamp.
+fn origin_in_front<'a>(entry: &Entry<'a>) -> Origin<'a> {
+    let front = str::from_utf8(entry.front).unwrap_or_default();
+    match front.strip_suffix(':').and_then(file_names::parse).filter(|it| it.is_certain) {
+        Some(file) => Origin { source: Source::Monitor, monitor: Some(file.monitor) },
+        None if ["", "cluster ", "audit ", "debug "].contains(&front) => Origin::default(),
+        None => origin::of_mention(front),
+    }
+}

@@ -1,0 +1,108 @@
+//! Matches the body of a record against the anchored patterns of the table.
+
+use std::sync::LazyLock;
+
+use memchr::memmem::Finder;
+
+use super::header::{Body, Component};
+use super::table::{EventSpec, ROWS};
+
+/// The text that the placeholders of a pattern stand for.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Captures<'a> {
+    /// Names.
+    pub mon: &'a [u8],
+    pub peer: &'a [u8],
+    /// The ranks of `mon` and `peer`.
+    pub rank: &'a [u8],
+    pub from: &'a [u8],
+    /// `{n}`: an epoch, or another number.
+    pub number: &'a [u8],
+    /// Lists of names, of ranks, and of names with addresses.
+    pub mons: &'a [u8],
+    pub ranks: &'a [u8],
+    pub map: &'a [u8],
+    pub text: &'a [u8],
+}
+
+pub(super) struct EventMatch<'a> {
+    pub spec: &'static EventSpec,
+    pub captures: Captures<'a>,
+}
+
+struct Pattern {
+    spec: &'static EventSpec,
+    head: Vec<u8>,
+    /// Each placeholder, with the literal text that ends it.
+    fields: Vec<(&'static str, Finder<'static>)>,
+}
+
+static PATTERNS: LazyLock<[Vec<Pattern>; Component::COUNT]> = LazyLock::new(|| {
+    let mut patterns: [Vec<Pattern>; Component::COUNT] = Default::default();
+    for (text, spec) in ROWS.iter().filter_map(|row| Some((row.text, row.event.as_ref()?))) {
+        let literal = |text: &str| text.replace('`', "").into_bytes();
+        let mut parts = text.split('{');
+        let head = literal(parts.next().unwrap_or_default());
+        let fields = parts.filter_map(|part| part.split_once('}'));
+        let fields = fields.map(|(name, end)| (name, Finder::new(&literal(end)).into_owned())).collect();
+        patterns[spec.component as usize].push(Pattern { spec, head, fields });
+    }
+    patterns
+});
+
+/// The first pattern that matches.
+#[inline]
+pub(super) fn find_event<'a>(body: &Body<'a>) -> Option<EventMatch<'a>> {
+    let first = body.text.first()?;
+    let patterns = PATTERNS[body.component as usize].iter();
+    patterns
+        .filter(|pattern| pattern.head.first().is_none_or(|byte| byte == first) && body.text.starts_with(&pattern.head))
+        .find_map(|pattern| Some(EventMatch { spec: pattern.spec, captures: pattern.capture(body.text)? }))
+}
+
+impl Pattern {
+    fn capture<'a>(&self, text: &'a [u8]) -> Option<Captures<'a>> {
+        let (mut rest, mut captures) = (&text[self.head.len()..], Captures::default());
+        for (name, end) in &self.fields {
+            let length = match (end.needle(), *name) {
+                ([], "text" | "map") => rest.len(),
+                ([], _) => list_length(rest),
+                _ => end.find(rest)?,
+            };
+            *match *name {
+                "mon" => &mut captures.mon,
+                "peer" => &mut captures.peer,
+                "rank" => &mut captures.rank,
+                "from" => &mut captures.from,
+                "n" => &mut captures.number,
+                "mons" => &mut captures.mons,
+                "ranks" => &mut captures.ranks,
+                "map" => &mut captures.map,
+                _ => &mut captures.text,
+            } = &rest[..length];
+            rest = &rest[length + end.needle().len()..];
+        }
+        Some(captures)
+    }
+}
+
+/// The length of the word or comma-separated list at the start. Prose may have been joined to the line.
+fn list_length(text: &[u8]) -> usize {
+    text.windows(2).position(|pair| pair[0] != b',' && pair[1] == b' ').map_or(text.len(), |last| last + 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_pattern_matches_its_own_text() {
+        for (row, spec) in ROWS.iter().filter_map(|row| Some((row, row.event.as_ref()?))) {
+            let text = row.text.replace(['{', '}', '`'], "");
+            let found = find_event(&Body::new(spec.component, text.as_bytes()));
+            assert_eq!(found.map(|found| found.spec.kind), Some(spec.kind), "{text}");
+            assert!((-1..=20).contains(&spec.level) && spec.releases.contains(".."), "{text}");
+            assert!(row.message.is_none() || !row.keywords().contains('}'), "{text}");
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! Follows each monitor's state and rank through the lines of one file.
+
+use std::collections::BTreeMap;
+
+use super::event::{Seen, What};
+use super::mentions;
+use super::names::number;
+use super::parser::Record;
+use crate::input::messages::excerpt;
+use super::tally::Tally;
+use crate::input::logs::Instant;
+use crate::input::observation::{Fact, Observation, Period, Source};
+use crate::mon::State;
+
+/// An election that goes on logs a line every 5 s. After a longer gap it has ended: a peon does not log that.
+const MAX_ELECTION_GAP_US: i64 = 15_000_000;
+/// Damaged logs can name any number of monitors.
+const MAX_MONITORS: usize = 256;
+
+#[derive(Clone, Copy)]
+struct Position {
+    line: u64,
+    at: Option<Instant>,
+}
+
+#[derive(Default)]
+pub(super) struct States {
+    file: usize,
+    current: BTreeMap<String, Observation>,
+    past: Tally,
+    /// When each monitor first synchronized since it was last in a quorum. A failed attempt returns to probing.
+    sync_starts: BTreeMap<String, Instant>,
+    ranks: BTreeMap<String, u8>,
+    /// The period of the lines in Ceph's own format, and of those that name each monitor.
+    native_lines: Option<Period>,
+    named_lines: BTreeMap<String, Period>,
+    /// The last prefix on a debug line, and the last line that repeated it.
+    debug_prefix: Vec<u8>,
+    repetition: Option<Position>,
+}
+
+impl States {
+    pub fn new(file: usize) -> Self {
+        Self { file, ..Self::default() }
+    }
+
+    /// `writer` is the monitor that the lines so far suggest.
+    #[inline]
+    pub fn record(&mut self, record: &Record<'_>, writer: Option<&str>) {
+        let position = Position { line: record.number, at: record.at() };
+        if let Some((_, time)) = record.header.filter(|(entry, _)| entry.level.is_some()) {
+            let line = Period::at(time.at);
+            self.native_lines = Some(self.native_lines.map_or(line, |period| period.union(line)));
+        }
+        let Some(body) = record.body else { return };
+        if !record.header.is_some_and(|(entry, _)| entry.is_debug()) {
+            self.flush_repetition();
+            self.note_prefix(position, body.prefix, record.kind().is_some_and(What::is_timeout));
+            self.note_event(position, record, writer);
+        } else if !body.prefix.is_empty() {
+            // Debug lines are most of a large log, so one that repeats the last prefix only moves a position.
+            if body.prefix == self.debug_prefix {
+                self.repetition = Some(position);
+            } else {
+                self.flush_repetition();
+                self.debug_prefix.extend(body.prefix);
+                self.note_prefix(position, body.prefix, false);
+            }
+        }
+    }
+
+    fn flush_repetition(&mut self) {
+        let mut prefix = std::mem::take(&mut self.debug_prefix);
+        if let Some(position) = self.repetition.take() {
+            self.note_prefix(position, &prefix, false);
+        }
+        prefix.clear();
+        self.debug_prefix = prefix;
+    }
+
+    fn note_prefix(&mut self, position: Position, text: &[u8], is_leaving: bool) {
+        let Some(prefix) = mentions::prefix(text) else { return };
+        self.note_monitor(prefix.name, prefix.rank, position.at);
+        match prefix.state {
+            Some(_) if is_leaving => {}
+            Some(state) => self.note_state(position, prefix.name, state, text),
+            None => self.interrupt(prefix.name),
+        }
+    }
+
+    /// Notes the state that an event implies.
+    fn note_event(&mut self, position: Position, record: &Record<'_>, writer: Option<&str>) {
+        let (Some(body), Some(event)) = (record.body, record.event) else { return };
+        let text = record.header.map_or(record.line, |(entry, _)| entry.message);
+        let named = mentions::exact(event.captures.mon).or_else(|| mentions::exact(body.name));
+        match (event.spec.kind, body.seen, named.or(writer)) {
+            (kind, _, Some(name)) if kind.is_timeout() => self.note_state(position, name, State::Probing, text),
+            (What::Round | What::RoundBumped, _, Some(name)) => {
+                // An even epoch means that the previous election had a winner.
+                if number(event.captures.number).is_multiple_of(2) {
+                    self.interrupt(name);
+                }
+                self.note_state(position, name, State::Electing, text);
+            }
+            (kind @ (What::Calls | What::Wins), Seen::Own, Some(name)) => {
+                self.note_monitor(name, None, position.at);
+                self.note_state(position, name, if kind == What::Wins { State::Leader } else { State::Electing }, text);
+            }
+            // Only the leader logs map updates.
+            (What::Commits, Seen::Copy, _) if !event.captures.number.is_empty() => {
+                if let Some(author) = mentions::author(&String::from_utf8_lossy(text)) {
+                    self.note_state(position, &author, State::Leader, text);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn note_monitor(&mut self, name: &str, rank: Option<u8>, at: Option<Instant>) {
+        if self.ranks.len().max(self.named_lines.len()) >= MAX_MONITORS {
+            return;
+        }
+        if let Some(rank) = rank.filter(|rank| self.ranks.get(name) != Some(rank)) {
+            self.ranks.insert(name.to_owned(), rank);
+        }
+        match (self.named_lines.get_mut(name), at.map(Period::at)) {
+            (Some(period), Some(line)) => *period = period.union(line),
+            (None, Some(line)) => _ = self.named_lines.insert(name.to_owned(), line),
+            (_, None) => {}
+        }
+    }
+
+    fn note_state(&mut self, Position { line, at }: Position, name: &str, state: State, text: &[u8]) {
+        let file = self.file;
+        let source = || Source { file, line, text: excerpt(&String::from_utf8_lossy(text)), summary: state.name() };
+        let is_full = self.current.len() >= MAX_MONITORS;
+        match self.current.get_mut(name) {
+            Some(known) if known.fact == Fact::State(state) && !is_new_election(known, at) => {
+                if known.at() <= at {
+                    known.source = source();
+                }
+                known.period = known.period.into_iter().chain(at.map(Period::at)).reduce(Period::union);
+            }
+            None if is_full => {}
+            _ => {
+                let mut observation = Observation::new(Fact::State(state), vec![name.to_owned()], source());
+                observation.period = at.map(Period::at);
+                if let (State::Synchronizing, Some(at)) = (state, at) {
+                    let start = *self.sync_starts.entry(name.to_owned()).or_insert(at);
+                    observation.period = Some(Period::at(start).union(Period::at(at)));
+                } else if state != State::Probing {
+                    self.sync_starts.remove(name);
+                }
+                self.current.insert(name.to_owned(), observation).into_iter().for_each(|ended| self.past.add(ended));
+            }
+        }
+    }
+
+    /// The monitor's next state is a new one, even if it has the same name.
+    fn interrupt(&mut self, name: &str) {
+        self.current.remove(name).into_iter().for_each(|ended| self.past.add(ended));
+    }
+
+    /// Adds the states and the period of each log, and returns the last ranks. `owner` is the file's only writer.
+    pub fn finish(mut self, owner: Option<String>, observations: &mut Vec<Observation>) -> BTreeMap<String, u8> {
+        self.flush_repetition();
+        self.current.into_values().for_each(|observation| self.past.add(observation));
+        observations.extend(self.past.drain());
+        self.named_lines.extend(owner.zip(self.native_lines));
+        for (name, period) in self.named_lines {
+            let log = Observation::new(Fact::Log, vec![name], Source { file: self.file, ..Source::default() });
+            observations.push(Observation { period: Some(period), ..log });
+        }
+        self.ranks
+    }
+}
+
+fn is_new_election(known: &Observation, at: Option<Instant>) -> bool {
+    let gap = known.period.zip(at).map(|(period, at)| at.since(period.last).max(period.first.since(at)));
+    known.fact == Fact::State(State::Electing) && gap.is_some_and(|gap| gap > MAX_ELECTION_GAP_US)
+}

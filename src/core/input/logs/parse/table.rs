@@ -1,0 +1,317 @@
+//! Every line that is understood, as Ceph, systemd, the kernel, container runtimes and Rook print it.
+//!
+//! A row gives an event of the timeline, a message for the diagnosis, or both.
+//!
+//! - An event's pattern is anchored at the start of its component's text, and `{…}` captures a value. The first
+//!   pattern that matches wins.
+//! - A message's keywords match anywhere in any line, with or without a timestamp. They are as few and as close to the
+//!   start as possible, because pagers cut lines off. Of two that overlap, the one that starts first wins.
+//! - In a row that gives both, backticks mark the keywords, unless they are the whole pattern.
+
+use super::event::What as E;
+use super::header::Component::{self, *};
+use super::values::{self, Hit, Parsed};
+use crate::input::observation::Message::{self, *};
+use Subject::{Client, Daemon, Parsed as By, Writer};
+
+pub(super) struct Row {
+    pub text: &'static str,
+    pub event: Option<EventSpec>,
+    pub message: Option<(Message, Subject)>,
+}
+
+pub(super) struct EventSpec {
+    pub component: Component,
+    /// The debug level at which it is logged. The default for `debug_mon` and `debug_paxos` is 1.
+    pub level: i8,
+    /// The releases that log it: `12.2.3..`, `..12.2.2`, or `..` for all.
+    pub releases: &'static str,
+    pub kind: E,
+}
+
+/// Which monitor a message is about.
+#[derive(Clone, Copy)]
+pub(super) enum Subject {
+    /// The monitor that logged it. Only monitors log it, so it counts even if that monitor is not named.
+    Writer,
+    /// The same, but other programs log it too, so it counts only in a monitor's block.
+    Daemon,
+    /// No monitor: it is a client's error.
+    Client,
+    /// The function decides, and may reject the line.
+    Parsed(fn(&Hit<'_>, Message) -> Option<Parsed>),
+}
+
+const fn event(component: Component, level: i8, releases: &'static str, text: &'static str, kind: E) -> Row {
+    Row { text, event: Some(EventSpec { component, level, releases, kind }), message: None }
+}
+
+const fn message(text: &'static str, message: Message, subject: Subject) -> Row {
+    Row { text, event: None, message: Some((message, subject)) }
+}
+
+impl Row {
+    const fn reports(self, message: Message, subject: Subject) -> Self {
+        Self { message: Some((message, subject)), ..self }
+    }
+
+    pub fn keywords(&self) -> &'static str {
+        self.text.split('`').nth(1).unwrap_or(self.text)
+    }
+}
+
+impl EventSpec {
+    pub fn has_ranks_by_address(&self) -> bool {
+        self.releases == "..12.2.2"
+    }
+
+    /// Empty if all releases log it.
+    pub fn first_release(&self) -> &'static str {
+        self.releases.split("..").next().unwrap_or_default()
+    }
+}
+
+pub(super) static ROWS: &[Row] = &[
+    // The cluster log.
+    event(Cluster, 0, "..12.2.2", "mon.{mon} calling new monitor election", E::Calls),
+    event(Cluster, 0, "12.2.3..", "mon.{mon} calling monitor election", E::Calls),
+    event(Cluster, 0, "..12.2.2", "mon.{mon}@{rank} won leader election with quorum {ranks}", E::Wins),
+    event(Cluster, 0, "12.2.3..", "mon.{mon} is new leader, mons {mons} in quorum (ranks {ranks})", E::Wins),
+    event(Cluster, 0, "0.48..", "monmap e{n}: {text} mons at {map}", E::Map),
+    event(Cluster, 0, "12.2..", "`Health check cleared: `MON_DOWN (was: {text}/{n} mons down, quorum {mons})", E::Lacked).reports(Cleared, By(values::cleared)),
+    event(Cluster, 0, "12.2..", "Health check failed: {text}/{n}` mons down, quorum `{mons} (MON_DOWN)", E::Lacks).reports(OutOfQuorum, By(values::monitors_down)),
+    event(Cluster, 0, "14.2..", "mon.{mon} (rank {rank}) addr {text}` is down (out of quorum)`", E::Ranked).reports(OutOfQuorum, By(values::named_before)),
+    event(Cluster, 0, "..12.1", "HEALTH_WARN; {text} mons down, quorum {ranks} {mons}", E::Ranked),
+    event(Cluster, 0, "12.2..", "Health check failed: `clock skew detected on `{mons} (MON_CLOCK_SKEW)", E::Skewed).reports(ClockSkew, By(values::listed_after)),
+    event(Cluster, 0, "..", "mon.{peer} {text} clock skew {n} > max ", E::Skewed),
+    event(Cluster, 0, "..", "`message from mon.`{from} was stamped {n}s in the future, clocks not synchronized", E::Future).reports(FutureStamp, By(values::future_stamp)),
+    event(Cluster, 0, "14.2..", "mon.{peer} clock skew {n}s > max ", E::Skewed),
+    event(Cluster, 0, "14.2..", "[WRN] MON_CLOCK_SKEW: clock skew detected on {mons}", E::Skewed),
+    event(Cluster, 0, "12.2..", "overall HEALTH_WARN clock skew detected on {mons}", E::Skewed),
+    event(Cluster, 0, "14.2..", "Health detail: HEALTH_WARN clock skew detected on {mons}", E::Skewed),
+    event(Cluster, 0, "..12.1", "HEALTH_WARN; clock skew detected on {mons}", E::Skewed),
+    event(Cluster, 0, "..", "osdmap e{n}: ", E::Commits),
+    event(Cluster, 0, "..12.1", "pgmap v{n}: ", E::Commits),
+    event(Cluster, 0, "12.2..", "overall HEALTH_", E::Commits),
+    event(Cluster, 0, "14..", "{from} clock skew {n}s > max ", E::Skewed),
+    // The audit log.
+    event(Audit, 0, "..", "from='admin socket' `entity='admin socket' cmd=`'quorum exit' args={text}: dispatch", E::Exits).reports(QuorumExit, By(values::socket_command)),
+    event(Audit, 0, "..", "from='admin socket' entity='admin socket' cmd='quorum enter' args={text}: dispatch", E::Enters),
+    event(Audit, 0, "..", "from='{peer}cmd={text}: dispatch", E::Commands),
+    // The monitor.
+    event(Monitor, 0, "0.40..", "`removed from monmap, suicide`.", E::Removed).reports(Removed, Writer),
+    event(Monitor, -1, "0.80..", "`not in monmap and have been in a quorum before`; must have been removed", E::NotInMap).reports(Removed, Writer),
+    event(Monitor, 0, "..", "adding/updating {mon} at {text} to monitor cluster", E::Joins),
+    event(Monitor, 0, "..", "handle_command mon_command({text} v ", E::Commands),
+    event(Monitor, -1, "..", "`*** Got Signal Terminated` ***", E::Terminated).reports(Terminated, Daemon),
+    event(Monitor, -1, "..", "`*** Got Signal Interrupt` ***", E::Terminated).reports(Terminated, Daemon),
+    event(Monitor, -1, "..", "`reached critical levels of` available space on local monitor storage -- shutdown!", E::DiskFull).reports(DiskFull, Writer),
+    event(Monitor, -1, "12.2..", "`get_health_metrics reporting` {n} slow ops, oldest is {text}", E::Runs).reports(SlowOps, By(values::own_slow_ops)),
+    event(Monitor, 1, "14..", "handle_auth_request failed to assign global_id", E::Runs),
+    event(Monitor, 0, "..", "`handle_probe ignoring fsid` {text}", E::Foreign).reports(ForeignFsid, Writer),
+    event(Monitor, 4, "..", "probe_timeout ", E::Runs),
+    event(Monitor, 1, "..", "win_standalone_election", E::Runs),
+    event(Monitor, 10, "..", "win_election epoch {n} quorum {ranks} features", E::WinsEpoch),
+    event(Monitor, 10, "..", "lose_election, epoch {n} leader is mon{from} quorum is {ranks} features", E::Follows),
+    event(Monitor, 10, "..", "monmap is e{n}: {text} mons at {map}", E::Map),
+    event(Monitor, 10, "..", "handle_probe_reply mon.{from} {text} name {peer} quorum {ranks} ", E::Probed),
+    event(Monitor, 10, "..", "outside_quorum now {mons}, need {n}", E::Outside),
+    // Elections.
+    event(Elector, 0, "..", "not starting new election -- not participating", E::Absent).reports(QuorumExit, Writer),
+    event(Elector, 1, "12.1.4..", "init, last seen epoch {n}, mid-election, bumping", E::RoundBumped),
+    event(Elector, 1, "..", "init, last seen epoch {n}", E::Round),
+    event(Elector, 1, "..", "init, first boot, initializing epoch at {n} ", E::FirstBoot),
+    event(Elector, 5, "..", "handle_propose from mon.{from}", E::Proposed),
+    event(Elector, 5, "..15", "got propose from old epoch, quorum is {ranks}, mon.{from} must have just started", E::OldProposal),
+    event(Elector, 5, "15..", "got propose from old epoch, {from} must have just started", E::OldProposal),
+    event(Elector, 5, "..", "defer to {from}", E::Defers),
+    event(Elector, 5, "..", "handle_ack from mon.{from}", E::Acked),
+    event(Elector, 5, "..", "handle_victory from mon.{from} quorum_features", E::Victory),
+    event(Elector, 5, "..", "handle_victory from mon.{from}", E::Victory),
+    // Paxos.
+    event(Paxos, 1, "0.67..", "lease_timeout -- calling new election", E::LeaseTimeout).reports(LeaseTimeout, Writer),
+    event(Paxos, 1, "0.67..", "lease_ack_timeout -- calling new election", E::LeaseAckTimeout),
+    event(Paxos, 1, "0.67..", "collect timeout, calling fresh election", E::CollectTimeout),
+    event(Paxos, 1, "0.67..", "accept timeout, calling fresh election", E::AcceptTimeout),
+    event(Paxos, -1, "..", "`lease_expire from mon.`{from} {text} is {n} seconds in the past; ", E::LateLease).reports(LeaseExpired, By(values::lease_expired)),
+    // Start and exit.
+    event(Process, 0, "..", "ceph version {text}, `process ceph-mon, pid` {n}", E::Starts).reports(Started, Writer),
+    event(Process, 0, "12..13", "ceph version {text}, process (unknown), pid {n}", E::Starts),
+    event(Process, 0, "..", "`starting mon.`{mon} rank {rank} at ", E::Ranked).reports(Started, By(values::starting)),
+    event(Process, -1, "..", "rocksdb: {text}`No space left on device`{text}/ceph-{mon}/store.db", E::DiskFull).reports(DiskFull, Daemon),
+    event(Process, -1, "..", "error: `monitor data filesys`tem reached concerning levels of available storage space", E::DiskFull).reports(DiskFull, Writer),
+    event(Process, -1, "..", "received  signal: Terminated", E::Terminated),
+    event(Process, -1, "..", "received  signal: Interrupt", E::Terminated),
+    event(Process, -1, "..", "`*** Caught signal (`{text})", E::Crashed).reports(Crashed, Daemon),
+    // systemd and the kernel.
+    event(Host, 0, "..", "`Started Ceph mon.`{mon} for ", E::Launched).reports(ServiceStarted, By(values::unit)),
+    event(Host, 0, "..", "Started Ceph cluster monitor daemon", E::Launched).reports(ServiceStarted, Writer),
+    event(Host, 0, "..", "`Started ceph-`mon@{mon}.service", E::Launched).reports(ServiceStarted, By(values::unit)),
+    event(Host, 0, "..", "Started ceph-{text}@mon.{mon}.service", E::Launched),
+    event(Host, 0, "..", "Stopping Ceph mon.{mon} for ", E::Terminated),
+    event(Host, 0, "..", "Stopping Ceph cluster monitor daemon", E::Terminated),
+    event(Host, 0, "..", "Stopping ceph-mon@{mon}.service", E::Terminated),
+    event(Host, 0, "..", "Stopping ceph-{text}@mon.{mon}.service", E::Terminated),
+    event(Host, 0, "..", "ceph-mon@{mon}.service: Main process exited, ", E::Ended),
+    event(Host, 0, "..", "ceph-{text}@mon.{mon}.service: Main process exited, ", E::Ended),
+    event(Host, 0, "..", "Started snap.microceph.mon.service", E::Launched).reports(ServiceStarted, Writer),
+    event(Host, 0, "..", "Started Service for snap application microceph.mon", E::Launched).reports(ServiceStarted, Writer),
+    event(Host, 0, "..", "Stopping snap.microceph.mon.service", E::Terminated),
+    event(Host, 0, "..", "Stopping Service for snap application microceph.mon", E::Terminated),
+    event(Host, 0, "..", "snap.microceph.mon.service: Main process exited, ", E::Ended),
+    event(Host, 0, "..", "{text}Killed process {n} `(ceph-mon)`", E::OutOfMemory).reports(OutOfMemory, By(values::oom_kill)),
+    event(Host, 0, "..", "{text}Kill process {n} (ceph-mon)", E::OutOfMemory),
+    // The process.
+    message("FAILED ceph_assert(", Crashed, Daemon),
+    message("FAILED assert(", Crashed, Daemon),
+    message("ceph_abort_msg(", Crashed, Daemon),
+    message("terminate called after throwing", Crashed, Daemon),
+    message("OOMKilled", OutOfMemory, By(values::container)),
+    message("Failed with result 'oom-kill'", OutOfMemory, By(values::unit)),
+    message("killed by the OOM killer", OutOfMemory, By(values::unit)),
+    message("Start request repeated too quickly", RestartLoop, By(values::unit)),
+    message("start request repeated too quickly", RestartLoop, By(values::unit)),
+    message("CrashLoopBackOff", RestartLoop, By(values::container)),
+    message("ain process exited, code=", Exited, By(values::exit_status)),
+    message("Active: ", Exited, By(values::unit_state)),
+    message("admin_socket: exception getting command descriptions", SocketRefused, By(values::socket_error)),
+    message("(code=exited, status=", Exited, By(values::main_process)),
+    message("microceph.mon ", Exited, By(values::snap_service)),
+    // Containers.
+    message("unable to find container", Exited, By(values::missing_container)),
+    message("Back-off restarting failed container", RestartLoop, By(values::container)),
+    message("Error response from daemon", ContainerFailed, By(values::container)),
+    message("OCI runtime", ContainerFailed, By(values::container)),
+    message("Error: crun:", ContainerFailed, By(values::container)),
+    message("Error: runc:", ContainerFailed, By(values::container)),
+    message("Error: statfs ", ContainerFailed, By(values::container)),
+    message("Error: initializing source", ContainerFailed, By(values::container)),
+    message("creating container storage", ContainerFailed, By(values::container)),
+    message("Cannot connect to the Docker daemon", ContainerFailed, By(values::container)),
+    message("ErrImagePull", ContainerFailed, By(values::container)),
+    message("ImagePullBackOff", ContainerFailed, By(values::container)),
+    message("Failed to pull image", ContainerFailed, By(values::container)),
+    message("CreateContainerError", ContainerFailed, By(values::container)),
+    message("CreateContainerConfigError", ContainerFailed, By(values::container)),
+    message("RunContainerError", ContainerFailed, By(values::container)),
+    message("ContainerCannotRun", ContainerFailed, By(values::container)),
+    message("FailedCreatePodSandBox", ContainerFailed, By(values::container)),
+    message("FailedScheduling", ContainerFailed, By(values::container)),
+    message("FailedMount", ContainerFailed, By(values::container)),
+    message("FailedAttachVolume", ContainerFailed, By(values::container)),
+    // The store.
+    message("reached concerning levels of available space on", DiskLow, Writer),
+    message("monitor data directory at", StoreMissing, By(values::data_directory)),
+    message("error accessing monitor data directory", StoreUnreadable, By(values::store_error)),
+    message("error opening mon data directory", StoreUnreadable, By(values::store_error)),
+    message("changing ownership of '/var/lib/ceph/mon", StoreForbidden, Writer),
+    message("unable to read magic from mon data", StoreMissing, Writer),
+    message("does not exist (create_if_missing is false)", StoreMissing, Daemon),
+    message("store.db", StoreUnreadable, By(values::store_path)),
+    message("Corruption: ", StoreCorrupt, By(values::database_error)),
+    message("block checksum mismatch", StoreCorrupt, By(values::database_error)),
+    message("unable to obtain a monmap", StoreCorrupt, Writer),
+    message("can't decode monmap", StoreCorrupt, Writer),
+    message("scrub mismatch", ScrubMismatch, By(values::scrub_mismatch)),
+    message(" ScrubResult(", ScrubMismatch, By(values::scrub_result)),
+    // The address.
+    message("unable to bind to ", BindFailed, By(values::bind_error)),
+    message("unable to bind monitor to", BindFailed, Writer),
+    message("unable to find any IP", NoAddress, Daemon),
+    message("no public_addr or public_network specified", NoAddress, Writer),
+    message("does not match monmap file", AddressMismatch, Writer),
+    message("unable to parse addrs in", BadMonHost, Daemon),
+    message("server name not found", BadMonHost, Daemon),
+    // Joining the quorum.
+    message("preinit fsid ", Fsid, By(values::next_word)),
+    message("ignoring election msg fsid", ForeignFsid, Writer),
+    message("handle_auth_bad_method", AuthFailed, By(values::auth_rejected)),
+    message("verify_authorizer could not decrypt ticket", AuthFailed, Daemon),
+    message("verify_authorizer: could not decrypt ticket", AuthFailed, Daemon),
+    message("could not get service secret for service mon", AuthFailed, Daemon),
+    message("verify_reply couldn't decrypt", AuthFailed, Daemon),
+    message("failed verifying authorize reply", AuthFailed, Daemon),
+    message("failed verifying authorizer reply", AuthFailed, Daemon),
+    message("connect got BADAUTHORIZER", AuthFailed, Daemon),
+    message("does not exist in monmap, will attempt to join", Joining, Writer),
+    message(" attempted to join from ", NoLocation, By(values::rejected_join)),
+    message("handle_probe require release", TooOld, Writer),
+    message("handle_probe missing features", TooOld, Writer),
+    message("Shutting down because I am release", TooOld, Writer),
+    message("Shutting down because I lack required", TooOld, Writer),
+    message("Shutting down because I do not support", TooOld, Writer),
+    message("on disk data includes unsupported features", TooOld, Writer),
+    message("recorded min_mon_release", UpgradeTooFar, Writer),
+    message("current monmap has min_mon_release", UpgradeTooFar, Writer),
+    // Delays and clocks.
+    message(" slow ops, oldest one blocked for ", SlowOps, By(values::slow_daemons)),
+    message("resetting beacon timeouts due to mon delay", Stalled, By(values::stall)),
+    // Health checks.
+    message("clock skew ", ClockSkew, By(values::measured_skew)),
+    message("low on", DiskLow, By(values::listed_before)),
+    message("very low on", DiskCritical, By(values::listed_before)),
+    message("% avail", DiskLow, By(values::free_space)),
+    message("low disk space", DiskLow, By(values::named_before)),
+    message("very low disk space", DiskCritical, By(values::named_before)),
+    message("using a lot of disk space", StoreLarge, By(values::listed_before)),
+    message("store is getting too big", StoreLarge, By(values::named_before)),
+    message("Netsplit detected between ", Netsplit, By(values::listed_after)),
+    message(" crashed on host ", RecentCrash, By(values::named_before)),
+    message("MON_", OtherCheck, By(values::check_code)),
+    message("have not enabled msgr2", OtherCheck, By(|hit, _| values::check(hit, "MON_MSGR2_NOT_ENABLED"))),
+    message(" network partition", OtherCheck, By(values::netsplit_summary)),
+    message("Cluster is now healthy", Cleared, By(values::cluster)),
+    message("HEALTH_", Cleared, By(values::health_status)),
+    message(" mons at {", Fsid, By(values::logged_monmap)),
+    // Rook's operator.
+    message("marking mon ", OutOfQuorum, By(values::rook_mark)),
+    message(" not found in quorum", OutOfQuorum, By(values::rook_missing)),
+    message(" NOT found in quorum", OutOfQuorum, By(values::rook_missing)),
+    message(" is back in quorum", BackInQuorum, By(values::rook_missing)),
+    message(" removed monitor ", Removed, By(values::rook_removed)),
+    message("waiting for monitors to reach quorum", ClientTimeout, Client),
+    // Clients.
+    message("failed: got timeout", ClientTimeout, By(values::proxmox_timeout)),
+    message("Cluster connection aborted", ClientTimeout, Client),
+    message("Cluster connection interrupted", ClientTimeout, Client),
+    message("timed out", ClientTimeout, By(values::client_timeout)),
+    message("connecting to cluster: TimedOut", ClientTimeout, Client),
+    message("RADOS permission denied", ClientDenied, Client),
+    message("[errno 110] error connecting", ClientTimeout, Client),
+    message("[errno 13] error connecting", ClientDenied, Client),
+    message("connecting to cluster: Permission", ClientDenied, Client),
+    message("unable to find a keyring on", ClientNoKeyring, By(values::client_keyring)),
+    message("no keyring found at", ClientNoKeyring, By(values::client_keyring)),
+    message("monclient: keyring not found", ClientNoKeyring, Client),
+    message("missing keyring, cannot use cephx", ClientNoKeyring, Client),
+    message("error calling conf_read_file", ClientNoConfig, Client),
+    message("unable to get monitor info from DNS SRV", ClientNoConfig, Client),
+    message("failed for service _ceph-mon", ClientNoConfig, Client),
+    message("cannot identify monitors to contact", ClientNoConfig, Client),
+    message("no monitors specified to connect to", ClientNoConfig, Client),
+    message("error connecting to the cluster", ClientError, Client),
+    message("connecting to cluster: ", ClientError, Client),
+];
+
+/// Error-level lines that need no explanation: routine ones, and those that only follow a message in [`ROWS`].
+pub(super) const HARMLESS: &[&str] = &[
+    "received  signal",
+    "*** Got Signal",
+    "bind was unable to bind",
+    "commit suicide",
+    "failed to initialize",
+    "compacting",
+    "mon fs missing feature list",
+    "AdminSocket: request",
+    "failed to get devid",
+    "collect_metadata",
+    "invalid 'mon addr' config option",
+    "you should first upgrade",
+    "continuing with monmap configuration",
+    "has different cookie",
+    "log_to_monitors",
+    "Falling back to public interface",
+    "set_mon_vals failed to set",
+    "no beacon from mds",
+    "failed to open '/var/log/ceph",
+];

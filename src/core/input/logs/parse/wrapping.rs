@@ -1,0 +1,40 @@
+//! Rejoins the lines that a mail program has wrapped.
+
+use std::ops::RangeInclusive;
+
+use super::header;
+
+/// Mail programs wrap lines at about these lengths.
+const WRAPPED_LENGTHS: RangeInclusive<usize> = 40..=132;
+const MAX_JOINED_BYTES: usize = 2_000;
+/// These begin a line of a crash report or of a command's output.
+const LINE_STARTS: [&str; 8] =
+    ["[errno ", "what():", "in thread ", "terminate called", "*** Caught", "{\"name", "admin_socket:", "Error "];
+
+pub(super) fn may_continue(line: &[u8]) -> bool {
+    WRAPPED_LENGTHS.contains(&line.len())
+}
+
+/// A list of monitors in status output that goes on in the next line.
+pub(super) fn is_open_list(text: &str) -> bool {
+    text.ends_with(',') && text.contains(" mon.") && !text.starts_with('"')
+}
+
+/// Appends `line` to `record`, unless it begins something else. Returns whether it did.
+pub(super) fn join(record: &mut Vec<u8>, line: &[u8]) -> bool {
+    let text = header::unquoted(line);
+    let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
+    let is_frame = (1..=2).contains(&digits) && text[digits..].starts_with(b": ");
+    let is_start = is_frame || LINE_STARTS.iter().any(|start| text.starts_with(start.as_bytes()));
+    if text.is_empty() || is_start || record.len() > MAX_JOINED_BYTES {
+        return false;
+    }
+    // Quoted-printable encodes a trailing space as `=20`, and a break within a line as `=`.
+    record.truncate(record.strip_suffix(b"=20").unwrap_or(record).len());
+    if record.pop_if(|last| *last == b'=').is_none() {
+        record.truncate(record.trim_ascii_end().len());
+        record.push(b' ');
+    }
+    record.extend(text);
+    true
+}

@@ -1,0 +1,24 @@
+//! Shortens messages so that a report can quote them.
+
+const MAX_EXCERPT_CHARS: usize = 160;
+const MAX_LEADING_BYTES: usize = MAX_EXCERPT_CHARS * 2 / 3;
+
+/// The part of a line that shows the match at `offset`, without the headers of the cluster log and the journal.
+pub(super) fn excerpt_at(text: &str, offset: usize) -> String {
+    const HEADER_ENDS: [&str; 6] = ["] : ", "[WRN] ", "[ERR] ", "[INF] ", "[DBG] ", "]: "];
+    let start = HEADER_ENDS.iter().find_map(|end| Some(text[..offset].rfind(end)? + end.len())).unwrap_or_default();
+    if offset - start <= MAX_LEADING_BYTES {
+        return excerpt(&text[start..]);
+    }
+    // A build path can be longer than the excerpt, so its components count as words.
+    let separator = (offset - MAX_LEADING_BYTES..offset).find(|at| b" /,".contains(&text.as_bytes()[*at]));
+    format!("... {}", excerpt(&text[separator.map_or(offset, |at| at + 1)..]))
+}
+
+pub(super) fn excerpt(text: &str) -> String {
+    let text = text.trim();
+    match text.char_indices().nth(MAX_EXCERPT_CHARS) {
+        Some((end, _)) => format!("{} ...", text[..end].trim_end()),
+        None => text.to_owned(),
+    }
+}
