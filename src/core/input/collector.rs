@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::decode::{Problem, Sink};
 use super::file_names::{self, KnownNames};
+use super::logs::parse::mentions::restore_at_sign;
+use super::logs::parse::origin::{is_comment, is_heading};
 use super::logs::{Assumed, LogReader, Trouble, Window};
 use super::masked_copy::MaskedCopy;
-use super::logs::parse::mentions::restore_at_sign;
-use super::logs::parse::origin::is_comment;
 use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
 use super::own_report::ReportFilter;
 use super::reader::{Input, Progress};
@@ -55,6 +55,8 @@ pub(super) struct Collector {
 struct OpenFile {
     lines: u64,
     timed_lines: u64,
+    /// Even spaces show that a command has answered.
+    has_output: bool,
     has_text: bool,
     has_ceph_log: bool,
     is_other_daemons: bool,
@@ -69,10 +71,7 @@ impl Sink for Collector {
     fn begin(&mut self, name: &str) {
         self.logs.begin(name);
         self.copy.iter_mut().for_each(|copy| copy.begin(name));
-        self.file = OpenFile {
-            is_other_daemons: file_names::is_other_daemons_log(name),
-            ..OpenFile::default()
-        };
+        self.file = OpenFile { is_other_daemons: file_names::is_other_daemons_log(name), ..OpenFile::default() };
         self.evidence.files.push(name.to_owned());
     }
 
@@ -85,6 +84,7 @@ impl Sink for Collector {
         let file = &mut self.file;
         self.progress.lines += 1;
         file.lines += 1;
+        file.has_output |= !line.is_empty();
         file.has_text = file.has_text || !line.trim_ascii().is_empty();
         // An empty line keeps the numbering.
         let line = if file.reports.skips(file.lines, line) { &[] } else { line };
@@ -109,8 +109,9 @@ impl Sink for Collector {
             Some(entry) if entry.is_ceph => {
                 (file.has_ceph_log, file.is_in_entry) = (true, entry.message.ends_with(b":"))
             }
-            None if file.is_in_entry => file.is_in_entry = !line.is_empty(),
+            None if file.is_in_entry && !is_heading(line) => file.is_in_entry = !line.is_empty(),
             _ => {
+                file.is_in_entry &= entry.is_some();
                 file.timed_lines += u64::from(entry.is_some() && line.len() < MAX_LOG_LINE_BYTES);
                 let is_log = file.has_ceph_log || 2 * file.timed_lines > file.lines;
                 file.status.push(if is_comment(line) { b"#" } else { line }, file.lines, is_log);
@@ -173,7 +174,7 @@ impl Sink for Collector {
             self.tentative.extend(unattributed.map(|it| Observation { monitors: vec![host.clone()], ..it.clone() }));
         }
         let is_log = file_name.as_ref().is_some_and(|it| it.is_log) || file.has_ceph_log;
-        let is_silent = !file.has_text && !is_log && problem.is_none() && !file_names::is_standard_error(&name);
+        let is_silent = !file.has_output && !is_log && problem.is_none() && !file_names::is_standard_error(&name);
         if let Some(file_name) = file_name.filter(|_| !is_log && problem.is_none()) {
             let monitors = vec![file_name.monitor.to_owned()];
             if is_silent {

@@ -91,9 +91,10 @@ impl KnownNames {
 /// Gives a file's observations about `guess` to `name`. Without a name, only those that do not need one are kept.
 pub(super) fn rename(observations: &mut Vec<Observation>, file: usize, guess: &str, name: Option<&str>) {
     // The timeline combines the files, so its source can be another one.
-    let is_affected =
-        |it: &Observation| it.source.file == file || matches!(it.fact, Fact::Election(_) | Fact::Incident(_));
-    let needs_name = |it: &Observation| matches!(it.fact, Fact::Log | Fact::Incident(_));
+    let is_affected = |it: &Observation| {
+        it.source.file == file || matches!(it.fact, Fact::Election(_) | Fact::Incident(_) | Fact::Change(_))
+    };
+    let needs_name = |it: &Observation| matches!(it.fact, Fact::Log | Fact::Incident(_) | Fact::Change(_));
     observations.retain(|it| name.is_some() || !(is_affected(it) && it.is_about(guess) && needs_name(it)));
     for observation in observations.iter_mut().filter(|it| is_affected(it)) {
         observation.rename(&mut |known| {

@@ -26,6 +26,8 @@ struct Block {
     /// The monitor in the last line that named one, unless a process has started since.
     writer: Option<String>,
     writers: BTreeSet<String>,
+    /// The heading is a `ceph` command. With a subject, it uses that monitor's admin socket.
+    is_client_command: bool,
     is_starting: bool,
     has_monitor_crash: bool,
     /// Observations since the last named line.
@@ -42,6 +44,8 @@ pub(super) struct Blocks {
     suspended: BTreeMap<String, Block>,
     writers: BTreeSet<String>,
     last_writer: String,
+    /// Whether a command used an admin socket, so that the session is on a monitor's host.
+    is_on_monitor_host: bool,
     /// Changes to an earlier writer while time moves on, as in merged logs.
     returns: u64,
     /// Changes of writer at which time goes back, as in concatenated logs.
@@ -53,7 +57,13 @@ pub(super) struct Blocks {
 
 impl Block {
     fn new(origin: Origin<'_>) -> Self {
-        Self { source: origin.source, subject: origin.monitor.map(str::to_owned), ..Self::default() }
+        let Origin { source, monitor } = origin;
+        Self {
+            source,
+            subject: monitor.map(str::to_owned),
+            is_client_command: source == Source::Client,
+            ..Self::default()
+        }
     }
 }
 
@@ -64,6 +74,14 @@ impl Blocks {
 
     pub const fn set_source(&mut self, source: Source) {
         self.current.source = source;
+    }
+
+    pub const fn is_client_command(&self) -> bool {
+        self.current.is_client_command
+    }
+
+    pub const fn has_subject(&self) -> bool {
+        self.current.subject.is_some()
     }
 
     pub fn tag(&self) -> &str {
@@ -92,16 +110,18 @@ impl Blocks {
     pub fn begin(&mut self, origin: Origin<'_>) {
         self.end_process();
         let mut block = mem::replace(&mut self.current, Block::new(origin));
+        self.is_on_monitor_host |= block.is_client_command && block.subject.is_some();
         block.writers.extend(block.subject);
+        // A unit without a name, such as MicroCeph's, is that of the host's monitor.
+        let is_local = self.is_on_monitor_host && block.source == Source::Monitor && block.writers.is_empty();
         for mut observation in block.ambiguous.drain() {
             if block.source == Source::Monitor {
                 observation = assign(observation, UNNAMED);
             }
-            match only(&block.writers) {
+            match only(if is_local && is_reply(&observation) { &self.writers } else { &block.writers }) {
                 Some(name) => self.attributed.add(assign(observation, name)),
-                None if self.tag.is_empty() && !is_reply(&observation) => self.unattributed.add(observation),
-                // Another container or command may concern another monitor than the rest of the file.
-                None if self.tag.is_empty() && self.writers.is_empty() => self.unattributed.add(observation),
+                None if self.tag.is_empty() => self.unattributed.add(observation),
+                // Another container runs another monitor than the rest of the file.
                 None if observation.is_about(UNNAMED) => self.attributed.add(observation),
                 None => {}
             }
@@ -137,7 +157,8 @@ impl Blocks {
         let block = &mut self.current;
         if let Some(is_rewind) = is_rewind.filter(|_| self.last_writer != name) {
             self.rewinds += u64::from(is_rewind && !self.last_writer.is_empty());
-            self.returns += u64::from(!is_rewind && block.writers.contains(name) && block.writers.contains(&self.last_writer));
+            self.returns +=
+                u64::from(!is_rewind && block.writers.contains(name) && block.writers.contains(&self.last_writer));
             name.clone_into(&mut self.last_writer);
         }
         let is_same = if mem::take(&mut block.is_starting) {
@@ -194,6 +215,7 @@ impl Blocks {
         }
         let owner = if self.writers.is_empty() { named_by_file } else { only(&self.writers) };
         for observation in self.unattributed.drain() {
+            // Another command in the same paste may have asked another monitor.
             match owner.filter(|_| self.writers.is_empty() || !is_reply(&observation)) {
                 Some(name) => self.attributed.add(assign(observation, name)),
                 None if observation.is_about(UNNAMED) => self.attributed.add(observation),
@@ -214,7 +236,9 @@ fn is_reply(observation: &Observation) -> bool {
     observation.period.is_none()
         && matches!(
             observation.fact,
-            Fact::Process { .. } | Fact::Message(SocketMissing | SocketRefused | Exited | RestartLoop | ContainerFailed, _)
+            Fact::Process { .. }
+                | Fact::NoAnswer
+                | Fact::Message(SocketMissing | SocketRefused | Exited | RestartLoop | ContainerFailed, _)
         )
 }
 

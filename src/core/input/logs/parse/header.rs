@@ -39,6 +39,11 @@ impl Entry<'_> {
         self.front == b"debug " || !self.front.iter().any(u8::is_ascii_alphabetic)
     }
 
+    /// Whether the daemon wrote it, to its log file or to the journal.
+    pub fn is_from_daemon(&self) -> bool {
+        self.is_native || journal_prefix(self.message).is_some_and(|journal| journal.program == "ceph-mon")
+    }
+
     /// Whether `grep` selected the line, so that its neighbors are missing.
     pub fn is_excerpt(&self) -> bool {
         self.front.ends_with(b":") && !self.front.contains(&b' ')
@@ -123,7 +128,15 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
         && let Some(rest) = bare[stamp.length..].strip_prefix(b" ")
         && let Some((level, message)) = after_thread(rest)
     {
-        return Some(Entry { stamp, outer: None, body: parse_native(message), front: b"", is_native: true, level, message });
+        return Some(Entry {
+            stamp,
+            outer: None,
+            body: parse_native(message),
+            front: b"",
+            is_native: true,
+            level,
+            message,
+        });
     }
     let line = unquoted(line);
     // `-- Logs begin at Mon 2022-10-03 06:11:01 CEST, end at …`
@@ -405,7 +418,10 @@ mod tests {
             "Aug 05 14:12:15 host bash[64494]: debug 2022-04-14T09:31:50.041+0000 7f5994c52700  0 ",
             "Aug 05 09:31:50 host ceph-mon[64494]: ",
         ] {
-            assert_eq!(describe(&format!("{front}log_channel(cluster) log [INF] : mon.b calling monitor election")), own);
+            assert_eq!(
+                describe(&format!("{front}log_channel(cluster) log [INF] : mon.b calling monitor election")),
+                own
+            );
         }
     }
 

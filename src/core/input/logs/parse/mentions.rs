@@ -60,7 +60,7 @@ pub(super) fn in_line(line: &str) -> Option<&str> {
         "@mon.",
         "starting mon.",
         "daemon mon.",
-        "tell mon.",
+        "pods -l mon=",
         "--name mon.",
         "ceph-mon.",
         "/var/lib/rook/mon-",

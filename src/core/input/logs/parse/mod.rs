@@ -17,6 +17,7 @@ pub(in crate::input) mod instant;
 pub(in crate::input) mod kept;
 mod matches;
 pub(in crate::input) mod mentions;
+mod monmap_dump;
 pub(in crate::input) mod names;
 pub(in crate::input) mod origin;
 pub(super) mod parser;

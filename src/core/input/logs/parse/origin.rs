@@ -18,7 +18,7 @@ pub(super) enum Source {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Origin<'a> {
     pub source: Source,
-    /// The monitor that wrote the text, or that a client was told to ask.
+    /// The monitor that wrote the text, or whose admin socket a client used.
     pub monitor: Option<&'a str>,
 }
 
@@ -36,7 +36,8 @@ impl Origin<'_> {
 
 const OTHER_DAEMONS: [&str; 7] = ["osd", "mgr", "mds", "rgw", "radosgw", "crashcollector", "exporter"];
 const CLIENTS: [&str; 5] = ["ceph", "rados", "rbd", "radosgw-admin", "microceph.ceph"];
-const UTILITIES: &str = "apt apt-get chmod chown cp dd df dnf du ip ls mkdir mount mv nc ping ps rm rsync scp ss tar yum";
+const UTILITIES: &str =
+    "apt apt-get chmod chown cp dd df dnf du ip ls mkdir mount mv nc ping ps rm rsync scp ss tar yum";
 /// Commands whose arguments decide whose output follows.
 const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc podman \
     pveceph pvesh snap ssh sudo systemctl tail timeout watch";
@@ -87,14 +88,15 @@ pub(super) fn of_label(text: &str) -> Origin<'_> {
 
 /// The source of a journal line. `None` if the program has nothing to do with Ceph.
 pub(super) fn of_program(program: &str) -> Option<Source> {
-    Some(match (of_label(program).source, program) {
-        (_, "systemd" | "dockerd" | "containerd" | "kubelet") => Source::Host,
-        (_, "pvedaemon" | "microceph.daemon") => Source::Client,
+    match program {
+        "ceph-mon" => Some(Source::Monitor),
+        "systemd" | "dockerd" | "containerd" | "kubelet" => Some(Source::Host),
+        "pvedaemon" | "microceph.daemon" => Some(Source::Client),
         // These pass on the output of a container.
-        (_, "bash" | "sh" | "podman" | "docker" | "conmon") => Source::Unknown,
-        (Source::Unknown, _) if !program.starts_with("ceph") || program.contains("crash") => return None,
-        (source, _) => source,
-    })
+        "bash" | "sh" | "podman" | "docker" | "conmon" => Some(Source::Unknown),
+        _ if program.contains("crash") || !contains_any(program, &["ceph", "mon", "rados"]) => None,
+        _ => Some(of_label(program).source).filter(|it| *it != Source::Unknown || program.starts_with("ceph")),
+    }
 }
 
 /// What the start of a message shows. `is_native` is true for a line in the format of Ceph's own logs.
@@ -169,11 +171,15 @@ pub(super) fn of_heading(text: &str) -> Option<Origin<'_>> {
     if let Some(pod) = text.strip_prefix("Name: ") {
         return Some(of_mention(pod).or_else(|| Source::Host.into())).filter(|_| pod.contains(char::is_numeric));
     }
-    let title = text.trim_start_matches(['●', '○', '×', '*', ' ']);
+    let title = text.strip_prefix("x ").unwrap_or(text).trim_start_matches(['●', '○', '×', '*', ' ']);
     let (unit, description) = title.split_once(' ').unwrap_or((title, "-"));
     let is_unit = [".service", ".target", ".mount"].iter().any(|kind| unit.ends_with(kind));
     let is_title = is_unit && description.starts_with('-');
     is_title.then(|| of_mention(unit).or_else(|| Source::Host.into()))
+}
+
+pub(in crate::input) fn is_heading(line: &[u8]) -> bool {
+    of_heading(String::from_utf8_lossy(line).trim()).is_some()
 }
 
 /// `#` is also root's prompt, so a comment is such a line without a known command.
@@ -208,12 +214,16 @@ fn of_command(command: &str) -> Origin<'_> {
     // The pattern of a filter does not say whose output it filters.
     let command = command.split('|').next().unwrap_or(command);
     let inner = command.rsplit(" -- ").next().unwrap_or(command);
-    let is_prefix = |word: &&str| ["sudo", "timeout"].contains(word) || word.starts_with(|c: char| c == '-' || c.is_numeric());
+    let is_prefix =
+        |word: &&str| ["sudo", "timeout"].contains(word) || word.starts_with(|c: char| c == '-' || c.is_numeric());
     let program = program(inner.split_whitespace().find(|word| !is_prefix(word)).unwrap_or_default());
     let target = of_label(command);
     if CLIENTS.contains(&program) {
-        let is_other = inner.contains("daemon ") && target.source == Source::OtherDaemon;
-        if is_other { target } else { Origin { source: Source::Client, ..target } }
+        match (inner.contains("daemon "), target.source) {
+            (true, Source::OtherDaemon) => target,
+            (true, _) => Origin { source: Source::Client, ..target },
+            (false, _) => Source::Client.into(),
+        }
     } else if is_in(UTILITIES, program) {
         Source::Host.into()
     } else if ["ssh", "grep"].contains(&program) {

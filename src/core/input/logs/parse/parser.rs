@@ -9,6 +9,7 @@ use super::found::Found;
 use super::header::{self, Body, Component, Entry};
 use super::instant::{Instant, SECOND};
 use super::matches::{self, MessageMatch};
+use super::monmap_dump::MonmapDump;
 use super::origin::{self, Origin, Source};
 use super::pattern::{self, EventMatch};
 use super::recorder::Recorder;
@@ -21,7 +22,7 @@ use crate::input::file_names;
 use crate::input::logs::reader::{Assumed, LogLine};
 use crate::input::logs::run::File;
 use crate::input::messages::excerpt_at;
-use crate::input::observation::{self, Fact, Observation, Period};
+use crate::input::observation::{self, Fact, Message, Observation, Period};
 
 /// The timestamps and prefixes of a record fit into this.
 const MAX_HEADER_BYTES: usize = 1_000;
@@ -82,6 +83,7 @@ pub(in crate::input::logs) struct FileParser {
     blocks: Blocks,
     recorder: Recorder,
     states: States,
+    monmap: MonmapDump,
     lines: u64,
     entries: u64,
     last_untimed_line: u64,
@@ -108,6 +110,7 @@ impl FileParser {
             blocks: Blocks::default(),
             recorder: Recorder::new(file, file_name.filter(|it| it.is_log).map(|it| it.monitor), found),
             states: States::new(file),
+            monmap: MonmapDump::default(),
             lines: 0,
             entries: 0,
             last_untimed_line: 0,
@@ -135,11 +138,13 @@ impl FileParser {
         };
         self.entries += 1;
         let is_ceph = entry.is_native || entry.body.is_some();
-        let time = self.read_time(entry, found);
         let is_run_together = header::next_record(line, entry, line.len() - entry.message.len()).is_some();
         if !is_ceph && !is_run_together && !entry.starts_line() {
             self.untimed_line(tag, line, found);
-        } else if !self.is_other_daemons {
+            return Some(LogLine { at: entry.stamp.at, is_ceph, message: entry.message });
+        }
+        let time = self.read_time(entry, found);
+        if !self.is_other_daemons {
             self.release(found);
             self.switch_to(tag, found);
             let is_wrapped_text = self.lines - self.last_untimed_line <= MAX_UNWRAPPED_LINES;
@@ -231,6 +236,12 @@ impl FileParser {
                 embedded.as_ref()
             }
         };
+        if let Some(body) = body.filter(|body| body.component == Component::Cluster)
+            && let Some((first_line, monmap)) = self.monmap.push(number, body)
+        {
+            let line = [&line[..line.len() - body.text.len()], monmap.as_bytes()].concat();
+            self.record(first_line, &line, header::parse(&line).as_ref().zip(header.map(|(_, time)| time)), found);
+        }
         let event = body.and_then(pattern::find_event);
         let record = Record { number, line, header, body, event: event.as_ref() };
         if let Some((entry, time)) = header.filter(|(entry, _)| entry.is_native) {
@@ -276,7 +287,8 @@ impl FileParser {
         let outer = match &journal {
             Some(journal) => {
                 message = if journal.rest.len() < message.len() { journal.rest } else { message };
-                let Some(source) = origin::of_program(journal.program).or(record.is_native().then_some(Source::Unknown))
+                let Some(source) =
+                    origin::of_program(journal.program).or(record.is_native().then_some(Source::Unknown))
                 else {
                     return;
                 };
@@ -400,6 +412,13 @@ impl FileParser {
             (About::Monitors(monitors), _) => (None, monitors),
             (_, Source::OtherDaemon) | (About::Daemon, Source::Host) => return,
             (About::Client, _) => (None, Vec::new()),
+            (About::Subject, _) if fact == Fact::NoAnswer && !self.blocks.is_client_command() => return,
+            (About::Subject, _) if self.blocks.has_subject() => (Some(UNNAMED), Vec::new()),
+            (About::Subject, _) if fact == Fact::NoAnswer => {
+                fact = Fact::Message(Message::ClientTimeout, None);
+                (None, Vec::new())
+            }
+            (About::Subject, _) => return,
             (About::Target, _) => (Some(UNNAMED), Vec::new()),
             (_, Source::Client) => {
                 let Some(message) = matches::for_client(&fact) else { return };

@@ -64,7 +64,7 @@ impl Recorder {
         if record.kind() == Some(What::Starts) {
             self.silence = self.last.filter(|last| last.at <= time.at).map(|last| (last, time.at));
         }
-        if entry.is_native && !entry.is_excerpt() {
+        if entry.is_from_daemon() && !entry.is_excerpt() {
             self.first.get_or_insert(time);
             if let Some(last) = self.last.replace(time).filter(|last| time.at.since(last.at) >= MIN_SILENCE) {
                 self.silence = Some((last, time.at));
@@ -269,7 +269,8 @@ impl Recorder {
         let mut pairs: Vec<(Who, Who)> = Vec::new();
         if !body.name.is_empty() {
             pairs.push((names.name(body.name), rank(body.rank)));
-        } else if body.seen == Seen::Copy && matches!(event.what, What::Calls | What::Wins) && captures.mon != body.rank {
+        } else if body.seen == Seen::Copy && matches!(event.what, What::Calls | What::Wins) && captures.mon != body.rank
+        {
             pairs.push((event.who, rank(body.rank)));
         }
         if !captures.peer.is_empty() && !captures.from.is_empty() {

@@ -6,9 +6,9 @@ use super::event::{Seen, What};
 use super::mentions;
 use super::names::number;
 use super::parser::Record;
-use crate::input::messages::excerpt;
 use super::tally::Tally;
 use crate::input::logs::Instant;
+use crate::input::messages::excerpt;
 use crate::input::observation::{Fact, Observation, Period, Source};
 use crate::mon::State;
 
@@ -31,8 +31,8 @@ pub(super) struct States {
     /// When each monitor first synchronized since it was last in a quorum. A failed attempt returns to probing.
     sync_starts: BTreeMap<String, Instant>,
     ranks: BTreeMap<String, u8>,
-    /// The period of the lines in Ceph's own format, and of those that name each monitor.
-    native_lines: Option<Period>,
+    /// The period of the lines that a daemon wrote, and of those that name each monitor.
+    daemon_lines: Option<Period>,
     named_lines: BTreeMap<String, Period>,
     /// The last prefix on a debug line, and the last line that repeated it.
     debug_prefix: Vec<u8>,
@@ -48,9 +48,9 @@ impl States {
     #[inline]
     pub fn record(&mut self, record: &Record<'_>, writer: Option<&str>) {
         let position = Position { line: record.number, at: record.at() };
-        if let Some((_, time)) = record.header.filter(|(entry, _)| entry.level.is_some()) {
+        if let Some((_, time)) = record.header.filter(|(entry, _)| entry.is_from_daemon()) {
             let line = Period::at(time.at);
-            self.native_lines = Some(self.native_lines.map_or(line, |period| period.union(line)));
+            self.daemon_lines = Some(self.daemon_lines.map_or(line, |period| period.union(line)));
         }
         let Some(body) = record.body else { return };
         if !record.header.is_some_and(|(entry, _)| entry.is_debug()) {
@@ -166,7 +166,7 @@ impl States {
         self.flush_repetition();
         self.current.into_values().for_each(|observation| self.past.add(observation));
         observations.extend(self.past.drain());
-        self.named_lines.extend(owner.zip(self.native_lines));
+        self.named_lines.extend(owner.zip(self.daemon_lines));
         for (name, period) in self.named_lines {
             let log = Observation::new(Fact::Log, vec![name], Source { file: self.file, ..Source::default() });
             observations.push(Observation { period: Some(period), ..log });

@@ -34,6 +34,7 @@ impl Key {
             Fact::State(state) => (state.name(), None, String::new()),
             Fact::Monmap(_) => ("monmap", None, String::new()),
             Fact::Quorum(_) => ("quorum", None, String::new()),
+            Fact::NoAnswer => ("no answer", None, String::new()),
             _ => ("other", None, String::new()),
         };
         Self { kind, message, detail, monitors: observation.monitors.clone() }

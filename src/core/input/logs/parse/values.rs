@@ -2,6 +2,7 @@
 
 use super::mentions;
 use super::origin::{self, Source};
+use crate::input::detail::Check;
 use crate::input::observation::{Fact, Message, Quorum, unnamed};
 use crate::input::status;
 
@@ -29,6 +30,8 @@ pub(super) enum About {
     Daemon,
     /// The monitor that a command tried to reach.
     Target,
+    /// The same, but only if the command names it.
+    Subject,
     Client,
     Monitors(Vec<String>),
 }
@@ -107,6 +110,23 @@ pub(super) fn missing_container(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
     hit.after.contains("-mon").then_some(Parsed { fact: Fact::Process { is_running: false }, about: About::Target })
 }
 
+/// `kubectl` found no pod or container.
+pub(super) fn missing_pod(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    (!hit.is_logged).then_some(Parsed { fact: Fact::Process { is_running: false }, about: About::Subject })
+}
+
+/// The collection script prints this status if `timeout` ended a command.
+pub(super) fn command_timeout(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    hit.before.is_empty().then_some(Parsed { fact: Fact::NoAnswer, about: About::Subject })
+}
+
+/// `daemon mon.c on host3 is in error state`, a detail of cephadm's health check.
+pub(super) fn failed_daemon(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    // In a log, nothing shows when this stops being true.
+    let about = last_named(hit.before).filter(|_| !hit.is_logged)?;
+    Some(Parsed { fact: Fact::Process { is_running: false }, about })
+}
+
 /// `microceph.mon  enabled  inactive  -`, from `snap services`. The service is disabled on a host without a monitor.
 pub(super) fn snap_service(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
     let mut columns = hit.after.split_whitespace();
@@ -126,11 +146,6 @@ pub(super) fn client_keyring(hit: &Hit<'_>, message: Message) -> Option<Parsed> 
 
 /// `ExecStart=/usr/bin/ceph-mon … (code=exited, status=28)` or `Main PID: …` in the output of `systemctl status`.
 pub(super) fn main_process(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
-    let message = match number(hit.after)? {
-        "0" => return None,
-        "28" => Message::DiskFull,
-        _ => message,
-    };
     ["ExecStart=", "Main PID:"].iter().any(|field| hit.before.contains(field)).then(|| plain(message, About::Daemon))
 }
 
@@ -176,6 +191,20 @@ pub(super) fn data_directory(hit: &Hit<'_>, message: Message) -> Option<Parsed> 
 pub(super) fn store_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let message = if hit.after.contains("Permission den") { Message::StoreForbidden } else { message };
     Some(plain(message, writer()))
+}
+
+/// `error accessing '/var/lib/ceph/mon/ceph-a': (13) Permission denied`
+pub(super) fn access_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    unit(hit, message).and(store_error(hit, message))
+}
+
+/// `peer ADDRESS release pacific < …`, or `discarding election message: ADDRESS not in my monmap`.
+pub(super) fn ignored_peer(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    let peer = hit.before.rsplit_once(" peer ").map_or(hit.after, |(_, rest)| rest);
+    let address = Some(status::plain_address(first_word(peer))).filter(|it| it.parse::<std::net::SocketAddr>().is_ok());
+    // With these words, it is the writer that is too old.
+    (!hit.before.contains("require release"))
+        .then_some(Parsed { fact: Fact::Message(message, address), about: writer() })
 }
 
 /// An OSD's database has relative paths, such as `db/000123.sst`.
@@ -371,6 +400,15 @@ pub(super) fn check_code(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
         || hit.before.contains("Health check") && hit.before.ends_with('(')
         || code == "NETSPLIT" && hit.before.contains("(muted: ");
     check(hit, &format!("MON_{code}")).filter(|_| is_check && !KNOWN.contains(&code.as_str()))
+}
+
+/// `Health check failed: 1 osds down (OSD_DOWN)`
+pub(super) fn cluster_check(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    Check::from_log(hit.line).and(cluster(hit, message))
+}
+
+pub(super) fn unknown_location(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
+    check(hit, "NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE")
 }
 
 pub(super) fn cleared(hit: &Hit<'_>, message: Message) -> Option<Parsed> {

@@ -2,14 +2,25 @@
 
 use std::ops::RangeInclusive;
 
+use memchr::memmem;
+
 use super::header;
 
 /// Mail programs wrap lines at about these lengths.
 const WRAPPED_LENGTHS: RangeInclusive<usize> = 40..=132;
 const MAX_JOINED_BYTES: usize = 2_000;
 /// These begin a line of a crash report or of a command's output.
-const LINE_STARTS: [&str; 8] =
-    ["[errno ", "what():", "in thread ", "terminate called", "*** Caught", "{\"name", "admin_socket:", "Error "];
+const LINE_STARTS: [&str; 9] = [
+    "[errno ",
+    "[exit status ",
+    "what():",
+    "in thread ",
+    "terminate called",
+    "*** Caught",
+    "{\"name",
+    "admin_socket:",
+    "Error ",
+];
 
 pub(super) fn may_continue(line: &[u8]) -> bool {
     WRAPPED_LENGTHS.contains(&line.len())
@@ -25,7 +36,8 @@ pub(super) fn join(record: &mut Vec<u8>, line: &[u8]) -> bool {
     let text = header::unquoted(line);
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
     let is_frame = (1..=2).contains(&digits) && text[digits..].starts_with(b": ");
-    let is_start = is_frame || LINE_STARTS.iter().any(|start| text.starts_with(start.as_bytes()));
+    let is_assertion = [": FAILED ", ": ceph_abort"].iter().any(|words| memmem::find(text, words.as_bytes()).is_some());
+    let is_start = is_frame || is_assertion || LINE_STARTS.iter().any(|start| text.starts_with(start.as_bytes()));
     if text.is_empty() || is_start || record.len() > MAX_JOINED_BYTES {
         return false;
     }

@@ -1,0 +1,46 @@
+//! Since Squid, the leader logs the monmap as one record for each line of `ceph mon dump`. This collects those records
+//! into the single line of earlier releases.
+
+use super::event::Seen;
+use super::header::Body;
+use super::names::number;
+
+const MAX_MEMBERS: usize = 64;
+const MAX_MEMBER_BYTES: usize = 400;
+
+#[derive(Default)]
+pub(super) struct MonmapDump {
+    /// The line number, the kind of log and the epoch of an unfinished dump.
+    start: Option<(u64, Seen, u32)>,
+    /// `NAME=ADDRESSES`
+    members: Vec<String>,
+}
+
+impl MonmapDump {
+    /// Returns the first line's number and the monmap when a record follows the last member. A dump that is cut off
+    /// gives nothing, because it is not a smaller monmap.
+    pub fn push(&mut self, line: u64, body: &Body<'_>) -> Option<(u64, String)> {
+        if let Some(epoch) = body.text.strip_prefix(b"monmap epoch ") {
+            *self = Self { start: Some((line, body.seen, number(epoch))), members: Vec::new() };
+            return None;
+        }
+        let (first_line, _, epoch) = self.start.filter(|(_, seen, _)| *seen == body.seen)?;
+        if body.text.first()?.is_ascii_digit() {
+            match parse_member(body.text, self.members.len()).filter(|_| self.members.len() < MAX_MEMBERS) {
+                Some(member) => self.members.push(member),
+                None => self.start = None,
+            }
+            return None;
+        }
+        self.start.take_if(|_| !self.members.is_empty())?;
+        Some((first_line, format!("monmap e{epoch}: {} mons at {{{}}}", self.members.len(), self.members.join(","))))
+    }
+}
+
+/// `1: [v2:10.0.0.2:3300/0,v1:10.0.0.2:6789/0] mon.b; crush_location {…}`
+fn parse_member(text: &[u8], expected_rank: usize) -> Option<String> {
+    let (rank, rest) = str::from_utf8(&text[..text.len().min(MAX_MEMBER_BYTES)]).ok()?.split_once(": ")?;
+    let (addresses, rest) = rest.split_once(" mon.")?;
+    let name = super::mentions::exact(rest.split([';', ' ']).next()?.as_bytes())?;
+    (rank.parse() == Ok(expected_rank)).then(|| format!("{name}={addresses}"))
+}
