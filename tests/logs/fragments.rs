@@ -83,7 +83,7 @@ fn a_journal_may_have_no_other_times() {
     let expected = ["a: peon_lost; a wins [14] with a,b in 5000 ms", "c: outsider; a wins [16] with a,b,c in 0 ms"];
     assert_eq!(all(&run), expected);
     assert_eq!(findings(&run), ["lost c", "back c"]);
-    assert!(run.files[0].lacks_year && run.remarks.len() == 2, "{:?}", run.remarks);
+    assert!(run.files[0].lacks_year && run.remarks.len() == 3, "{:?}", run.remarks);
 }
 
 #[test]
