@@ -85,7 +85,7 @@ test("a log says who called elections and why, and a run like it stands on the s
     const log = "08-octopus-ceph.log-third-comes-and-goes.log";
     await page.drop(await readFile(new URL(`../logs/fragments/${log}`, import.meta.url), "utf8"), "ceph.log");
     const logs = reportOf(page);
-    await logs.getByRole("heading", { level: 2, name: /elections? in/ }).waitFor();
+    await logs.getByText(/\d elections? in/).first().waitFor();
     await logs.getByRole("button", { name: "Simulate a run like this" }).click();
     await logs.getByText("Simulation: Faults similar to those in your logs").waitFor();
     await page.monitor("oak0").waitFor();

@@ -231,7 +231,7 @@ test("two languages on one page: logs", () =>
   inBothLanguages(FULL, "", async (element, texts) => {
     await openFiles(element, texts, LOGS);
     const logs = element.getByRole("region", { name: texts.diagnosis });
-    await logs.getByRole("heading", { name: texts.summary }).waitFor();
+    await logs.getByText(texts.summary).waitFor();
     await element.getByRole("heading", { name: texts.recorded }).waitFor();
     const command = "systemctl status ceph-mon@b";
     await element.page().context().grantPermissions(["clipboard-read", "clipboard-write"]);

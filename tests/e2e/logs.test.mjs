@@ -62,7 +62,7 @@ test("two elements keep their own logs", () =>
     for (const [element, files] of /** @type {const} */ ([[left, LOGS], [right, fileURLToPath(oak)]])) {
       await element.getByRole("link", { name: "Troubleshoot" }).click();
       await element.getByLabel("Open a file").setInputFiles(files);
-      await element.getByRole("heading", { level: 2, name: /elections? in/ }).waitFor();
+      await element.getByText(/\d elections? in/).first().waitFor();
     }
     await left.getByRole("button", { name: "Show me" }).first().click();
     await left.getByRole("button", { name: "Event log" }).click();
@@ -77,7 +77,7 @@ test("on a telephone nothing of a recorded run is cut off", () =>
   withPage({ viewport: { width: 360, height: 740 } }, async (page) => {
     await page.open(QUIET);
     const view = await openLogs(page);
-    await view.getByRole("heading", { level: 2, name: "2026-11-23: 5 elections in 65 s." }).waitFor();
+    await view.getByText("2026-11-23: 5 elections in 65 s.").waitFor();
     assert.equal(await page.overhang(), 0);
     page.assertNoComplaints();
   }));

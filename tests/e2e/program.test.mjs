@@ -100,7 +100,7 @@ test("it diagnoses status output from standard input, even when quoted in an ema
 test("it opens several gzipped logs under their names", () =>
   withServer(LOGS, async (page) => {
     await page.page.getByText("Read: mon.a.log.gz, mon.b.log.gz and mon.c.log.gz.").waitFor();
-    await page.page.getByRole("heading", { name: "5 elections in 65 s." }).waitFor();
+    await page.page.getByText("5 elections in 65 s.").waitFor();
     page.assertNoComplaints();
   }));
 

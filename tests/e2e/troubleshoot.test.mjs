@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { harness } from "./harness.mjs";
 import { LESSON } from "./states/lesson.mjs";
-import { TROUBLESHOOT, diagnose, monStat, openLogs, recorded, reportOf, submit } from "./states/troubleshoot.mjs";
+import {
+  TROUBLESHOOT, diagnose, monStat, openLogs, pasted, recorded, reportOf, submit,
+} from "./states/troubleshoot.mjs";
 
 const withPage = harness();
 
@@ -19,14 +21,14 @@ for (const viewport of [{ width: 1366, height: 768 }, { width: 360, height: 740 
       const examples = [
         ["ceph -s hangs", /^No quorum/, /mon\.b and mon\.c are not running/],
         ["One monitor is out of quorum", /^Quorum: 2 of 3/, /mon\.c/],
-        ["Repeated elections", /^\d{4}-\d\d-\d\d: \d+ elections .*mon\.a and mon\.b/, /mon\.a and mon\.b/],
+        ["Repeated elections", /^No stable quorum: \d+ elections/, /mon\.a and mon\.b/],
       ];
       for (const [symptom, verdict, finding] of examples) {
         await page.button(`Show an example: ${symptom}`).click();
         const heading = report.getByRole("heading", { level: 2, name: verdict });
         await heading.waitFor();
         await page.until(() => isFocused(heading), "the verdict has the focus");
-        const first = report.getByRole("listitem").first();
+        const first = report.locator(".findings > li").first();
         assert.match(await first.innerText(), finding);
         for (const part of [heading, first.getByRole("button", { name: "Copy" }).first()]) {
           const { y, height } = await part.boundingBox();
@@ -43,7 +45,8 @@ for (const viewport of [{ width: 1366, height: 768 }, { width: 360, height: 740 
 test("several logs are one case: findings with their lines, the stage and the event log", () =>
   withPage({}, async (page) => {
     const report = await openLogs(page);
-    await report.getByRole("heading", { level: 2, name: /^2026-11-23: 5 elections in 65 s\. mon\.b is out/ }).waitFor();
+    await report.getByRole("heading", { level: 2, name: /the leader, mon\.c/ }).waitFor();
+    await report.getByText(/^2026-11-23: 5 elections in 65 s\./).waitFor();
     const stop = report.getByRole("listitem").filter({ hasText: /^mon\.b stopped/ }).first();
     await stop.getByText("Evidence (2)").click();
     await stop.getByText(/^mon\.[abc]\.log\.gz:\d+/).first().waitFor();
@@ -60,6 +63,48 @@ test("several logs are one case: findings with their lines, the stage and the ev
     const own = await events.count();
     await report.getByRole("button", { name: "All monitors" }).click();
     await page.until(async () => (await events.count()) > own, "the events of the other monitors are back");
+    page.assertNoComplaints();
+  }));
+
+test("every finding has a line below the verdict, and a mark on the cluster while it applies", () =>
+  withPage({}, async (page) => {
+    const report = await openLogs(page, await recorded("clock-peon-ahead", /\.gz$/));
+    await page.expectMonitor("c", "peon.*clock skew$");
+    assert.match(await report.innerText(), /Quorum: 3 of 3[^]*warning · The clock on mon\.c.*\snote · [^]*Details/);
+    const lines = report.getByRole("list", { name: "Findings" }).getByRole("listitem");
+    assert.equal(await lines.count(), await report.locator(".finding-title .strong").count());
+    const mark = page.region.locator("[part=stage]").getByText("clock skew", { exact: true });
+    await mark.waitFor();
+    await page.button("Back to the start").click();
+    await mark.waitFor({ state: "detached" });
+    page.assertNoComplaints();
+  }));
+
+test("the findings come before a verdict that the quorum is unknown", () =>
+  withPage({}, async (page) => {
+    const report = await openLogs(page, await recorded("disk-full", /^ceph-mon\.c/));
+    await page.expectMonitor("c", "down.*disk full$");
+    assert.match(await report.innerText(), /its disk is full[^]*does not show whether there is a quorum[^]*Details/);
+    page.assertNoComplaints();
+  }));
+
+test("the collection script fits the installation, and is offered again for inconclusive evidence", () =>
+  withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+    const copy = async (/** @type {string} */ method) => {
+      await page.region.getByRole("combobox", { name: "Commands for" }).selectOption(method);
+      await page.button("Copy the script").click();
+      await page.button("Copied").waitFor();
+      return page.page.evaluate(() => navigator.clipboard.readText());
+    };
+    await page.open(TROUBLESHOOT);
+    assert.match(await copy("Rook"), /kubectl/);
+    const script = await copy("cephadm");
+    assert.match(script, /mon_status/);
+    assert.doesNotMatch(script, /kubectl/);
+    await page.region.getByText("Show the script").click();
+    assert.equal(await page.region.locator(".collection details code").innerText(), script);
+    await diagnose(page, await pasted("mon_dump.txt"));
+    assert.equal(await copy("cephadm"), script);
     page.assertNoComplaints();
   }));
 
