@@ -19,7 +19,8 @@ pub(crate) fn one_dump(text: &str) -> Found {
                 return Some(Err(order.with("found", rank as u64)));
             }
             listing.mons.push(member);
-        } else if let Some(word) = after("epoch ") {
+        } else if let Some(word) = after("epoch ").filter(|_| listing.monmap_epoch.is_none()) {
+            // A later epoch or fsid belongs to the output of another command.
             listing.monmap_epoch = listing.number("epoch", word);
         } else if let Some(word) = after("election_strategy") {
             listing.edition = Edition::Modern;
@@ -39,7 +40,7 @@ pub(crate) fn one_dump(text: &str) -> Found {
         } else if let Some(word) = after("min_mon_release ") {
             listing.min_release = listing.number("min_mon_release", word).unwrap_or_default();
         } else if let Some(fsid) = after("fsid ") {
-            listing.fsid = Some(fsid.to_owned());
+            listing.fsid.get_or_insert_with(|| fsid.to_owned());
         }
     }
     refused.or((!listing.mons.is_empty()).then_some(Ok(listing)))
