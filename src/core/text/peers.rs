@@ -13,6 +13,10 @@ phrases! {
     FsidsDifferFromPeer = "{mons} ignored another monitor because their fsids differ",
     FsidsDifferLikely = "A monitor's store was created for another cluster, or with the wrong `ceph.conf`. The input \
         does not show which fsid is correct.",
+    RemovedOrAdded = "{mons} is running, but the cluster's status does not list it",
+    RemovedOrAddedLikely = "The monitor was removed from the monmap, or was added after the status was collected.",
+    JoiningByOwnMonmap = "{mons} has not been added to the monmap yet, or has not received the new monmap",
+    PartitionOrExitLikely = "Election messages are not getting through. `quorum exit` causes the same symptoms.",
     LinkFaultLikely = "There is a firewall, routing or MTU problem between these two monitors.",
     NotJoinedSinceStart = "{mons} has not joined the quorum since it started: it may be unreachable or synchronizing",
     NotJoinedSinceStartLikely = "A port is blocked, the network is down, or the monitor is still copying the store. \

@@ -306,8 +306,16 @@ fn address_changed<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
 fn not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (observation, own) = own_monmap(monitor)?;
     let was_member = own.member(monitor.name).is_some() && own.epoch != Some(0);
-    Detection::of(monitor, Inferred, vec![observation])
-        .filter(|_| was_member && context.cluster.is_member(monitor.name) == Some(false))
+    let detection = Detection::of(monitor, Inferred, vec![observation])
+        .filter(|_| was_member && context.cluster.is_member(monitor.name) == Some(false))?;
+    // `ceph status` prints no epoch, so it may date from before the monitor was added.
+    Some(if context.cluster.monmap?.epoch.is_some() {
+        detection
+    } else {
+        Detection { confidence: Possible, ..detection }
+            .titled(Strings::RemovedOrAdded)
+            .because(Strings::RemovedOrAddedLikely)
+    })
 }
 
 fn joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
@@ -320,7 +328,9 @@ fn joining<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detec
     let mut detection = Detection::of(monitor, Observed, answer.into_iter().chain(logged).collect())?;
     let members = cluster.monitors.iter().map(|it| it.name).filter(|name| *name != monitor.name);
     detection.peers = members.filter(|name| cluster.is_member(name) == Some(true)).collect();
-    Some(detection)
+    // The quorum may have committed a monmap that this monitor has not received.
+    let is_confirmed = cluster.has_quorum() && cluster.is_member(monitor.name) == Some(false);
+    Some(if is_confirmed { detection } else { detection.titled(Strings::JoiningByOwnMonmap) })
 }
 
 fn synchronizing<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

@@ -47,15 +47,10 @@ pub(super) const RULES: &[Rule] = &[
     .likely(Phrase::LeftElectionLikely),
     Rule::new(Cause::StaleMonmap, Phrase::StaleMonmap, Detect::Monitor(stale_monmap), &[READ_LOG, PORTS])
         .likely(Phrase::StaleMonmapLikely),
-    Rule::new(
-        Cause::Partition,
-        Phrase::Partition,
-        Detect::Monitor(|context, it| cut_off(context, it, State::Electing)),
-        &[PORTS, MTU],
-    )
-    .explains(&[Kind::CutOff, Kind::Outside])
-    .plural(Phrase::PartitionPlural)
-    .likely(Phrase::PartitionLikely),
+    Rule::new(Cause::Partition, Phrase::Partition, Detect::Monitor(partition), &[PORTS, MTU])
+        .explains(&[Kind::CutOff, Kind::Outside])
+        .plural(Phrase::PartitionPlural)
+        .likely(Phrase::PartitionLikely),
     Rule::new(
         Cause::Unreachable,
         Phrase::Unreachable,
@@ -244,6 +239,13 @@ fn cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: State) -
     let detection = Detection::of(monitor, Possible, vec![observation])
         .filter(|_| cluster.has_quorum() || cluster.quorum().is_some())?;
     Some(detection.citing(monitor.current(&[Message::LeaseTimeout])).citing(cluster.quorum().map(|it| it.observation)))
+}
+
+fn partition<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let detection = cut_off(context, monitor, State::Electing)?;
+    // Only its log or the quorum's election epoch can rule out `quorum exit`.
+    let may_have_left = monitor.log_end().is_none() && context.cluster.quorum().is_none_or(|it| it.epoch.is_none());
+    Some(if may_have_left { detection.because(Strings::PartitionOrExitLikely) } else { detection })
 }
 
 fn unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
