@@ -6,7 +6,7 @@ use monscope_core::diagnosis::{Confidence, Method, QuorumState, Severity};
 use monscope_core::mon::{State, Time};
 use monscope_core::text::Lang;
 use monscope_core::view::case::Outcome;
-use monscope_core::view::{Layout, Recording, Room, StagePicture};
+use monscope_core::view::{Known, Layout, Recording, Room, StagePicture};
 
 use super::page::{case, outcome};
 use super::{File, load, path, report};
@@ -124,5 +124,13 @@ fn only_a_certain_finding_is_drawn_as_a_fact() {
         let recording = recording(fixture, part);
         let names = names(&recording, recording.end());
         assert!(names.contains(expected), "{fixture} {part}: {names}");
+    }
+}
+
+#[test]
+fn the_ends_of_a_broken_link_are_never_drawn_as_unknown() {
+    let recording = recording("faults/link-cut", ".log");
+    for at in (0..recording.end().0).step_by(2_000_000).map(Time) {
+        assert!(recording.provenance(at)[..2].iter().all(|it| it.known != Known::Unknown), "{at:?}");
     }
 }

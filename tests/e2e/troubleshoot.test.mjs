@@ -47,8 +47,8 @@ test("several logs are one case: findings with their lines, the stage and the ev
     const report = await openLogs(page);
     await report.getByRole("heading", { level: 2, name: /the leader, mon\.c/ }).waitFor();
     await report.getByText(/^2026-11-23: 5 elections in 65 s\./).waitFor();
-    const stop = report.getByRole("listitem").filter({ hasText: /^mon\.b stopped/ }).first();
-    await stop.getByText("Evidence (2)").click();
+    const stop = report.getByRole("listitem").filter({ hasText: /^mon\.b is out of quorum/ }).first();
+    await stop.getByText("Evidence (3)").click();
     await stop.getByText(/^mon\.[abc]\.log\.gz:\d+/).first().waitFor();
     await stop.getByText("systemctl status ceph-mon@b", { exact: true }).waitFor();
 

@@ -80,7 +80,9 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
             // The report makes the same assumption, and says so.
             let leads = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
             let state = if leads { State::Leader } else { State::Peon };
-            let is_reported = quorum.leader.is_some() || answer.is_some_and(|answer| answer.state == state);
+            let is_named = quorum.leader.is_some() && (leads || !quorum.is_logged());
+            let own = if quorum.is_logged() { monitor.state().map(|it| it.1) } else { answer.map(|it| it.state) };
+            let is_reported = is_named || own == Some(state);
             (Some(state), !is_reported, quorum.epoch)
         }
         _ if monitor.is_stopped() => (Some(State::Down), false, None),

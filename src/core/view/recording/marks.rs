@@ -19,6 +19,12 @@ pub(super) struct TimedMark {
     pub spans: Vec<Range<u64>>,
 }
 
+impl TimedMark {
+    fn is_active(&self, now: Time) -> bool {
+        self.spans.iter().any(|span| span.contains(&now.0))
+    }
+}
+
 #[derive(Clone, Copy)]
 enum Duration {
     /// From its first evidence on.
@@ -71,7 +77,8 @@ const fn label(finding: &Finding) -> Phrase {
         ContainerFailed => Strings::MarkContainerFailed,
         Hung => Strings::MarkHung,
         Isolated | Unreachable | Partition => Strings::MarkIsolated,
-        Absent | Interruption => Strings::MarkAbsent,
+        Absent => Strings::MarkAbsent,
+        Interruption | EarlierOutage => Strings::MarkInterruption,
         Unresponsive => Strings::MarkUnresponsive,
         NoLocation => Strings::MarkNoLocation,
         WrongFsid | StoreFsid => Strings::MarkWrongFsid,
@@ -127,8 +134,13 @@ impl Recording {
     }
 
     pub(super) fn marks_at(&self, now: Time) -> Vec<FindingMark> {
-        let is_active = |it: &TimedMark| it.spans.iter().any(|span| span.contains(&now.0));
-        self.marks.iter().map(|it| FindingMark { is_active: is_active(it), ..it.mark.clone() }).collect()
+        self.marks.iter().map(|it| FindingMark { is_active: it.is_active(now), ..it.mark.clone() }).collect()
+    }
+
+    /// A finding is certain that a link is broken only if both ends are running.
+    pub(super) fn is_marked_running(&self, monitor: u8, now: Time) -> bool {
+        let mut marks = self.marks.iter().filter(|it| it.mark.monitor == monitor && it.is_active(now));
+        marks.any(|it| matches!(it.mark.symbol, MarkSymbol::Link(_)) && !it.mark.is_possible)
     }
 
     fn spans(&self, finding: &Finding, mark: &FindingMark) -> Vec<Range<u64>> {
@@ -146,7 +158,10 @@ impl Recording {
                     let is_back = monitor.status(Time(at)).0.is_in_quorum();
                     at..if is_back { at + 1 } else { rejoined.map_or(latest, |period| period.0) }
                 };
-                return [first, last].into_iter().filter(|at| *at < latest).map(absence).collect();
+                // The absences between the first and the last occurrence may have other causes.
+                let is_single = finding.when.as_ref().is_some_and(|when| when.count == 1);
+                let final_absence = if is_single { first } else { last }..absence(last).end.min(latest);
+                return [absence(first), final_absence].into_iter().filter(|span| span.start < latest).collect();
             }
         };
         vec![span]

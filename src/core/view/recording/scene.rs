@@ -72,12 +72,15 @@ impl Recording {
         if let Some(latest) = self.latest_at(now) {
             return latest.provenance(now);
         }
-        let of = |monitor: &Monitor| {
+        let of = |(id, monitor): (u8, &Monitor)| {
             let (status, known) = monitor.status(now);
+            let is_running =
+                self.origin == Origin::Logs && status == Status::Unknown && self.is_marked_running(id, now);
+            let known = if is_running { Known::Concluded } else { known };
             let is_only_out = matches!(status, Status::Outside | Status::Missing);
             Provenance { known, is_only_out, is_rank_known: monitor.is_rank_known }
         };
-        self.monitors.iter().map(of).collect()
+        (0..).zip(&self.monitors).map(of).collect()
     }
 
     fn last_victory(&self, now: Time) -> Option<&Election> {
