@@ -72,12 +72,23 @@ fn all_formats_agree_on_every_fixture() {
 
 #[test]
 fn a_fault_is_reported_once() {
-    for (fault, cause) in [("partition", "partition"), ("port-blocked", "unreachable"), ("frozen", "hung")] {
+    for (fault, cause) in [("partition", "partition"), ("port-blocked", "unreachable"), ("link-cut", "broken_link")] {
         let files = load(&format!("faults/{fault}"));
         let json = json_findings(&files);
         assert!(json.len() == 2 && json[1]["cause"] == cause, "{json:#?}");
         let text = text_report(&files).join("\n");
         assert!(text.matches("error: ").count() == 1 && !text.contains("\n  - "), "{text}");
+    }
+}
+
+#[test]
+fn json_lines_keep_their_released_kinds() {
+    for (name, expected) in [
+        ("faults/frozen", &["elections", "hung", "lost"][..]),
+        ("faults/other-fsid", &["elections", "other_cluster", "shutdown", "restart"]),
+        ("../logs/field/S9", &["elections", "cut_off", "back"]),
+    ] {
+        assert_eq!(json_findings(&load(name)).iter().map(|line| line["kind"].clone()).collect::<Vec<_>>(), expected);
     }
 }
 

@@ -7,9 +7,6 @@ use crate::diagnosis::{Cause, Confidence, Finding, NextStep, Options, Report};
 use crate::input::logs::{Election, Instant, Kind, Outage, Run};
 use crate::text::Phrase;
 
-/// These are effects of many faults, so they cannot stand for the finding that explains them.
-const EFFECTS: [Kind; 5] = [Kind::NoMajority, Kind::Outside, Kind::LeftOut, Kind::Restart, Kind::Back];
-
 /// A `finding` line of `run --log`.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
@@ -68,16 +65,23 @@ pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec
     let mut lines: Vec<LogFinding> = events.iter().map(|event| event_line(event, run, options)).collect();
     let mut causes = Vec::new();
     for (index, finding) in report.findings.iter().enumerate() {
-        let is_same = |event: &Event| event.explained_by.contains(&index) && !EFFECTS.contains(&event.episode.kind);
-        let same = lines.iter_mut().zip(&events).filter(|(line, event)| is_same(event) && line.cause.is_none());
+        let same = lines.iter_mut().zip(&events).filter(|(line, event)| {
+            event.explained_by.contains(&index)
+                && stands_for(event.episode.kind, finding)
+                && line.cause.is_none_or(|cause| cause == finding.cause)
+        });
         let mut same: Vec<&mut LogFinding> = same.map(|(line, _)| line).collect();
         let is_covered =
             timeline_names(finding).all(|name| same.iter().flat_map(|it| &it.monitors).any(|it| it == name));
+        let is_shared = same.last().is_some_and(|line| line.cause.is_some());
         same.iter_mut().for_each(|line| line.cause = Some(finding.cause));
         match same.last_mut().filter(|_| is_covered) {
             Some(line) => {
                 line.text = join(&line.text, &finding.sentences(options.lang));
-                line.next.clone_from(&finding.next);
+                if !is_shared {
+                    line.next.clear();
+                }
+                line.next.extend_from_slice(&finding.next);
             }
             None => causes.push(cause_line(finding, run, options)),
         }
@@ -85,6 +89,15 @@ pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec
     let mut lines = lines.into_iter();
     let summary = lines.next().map(|line| LogFinding { text: join(&line.text, &report.quorum.text), ..line });
     summary.into_iter().chain(causes).chain(lines).collect()
+}
+
+/// An event that is only the effect of a fault does not replace the line that names the cause.
+fn stands_for(kind: Kind, finding: &Finding) -> bool {
+    match kind {
+        Kind::NoMajority | Kind::Outside | Kind::LeftOut | Kind::Restart | Kind::Back => false,
+        Kind::Lost => !finding.is_explanation || finding.kind == Cause::Absent,
+        _ => true,
+    }
 }
 
 /// These causes have a kind even if the timeline has no such event.
