@@ -4,8 +4,9 @@ use super::private::Private;
 use super::report::{CaseReport, Context};
 use super::simulations::{self, Simulation, cluster_key};
 use super::{Block, Case, Guide, Outcome, Variant};
+use crate::diagnosis::observed::has_unrelated;
 use crate::diagnosis::report::full_reports;
-use crate::diagnosis::{self, Method, Options, Report};
+use crate::diagnosis::{Method, Options, Report};
 use crate::experiment::as_printed;
 use crate::input::anonymize::name_mapping;
 use crate::input::logs::{Run, like_this};
@@ -107,10 +108,8 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
     let has_status = input.evidence.has_status();
     // A few log lines beside status output would show less than the status does.
     let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
-    // An import would mix the two clusters, or take one side of a conflict.
-    let is_mixed = diagnosis::observed::has_unrelated(&input.evidence);
-    let imported =
-        input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !is_mixed && !report.quorum.has_conflict);
+    // An import would take one side of a conflict.
+    let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !report.quorum.has_conflict);
     let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
     let parts = Parts {
         evidence: input.evidence.clone(),
@@ -128,7 +127,7 @@ fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phra
         remark.value("file").is_some_and(|file| input.problems.iter().all(|(known, _)| *file != known.into()))
     };
     named.warnings.extend(run.remarks.iter().filter(is_new).map(|remark| remark.text(lang)));
-    named.warnings.extend(is_mixed.then(|| lang.owned(Phrase::CaseMixed)));
+    named.warnings.extend(has_unrelated(&input.evidence).then(|| lang.owned(Phrase::CaseMixed)));
     anonymous.warnings.extend((!named.warnings.is_empty()).then(|| lang.owned(Phrase::CaseIncomplete)));
     let guides = guides(report).map(|title| Guide { title: lang.owned(title), blocks: guide(title) });
     Case { method: input.evidence.install.method, named, anonymous, guides: guides.into() }
