@@ -1,6 +1,7 @@
 //! Every output format renders the same report.
 
 use monscope_core::diagnosis::{Method, Options, QuorumState, Report};
+use monscope_core::input::Input;
 use monscope_core::internal::{ReportLine, findings_come_first, full_reports, log_lines, report_lines};
 use monscope_core::text::Lang;
 use serde_json::Value;
@@ -8,9 +9,8 @@ use serde_json::Value;
 use super::page::case;
 use super::{File, load, path, read};
 
-fn full_report(files: &[File]) -> Report {
-    let input = read(files);
-    let [report] = full_reports(&input, &Options::new(&input.evidence, Lang::En), [input.evidence.install.method]);
+fn full_report(input: &Input) -> Report {
+    let [report] = full_reports(input, &Options::new(&input.evidence, Lang::En), [input.evidence.install.method]);
     report
 }
 
@@ -21,14 +21,14 @@ fn lines(report: &Report) -> Vec<String> {
 
 /// The lines that `monscope why` prints into a pipe.
 pub fn text_report(files: &[File]) -> Vec<String> {
-    lines(&full_report(files))
+    lines(&full_report(&read(files)))
 }
 
 /// The `finding` lines of `run --log`.
-fn json_findings(files: &[File]) -> Vec<Value> {
-    let (report, run, options) = (full_report(files), read(files).run, Options::default());
+fn json_findings(input: &Input) -> Vec<Value> {
+    let (report, options) = (full_report(input), Options::default());
     let parse = |line: String| serde_json::from_str::<Value>(&line).expect("JSON").get("finding").cloned();
-    log_lines(&report, &run, &options).filter_map(parse).collect()
+    log_lines(&report, &input.run, &options).filter_map(parse).collect()
 }
 
 fn only_logs(files: &[File]) -> Vec<File> {
@@ -36,7 +36,11 @@ fn only_logs(files: &[File]) -> Vec<File> {
 }
 
 fn assert_agreement(files: &[File], name: &str) {
-    let (report, case, json) = (full_report(files), case(files), json_findings(files));
+    let input = read(files);
+    if input.evidence.is_empty() {
+        return;
+    }
+    let (report, case, json) = (full_report(&input), case(files), json_findings(&input));
     let (verdict, text, page) = (&report.quorum.text, lines(&report), case.named.report(case.method));
     assert_eq!(page.markdown, report.to_markdown(Lang::En), "{name}");
     let markdown = page.markdown.replace('\\', "");
@@ -65,7 +69,7 @@ fn all_formats_agree_on_every_fixture() {
             let files = load(&name);
             let mut inputs = vec![only_logs(&files), files];
             inputs.dedup();
-            inputs.iter().filter(|it| !read(it).evidence.is_empty()).for_each(|it| assert_agreement(it, &name));
+            inputs.iter().for_each(|it| assert_agreement(it, &name));
         }
     }
 }
@@ -74,7 +78,7 @@ fn all_formats_agree_on_every_fixture() {
 fn a_fault_is_reported_once() {
     for (fault, cause) in [("partition", "partition"), ("port-blocked", "unreachable"), ("link-cut", "broken_link")] {
         let files = load(&format!("faults/{fault}"));
-        let json = json_findings(&files);
+        let json = json_findings(&read(&files));
         assert!(json.len() == 2 && json[1]["cause"] == cause, "{json:#?}");
         let text = text_report(&files).join("\n");
         assert!(text.matches("error: ").count() == 1 && !text.contains("\n  - "), "{text}");
@@ -88,7 +92,10 @@ fn json_lines_keep_their_released_kinds() {
         ("faults/other-fsid", &["elections", "other_cluster", "shutdown", "restart"]),
         ("../logs/field/S9", &["elections", "cut_off", "back"]),
     ] {
-        assert_eq!(json_findings(&load(name)).iter().map(|line| line["kind"].clone()).collect::<Vec<_>>(), expected);
+        assert_eq!(
+            json_findings(&read(&load(name))).iter().map(|line| line["kind"].clone()).collect::<Vec<_>>(),
+            expected
+        );
     }
 }
 
@@ -109,7 +116,7 @@ fn only_a_restart_plan_shows_guesses_and_simulated_times() {
     let healthy = text_report(&load("faults/healthy/ceph-s.txt.gz")).concat();
     assert!(healthy.contains("leader would be") && healthy.contains("5 s of downtime"), "{healthy}");
     for (name, guess) in [("majority-killed", "In the simulation"), ("wrong-key/ceph-s.txt.gz", "leader would be")] {
-        let report = full_report(&load(&format!("faults/{name}")));
+        let report = full_report(&read(&load(&format!("faults/{name}"))));
         assert!(serde_json::to_string(&report).expect("JSON").contains(guess), "{name}");
         let text = lines(&report).concat() + &report.to_markdown(Lang::En);
         assert!(!text.contains(guess) && !text.contains("30 s"), "{text}");

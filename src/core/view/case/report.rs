@@ -3,9 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::diagnosis::events::Event;
-use crate::diagnosis::{
-    Confidence, Finding, LearnMore, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity,
-};
+use crate::diagnosis::{Confidence, LearnMore, MonitorStatus, NextStep, Options, Quote, Report, RestartPlan, Severity};
 use crate::input::logs::{self, Line, Run};
 use crate::mon::Time;
 use crate::text::{Lang, Phrase, Strings};
@@ -74,11 +72,7 @@ impl CaseReport {
             verdict: report.quorum.headline.clone(),
             detail: [&report.quorum.detail, &report.checks].into_iter().flatten().cloned().reduce(|a, b| a + " " + &b),
             has_no_fault: report.has_no_fault(),
-            findings: report
-                .findings
-                .iter()
-                .map(|finding| context.finding(finding, report.findings_come_first(), lang))
-                .collect(),
+            findings: (0..report.findings.len()).map(|index| context.finding(report, index, lang)).collect(),
             next: report.next.clone(),
             monitors: report.monitors.clone(),
             restart_plan: report.shown_restart_plan().cloned(),
@@ -113,15 +107,19 @@ fn dates(from: logs::Instant, to: Option<logs::Instant>, lang: Lang) -> String {
 }
 
 impl Context<'_> {
-    fn finding(&self, finding: &Finding, precedes_verdict: bool, lang: Lang) -> Entry {
+    fn finding(&self, report: &Report, index: usize, lang: Lang) -> Entry {
+        let finding = &report.findings[index];
+        // The finding's own evidence can be an election that followed the fault.
+        let events = report.events.iter().filter(|it| it.explained_by.contains(&index) && it.episode.occurrences == 1);
+        let start = events.map(Event::start).min().or(finding.when.as_ref().map(|when| when.span.from));
         Entry {
             severity: Some(finding.severity),
             confidence: finding.confidence,
             title: finding.title_sentence().text(lang),
             likely: finding.likely.clone(),
             when: finding.when.as_ref().map(|when| when.text.clone()),
-            at_us: finding.when.as_ref().and_then(|when| self.time(when.span.from)),
-            precedes_verdict,
+            at_us: start.and_then(|start| self.time(start)),
+            precedes_verdict: report.findings_come_first(),
             evidence: finding.evidence.clone(),
             next: finding.next.clone(),
             learn_more: finding.learn_more.clone(),
