@@ -22,13 +22,14 @@ static OPENINGS: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
         Phrase::SummaryMinority,
         Phrase::DiagnosisUnsaid,
         Strings::SummaryConflict,
-        Strings::SummaryOutage,
     ];
     // `Quorum:` alone is too common.
     let quorum = Phrase::SummaryQuorum.with("quorum", Phrase::SummaryCount);
     let evidence = Phrase::verbatim("{label}  {file}:{line}").with("label", Phrase::ReportEvidence);
     let heading = |severity: Phrase| Phrase::verbatim("### {label}: ").with("label", severity);
-    let others = [quorum, evidence, heading(Phrase::ReportError), heading(Phrase::ReportWarning)];
+    // A fixed start rejects other lines at once.
+    let outage = Strings::SummaryOutage.with("mons", Phrase::verbatim("mon.{name}"));
+    let others = [quorum, outage, evidence, heading(Phrase::ReportError), heading(Phrase::ReportWarning)];
     let headlines: Vec<Said> = fixed.into_iter().map(Said::from).chain(others).collect();
     Lang::ALL.iter().flat_map(|lang| headlines.iter().map(|headline| fixed_parts(headline, *lang))).collect()
 });
