@@ -39,7 +39,8 @@ fn a_conflict_exits_with_1() {
     write(folder.path(), "monday/ceph-s.txt", HEALTHY);
     write(folder.path(), "tuesday/mon_status.c.txt", "");
     let Output { status, stdout, .. } = why(".", folder.path());
-    let verdict = stdout.lines().next().unwrap_or_default();
+    // The quorum is unknown, so the finding comes first.
+    let verdict = stdout.lines().nth(1).unwrap_or_default();
     assert!(status == 1 && verdict.contains("monday") && verdict.contains("tuesday"), "{stdout}");
 }
 
