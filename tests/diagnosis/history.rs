@@ -46,6 +46,28 @@ fn a_survivor_does_not_rule_out_a_quorum_among_the_others() {
 }
 
 #[test]
+fn a_timeout_on_the_last_line_ends_the_quorum() {
+    let timeout = (30, "mon.a@0(leader).paxos(paxos updating c 1..6) accept timeout, calling fresh election");
+    let victory = (0, "LOG mon.a is new leader, mons a,b,c in quorum (ranks 0,1,2)");
+    for lines in [&[timeout][..], &[victory, timeout]] {
+        assert_eq!(report(&pasted(&log(lines))).quorum.state, QuorumState::Unknown);
+    }
+}
+
+#[test]
+fn logs_of_a_majority_without_a_quorum_rule_one_out() {
+    for recording in ["faults/wrong-mtu-no-quorum", "faults-20.2.4/key-and-killed", "faults-20.2.4/two-killed-and-cut"]
+    {
+        assert_eq!(report(&logs(recording)).quorum.state, QuorumState::Lost, "{recording}");
+    }
+}
+
+#[test]
+fn a_leader_that_waits_for_a_stopped_peon_is_not_slow() {
+    assert_eq!(faults_in(&report(&logs("faults-20.2.4/syncing")[..2])), ["absent c"]);
+}
+
+#[test]
 fn no_log_gives_a_false_verdict_or_history() {
     for recording in entries(&["faults", "faults-20.2.4"]) {
         let truth: Value = serde_json::from_slice(&load(&format!("{recording}/truth.json"))[0].1).expect("JSON");

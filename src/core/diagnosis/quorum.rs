@@ -20,6 +20,8 @@ const MIN_STORM_US: i64 = 15 * SECOND_US;
 const MIN_STABLE_SECS: u64 = 45;
 /// Health checks can report the previous quorum for so long after an election.
 const MAX_HEALTH_LAG_US: i64 = 60 * SECOND_US;
+/// A shorter time without a quorum may be an ordinary election.
+const MIN_OUTAGE_US: i64 = 9 * SECOND_US;
 /// A line at most this long before the end of the logs still describes the final state.
 const MAX_STATE_AGE_US: i64 = 40 * SECOND_US;
 
@@ -193,8 +195,7 @@ impl<'a> Inputs<'a, '_> {
             return false;
         }
         if claim.is_logged() {
-            let has_outage = |it: &Monitor<'_>| self.logged_outage(it).map(|it| it.first) > reported.at();
-            return !members().any(|monitor| monitor.is_stopped() || left_after(monitor, claim) || has_outage(monitor))
+            return !members().any(|monitor| monitor.is_stopped() || left_after(monitor, claim))
                 && !self.elections().any(|it| it.is_after(reported) && self.is_rival(it, claim));
         }
         // A leader goes on reporting its quorum for ten seconds after its peons have died.
@@ -236,6 +237,7 @@ impl<'a> Inputs<'a, '_> {
     /// The period at the end of the logs in which the monitor is running without a quorum.
     fn logged_outage(&self, monitor: &Monitor<'_>) -> Option<Period> {
         let outage = monitor.find(|fact| *fact == Fact::Change(Change::NoQuorum));
+        let outage = outage.filter(|it| it.period.is_some_and(|period| period.micros() >= MIN_OUTAGE_US));
         let period = outage.or_else(|| Some(monitor.stuck_state()?.0))?.period?;
         let has_rejoined = monitor.state().is_some_and(|(seen, state)| {
             state.in_quorum() && seen.at().is_none_or(|at| at.since(period.first) > SECOND_US)
@@ -245,7 +247,11 @@ impl<'a> Inputs<'a, '_> {
 
     /// The newest line that shows a monitor in a quorum, unless that quorum may have ended since.
     fn witness(&self) -> Option<(&'a Observation, State)> {
-        let is_candidate = |it: &&Monitor<'a>| it.log_end().is_some() && !it.is_stopped() && it.answer().is_none();
+        let is_candidate = |it: &&Monitor<'a>| {
+            it.log_end().is_some()
+                && !it.is_stopped()
+                && it.find(|fact| matches!(fact, Fact::Answer(_) | Fact::NoAnswer)).is_none()
+        };
         let states = self.monitors.iter().filter(is_candidate).filter_map(Monitor::logged_state);
         let (seen, state) = states.filter(|(_, state)| state.in_quorum()).max_by_key(|(seen, _)| seen.at())?;
         // The log of a monitor that was killed or hangs also ends in a quorum.
@@ -253,7 +259,10 @@ impl<'a> Inputs<'a, '_> {
             let is_out = matches!(it.fact, Fact::State(state) if !state.in_quorum());
             is_out && it.period.map(|period| period.first) > seen.at().map(|at| at.plus(SECOND_US))
         };
-        let has_ended = self.all.iter().any(|it| it.is(Message::ClientTimeout) || is_later_failure(it));
+        let has_ended = self
+            .all
+            .iter()
+            .any(|it| it.is(Message::ClientTimeout) || is_later_failure(it) || is_outage_since(it, seen));
         (seen.period.is_some() && !has_ended).then_some((seen, state))
     }
 
@@ -287,4 +296,10 @@ fn left_after(monitor: &Monitor<'_>, claim: &Claim<'_>) -> bool {
     let has_left = |state: State| state == State::Probing || state == State::Peon && claim.leader == Some(monitor.name);
     let state = monitor.stuck_state().or(monitor.logged_state().filter(|(_, state)| has_left(*state)));
     state.is_some_and(|(seen, _)| seen.is_after(claim.observation))
+        || monitor.observations.iter().any(|it| is_outage_since(it, claim.observation))
+}
+
+/// Whether this is an ongoing outage that began no earlier than `quorum` was logged.
+fn is_outage_since(observation: &Observation, quorum: &Observation) -> bool {
+    observation.fact == Fact::Change(Change::NoQuorum) && observation.period.map(|period| period.first) >= quorum.at()
 }

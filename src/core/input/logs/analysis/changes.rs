@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::elections::{MAX_ROUND, is_call};
 use super::incidents::{Incident, JOINS, MIN_FAILED_ELECTION, NOT_IN_MAP};
 use super::merge::{Act, Merged};
-use super::stalls::{self, MIN_STALL, Stall};
+use super::stalls::{self, Stall};
 use super::victories::round;
 use crate::input::logs::parse::commands::OF_THE_MAP;
 use crate::input::logs::parse::event::What;
@@ -104,8 +104,7 @@ fn ongoing_outage(merged: &Merged, acts: &[Act], monitor: usize) -> Option<Chang
         first = Some(act);
     }
     let first = first?;
-    let is_stalled = last.what.is_timeout() && end.since(last.at) >= MIN_STALL;
     let period = Period { first: first.at, last: end };
     let record = ChangeRecord { change: Change::NoQuorum, monitors: vec![monitor], period, line: first.line };
-    (is_stalled || last.at.since(first.at) >= MIN_FAILED_ELECTION).then_some(record)
+    (last.what.is_timeout() || last.at.since(first.at) >= MIN_FAILED_ELECTION).then_some(record)
 }
