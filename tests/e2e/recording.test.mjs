@@ -130,7 +130,8 @@ test("status output is one instant, in which a missing monitor is not called dow
   withPage({}, async (page) => {
     await diagnose(page, await pasted("quorum_status.leader_down.json"));
     await page.expectMonitor("b", "leader.*\\(observed\\)");
-    assert.equal(await page.monitor("a").getAttribute("aria-label"), "mon.a, rank 0, out of quorum, unreachable (possible)");
+    const label = await page.monitor("a").getAttribute("aria-label");
+    assert.equal(label, "mon.a, rank 0, out of quorum, unreachable (possible)");
     assert.equal(await page.region.getByRole("slider", { name: "Timeline" }).count(), 0);
     page.assertNoComplaints();
   }));
