@@ -63,7 +63,7 @@ fn other_sources_say_nothing_about_a_monitor() {
         "$ cp big /mnt\ncp: error writing '/mnt/big': No space left on device",
         "$ ceph daemon osd.1 ops\nadmin_socket: exception getting command descriptions: [Errno 111] refused",
         "$ tail ceph-osd.1.log\nAT -1 rocksdb: Corruption: bad block",
-        "AT -1 osd.1 7 heartbeat_check: no reply\nAT -1 received  signal: Terminated\nAT -1 *** Caught signal (Aborted)",
+        "AT -1 osd.1 7 no reply\nAT -1 received  signal: Terminated\nAT -1 *** Caught signal (Aborted)",
         "\n*** Caught signal (Aborted) **\n 1: (BlueStore::_kv_sync_thread()+0x78) [0x7f41ba2a5ed8]",
         "# is this No space left on device?\n# expected: mon: 3 daemons, quorum b,c",
         "root@n1:~# journalctl --since '2026-03-01 09:00:00' | grep 'error opening mon data directory'",

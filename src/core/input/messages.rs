@@ -17,6 +17,9 @@ pub(super) fn excerpt_at(text: &str, offset: usize) -> String {
 
 pub(super) fn excerpt(text: &str) -> String {
     let text = text.trim();
+    if text.len() <= MAX_EXCERPT_CHARS {
+        return text.to_owned();
+    }
     match text.char_indices().nth(MAX_EXCERPT_CHARS) {
         Some((end, _)) => format!("{} ...", text[..end].trim_end()),
         None => text.to_owned(),

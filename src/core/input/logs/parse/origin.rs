@@ -39,8 +39,8 @@ const CLIENTS: [&str; 5] = ["ceph", "rados", "rbd", "radosgw-admin", "microceph.
 const UTILITIES: &str =
     "apt apt-get chmod chown cp dd df dnf du ip ls mkdir mount mv nc ping ps rm rsync scp ss tar yum";
 /// Commands whose arguments decide whose output follows.
-const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc podman \
-    pveceph pvesh snap ssh sudo systemctl tail timeout watch";
+const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc \
+    podman pveceph pvesh snap ssh sudo systemctl tail timeout watch";
 /// A longer line is a paste that has lost its line breaks, so it has the output too.
 const MAX_HEADING_BYTES: usize = 400;
 

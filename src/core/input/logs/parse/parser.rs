@@ -150,7 +150,7 @@ impl FileParser {
             let is_wrapped_text = self.lines - self.last_untimed_line <= MAX_UNWRAPPED_LINES;
             if is_run_together {
                 self.split_records(line, found);
-            } else if wrapping::may_continue(line) && (is_wrapped_text || !entry.is_debug()) {
+            } else if (is_wrapped_text || !entry.is_debug()) && wrapping::may_continue(line) {
                 self.hold(line, Some(time));
             } else {
                 self.record(self.lines, line, Some((entry, time)), found);
@@ -220,7 +220,8 @@ impl FileParser {
 
     #[inline]
     fn switch_to(&mut self, tag: &str, found: &mut Found) {
-        if !tag.bytes().eq(self.blocks.tag().bytes()) {
+        let current = self.blocks.tag();
+        if !(tag.is_empty() && current.is_empty()) && tag != current {
             self.recorder.end_section(self.blocks.writer(), found);
             self.blocks.switch_to(tag);
             self.previous_native = None;
@@ -401,7 +402,7 @@ impl FileParser {
         self.recorder.is_reversed = self.clock.is_reversed();
         self.recorder.record(record, writer, found);
         if record.at().is_none_or(|at| found.window.contains(at)) {
-            self.states.record(record, self.blocks.writer());
+            self.states.record(record, &self.blocks);
         }
     }
 

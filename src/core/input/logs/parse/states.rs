@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::blocks::Blocks;
 use super::event::{Seen, What};
 use super::mentions;
 use super::names::number;
@@ -44,9 +45,8 @@ impl States {
         Self { file, ..Self::default() }
     }
 
-    /// `writer` is the monitor that the lines so far suggest.
     #[inline]
-    pub fn record(&mut self, record: &Record<'_>, writer: Option<&str>) {
+    pub fn record(&mut self, record: &Record<'_>, blocks: &Blocks) {
         let position = Position { line: record.number, at: record.at() };
         if let Some((_, time)) = record.header.filter(|(entry, _)| entry.is_from_daemon()) {
             let line = Period::at(time.at);
@@ -56,7 +56,7 @@ impl States {
         if !record.header.is_some_and(|(entry, _)| entry.is_debug()) {
             self.flush_repetition();
             self.note_prefix(position, body.prefix, record.kind().is_some_and(What::is_timeout));
-            self.note_event(position, record, writer);
+            self.note_event(position, record, blocks.writer());
         } else if !body.prefix.is_empty() {
             // Debug lines are most of a large log, so one that repeats the last prefix only moves a position.
             if body.prefix == self.debug_prefix {
