@@ -100,6 +100,7 @@ fn a_past_outage_is_reported_as_far_as_the_logs_prove_it() {
     assert_eq!(titles(&report(&logs)), ["earlier, there was no quorum for about 48 s; mon.a and mon.b restarted"]);
     assert_eq!(read(&logs).run.outage_ms() / 1_000, 47);
     assert_eq!(titles(&report(&logs[2..3])), ["earlier, mon.c had no quorum for about 43 s"]);
+    assert_eq!(faults_in(&report(&logs[..1])), ["interruption a"]);
 }
 
 #[test]

@@ -49,8 +49,8 @@ pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Inc
             let quorum = later.quorum.as_deref().unwrap_or_default();
             apart.iter().all(|mon| quorum.contains(mon))
         });
-        // A start reveals the fault at once, without waiting for a timeout.
-        let min_delay = if first.reason == Reason::Restart { 0 } else { BROKEN.1 };
+        // Without a timeout, the link may have worked until the election began.
+        let min_delay = if is_short(first) { BROKEN.1 } else { 0 };
         let when = When { from: missed.plus(-BROKEN.0), to: missed.plus(-min_delay) };
         let until = together.map(|later| later.won_at.unwrap_or(later.at));
         let lines = before.lines.iter().chain(&election.lines).copied().collect();

@@ -314,9 +314,12 @@ impl Tracker<'_> {
                 let was_in =
                     |election: &&Election| election.quorum.as_ref().is_some_and(|quorum| quorum.contains(&mon));
                 let logged = self.last_logged(mon, start.plus(-1)).filter(|last| *last >= before);
+                let log_start = self.merged.mons[mon].log.map_or(start, |(from, _)| from);
                 // Lines without a rank may be from `--mkfs`, and those after an earlier start from a failed attempt.
-                let ranked_at =
-                    self.merged.mons[mon].ranked_at.filter(|at| before == Instant(i64::MIN) && Some(*at) <= logged);
+                // A journal can date the lines of this start up to a second early.
+                let ranked_at = self.merged.mons[mon]
+                    .ranked_at
+                    .filter(|at| before == Instant(i64::MIN) && (log_start..start.plus(-SECOND)).contains(at));
                 let Some(member) = earlier.find(was_in).map(at).or(ranked_at) else { continue };
                 let from = logged.map_or(member, |logged| logged.max(member));
                 // Had it still been running when the leases stopped, it would have logged a timeout or a call too.
