@@ -197,7 +197,10 @@ fn by_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
         let mut left_out = cluster.monitors.iter().filter(|it| !quorum.contains(it.name) && !it.is_stopped());
         let monitor = left_out.next().filter(|_| left_out.next().is_none())?;
         let (answer, _) = monitor.outside_state().filter(|(_, state)| *state == State::Electing)?;
-        Some(link([quorum.leader?, monitor.name], Possible, vec![quorum.observation, answer]))
+        // A monitor that causes the elections is at most one election behind.
+        let epochs = monitor.answer().and_then(|(_, own)| own.epoch).zip(quorum.epoch);
+        let keeps_up = epochs.is_none_or(|(own, theirs)| theirs.saturating_sub(own) <= 1);
+        keeps_up.then_some(link([quorum.leader?, monitor.name], Possible, vec![quorum.observation, answer]))
     };
     unstable.and_then(detect).into_iter().collect()
 }
