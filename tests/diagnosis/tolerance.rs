@@ -50,13 +50,17 @@ fn the_restart_plan_does_not_rely_on_ok_to_stop() {
 
 #[test]
 fn a_report_without_faults_says_what_was_checked() {
+    let markdown = report(&recording("fourth-added")).to_markdown(Lang::En);
+    assert!(markdown.contains("log messages, earlier outages. Not checked: the contents"), "{markdown}");
+    let markdown = report(&load("faults/healthy/quorum_status.txt.gz")).to_markdown(Lang::En);
+    assert!(markdown.contains("Not checked: monitor health checks, log messages"), "{markdown}");
+}
+
+#[test]
+fn an_earlier_outage_is_not_called_normal() {
     let input = read(&recording("past-outage"));
     let options = Options::new(&input.evidence, Lang::En);
     let report = diagnose(&input.evidence, &options);
-    let markdown = report.to_markdown(Lang::En);
-    assert!(markdown.contains("log messages. Not checked: earlier outages"), "{markdown}");
     let summary = &report.log_findings(&input.run, &options)[0].text;
-    assert!(!summary.contains("normal") && summary.contains("Not checked"), "{summary}");
-    let markdown = super::report(&load("faults/healthy/quorum_status.txt.gz")).to_markdown(Lang::En);
-    assert!(markdown.contains("Not checked: monitor health checks, log messages"), "{markdown}");
+    assert!(!summary.contains("normal") && !report.has_no_fault(), "{summary}");
 }
