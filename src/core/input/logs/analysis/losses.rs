@@ -179,7 +179,9 @@ impl Tracker<'_> {
         let lines = sign.map(|sign| sign.line).into_iter().chain(election.lines.iter().copied()).collect();
         // The cluster log has no timeouts.
         let is_quiet = || !self.merged.mons.iter().any(|mon| mon.log.is_some());
-        let is_missed = sign.is_some() || is_leader || election.reason == Reason::PeonLost || is_quiet();
+        let is_implied = is_leader || election.reason == Reason::PeonLost || is_quiet();
+        // Two victories within a second are a race: no failure is detected that fast.
+        let is_missed = sign.is_some() || is_implied && until.since(since) >= SECOND;
         Absence { mon, when, missed, is_missed, lines }
     }
 
