@@ -12,7 +12,8 @@ test("a healthy cluster is told what it can lose, and what a restart costs", () 
     const diagnosis = await diagnose(page, monStat("0,1,2,3,4 a,b,c,d,e"));
     await diagnosis.getByRole("heading", { name: /^Quorum: 5 of 5 \(mon\.a/ }).waitFor();
     await diagnosis.getByText("can tolerate the loss of 2 monitors if one of the others is allowed").waitFor();
-    const costs = diagnosis.getByRole("listitem").filter({ hasText: /a restart blocks map updates for \d+ to \d+ s/ });
+    const hasText = /a restart with 5 s of downtime blocks map updates for \d+ to \d+ s/;
+    const costs = diagnosis.getByRole("listitem").filter({ hasText });
     assert.equal(await costs.count(), 5);
     assert.match(await costs.last().textContent(), /^Stop mon\.a/, "the leader last");
     assert.equal(await page.overhang(), 0);
@@ -99,7 +100,8 @@ test("the view of a firewalled monitor does not lead to monmap surgery", () =>
     const diagnosis = await diagnose(page, await pasted("advice/firewalled.json"));
     assert.doesNotMatch(await diagnosis.innerText(), /permanently lost|is not running/);
     assert.doesNotMatch(await diagnosis.textContent(), /inject-monmap/);
-    await diagnosis.getByText("mon.c could not reach mon.a and mon.b, which may be down, hung or cut off").waitFor();
+    const findings = diagnosis.getByRole("list", { name: "Findings" });
+    await findings.getByText("mon.c could not reach mon.a and mon.b, which may be down, hung or cut off").waitFor();
     await page.expectMonitor("a", "unknown");
     page.assertNoComplaints();
   }));
