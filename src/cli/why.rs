@@ -16,7 +16,7 @@ use crate::{output, report, values};
 const AFTER_HELP: &str = "\
 Examples:
   timeout 10 ceph daemon mon.a mon_status | monscope why
-  monscope why mon_status.*.txt /var/log/ceph
+  monscope why monscope-*.txt /var/log/ceph
   monscope why evidence.tar.gz --since '2026-03-01 14:00' --format markdown --anonymize
 
 Run `monscope why` without arguments for a script that collects the input.

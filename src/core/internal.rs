@@ -1,9 +1,8 @@
 //! Exports for monscope's own page and CLI. They are outside the compatibility promise, and can change in any release.
 
-mod report;
-mod status;
-mod views;
-
+pub use crate::diagnosis::render::json_lines::log_lines;
+pub use crate::diagnosis::render::text::{LineRole, ReportLine, report_lines};
+pub use crate::diagnosis::report::{diagnose_for, full_reports};
 pub use crate::editor::analysis::Analysis;
 pub use crate::editor::assist::{Completion, TextEdit, highlight, time_at_caret};
 pub use crate::editor::expectations::ExpectationCheck;
@@ -21,9 +20,12 @@ pub use crate::figure::layout::figure_layout;
 pub use crate::figure::links::{PlayTarget, ProseLink, badge_hues};
 pub use crate::figure::spec::{FigureSpec, FigureView};
 pub use crate::input::anonymize::name_mapping;
+pub use crate::input::logs::is_log;
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
+pub use crate::input::reader::finish_reading;
 pub use crate::input::reader::is_file_refused;
 pub use crate::input::source_errors::{SourceError, source_errors};
+pub use crate::input::status::{FILE_MAX, Opened};
 pub use crate::input::warnings::{file_warnings, log_warnings};
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};
 pub use crate::lesson::progress::{record_finished, record_solved};
@@ -38,7 +40,9 @@ pub use crate::shell::collect::collection_script;
 pub use crate::text::lang::{install_catalog, install_embedded_catalogs};
 pub use crate::text::strings::Strings;
 pub use crate::view::case::private::{masked_files, real_names};
+pub use crate::view::case::report::findings_come_first;
 pub use crate::view::comparison_bounds::{blocked_text, stopped_at};
+pub use crate::view::diagnosis::line::diagnosis_line;
 pub use crate::view::draw::xml::escape_xml;
 pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
@@ -51,4 +55,3 @@ pub use crate::view::stage::partition::{PartitionControls, SideControl};
 pub use crate::view::stage::partition_layout::separated_sides;
 pub use crate::view::thumbnail::entry_thumbnail;
 pub use crate::view::why::milestones::milestones;
-pub use {report::*, status::*, views::*};

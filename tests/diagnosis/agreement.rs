@@ -79,7 +79,7 @@ fn a_fault_is_reported_once() {
     for (fault, cause) in [("partition", "partition"), ("port-blocked", "unreachable"), ("link-cut", "broken_link")] {
         let files = load(&format!("faults/{fault}"));
         let json = json_findings(&read(&files));
-        assert!(json.len() == 2 && json[1]["cause"] == cause, "{json:#?}");
+        assert!(json.len() > 1 && json[1..].iter().all(|line| line["cause"] == cause), "{json:#?}");
         let text = text_report(&files).join("\n");
         assert!(text.matches("error: ").count() == 1 && !text.contains("\n  - "), "{text}");
     }
@@ -89,6 +89,7 @@ fn a_fault_is_reported_once() {
 fn json_lines_keep_their_released_kinds() {
     for (name, expected) in [
         ("faults/frozen", &["elections", "hung", "lost"][..]),
+        ("faults/partition", &["elections", "partition", "cut_off"]),
         ("faults/other-fsid", &["elections", "other_cluster", "shutdown", "restart"]),
         ("../logs/field/S9", &["elections", "cut_off", "back"]),
     ] {

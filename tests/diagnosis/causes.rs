@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use monscope_core::diagnosis::{self, Options};
+use monscope_core::diagnosis::{self, Finding, Options, Severity};
 use monscope_core::text::Lang;
 
-use super::{File, faults_in, load, read, report};
+use super::{File, load, read, report};
 
 const FIXTURES: &str = include_str!("causes.txt");
 const ABBREVIATIONS: [(&str, &str); 4] = [
@@ -51,14 +51,8 @@ fn each_fixture_gives_exactly_its_findings() {
     let mut failures = Vec::new();
     for (expected, files) in fixtures() {
         let report = report(&files);
-        let mut found = faults_in(&report);
-        found.extend(
-            report
-                .findings
-                .iter()
-                .filter(|it| it.cause == "maintenance")
-                .map(|it| format!("maintenance {}", it.monitors.join(","))),
-        );
+        let describe = |it: &Finding| format!("{} {}", it.cause, it.monitors.join(",")).trim().to_owned();
+        let found: Vec<String> = report.findings.iter().map(describe).collect();
         if found != expected {
             failures.push(format!("expected {expected:?}, found {found:?} in {}", files[0].0));
         }
@@ -86,7 +80,7 @@ fn findings_are_complete_and_read_only_steps_come_first() {
                 assert!(finding.monitors.iter().all(|name| finding.title.contains(name.as_str())), "{finding:?}");
                 assert!(finding.next.is_sorted_by_key(|step| step.changes_cluster), "{finding:?}");
                 let starts_read_only = finding.next.first().is_some_and(|step| !step.changes_cluster);
-                assert!(starts_read_only || finding.cause == "maintenance", "{finding:?}");
+                assert!(starts_read_only || finding.severity == Severity::Note, "{finding:?}");
             }
         }
     }

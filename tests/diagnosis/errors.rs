@@ -1,1 +1,110 @@
-//! Tests of errors.
+//! Findings state the values in Ceph's general error forms, and choose their steps from them.
+
+use monscope_core::diagnosis::{Options, diagnose};
+
+use super::agreement::text_report;
+use super::{File, commands, faults_in, load, pasted, read, report};
+
+const TIME: &str = "2026-03-01T10:00:00.000+0000 7f1c2a7fc640";
+const WITHOUT_C: &str = "mon: 3 daemons, quorum a,b (age 4h), out of quorum: c";
+
+/// The text report has the `present` phrases in this order, and none of the `absent` ones.
+fn assert_report(files: &[File], present: &[&str], absent: &[&str]) {
+    let text = text_report(files).join("\n");
+    present
+        .iter()
+        .fold(text.as_str(), |rest, words| rest.split_once(words).unwrap_or_else(|| panic!("no {words}:\n{text}")).1);
+    absent.iter().for_each(|words| assert!(!text.contains(words), "{words}:\n{text}"));
+}
+
+#[test]
+fn the_second_round_of_cases_gets_its_answers() {
+    let cases: [(&str, &[&str], &[&str]); 10] = [
+        ("stopped", &["exited with an error", "snap logs"], &["systemctl", "each monitor"]),
+        ("store_permissions loft", &["cannot set permissions", "store.db", "owns", "file system"], &["monmaptool"]),
+        ("crashed", &["`MonMap::add`", "one address twice", "`mon_host`"], &["tail ", "start", "each monitor's host"]),
+        ("slow k", &["one operation", "17 days", "mon.k ops", "start ceph-mon@k"], &["iostat"]),
+        ("site_down east1,east2", &["data center", "degraded stretch", "power and network"], &["classic", "systemctl"]),
+        ("", &["no health check concerns the monitors", "are on osd.14"], &["mon_status"]),
+        ("crash_loop barn2; client_setup", &["no keyring", "no response", "journalctl", "admin.keyring"], &["mon.0"]),
+        ("isolated a,b", &["not found each other", "15 h", "3.0 h", "mon.b has no committed monmap", "nc "], &["NAME"]),
+        ("store_large p,q,r,s,t", &["pg stat", "one store at a time", "mon.p compact", "mon.t compact"], &["free up"]),
+        ("", &["monitors are healthy", "OSDs, which monscope does not diagnose"], &["Restart"]),
+    ];
+    let files = load("cases-2");
+    assert_eq!(files.len(), cases.len());
+    for (file, (faults, present, absent)) in files.chunks(1).zip(cases) {
+        assert_eq!(faults_in(&report(file)).join("; "), faults);
+        assert_report(file, present, absent);
+    }
+}
+
+#[test]
+fn a_crash_is_described_by_its_reason_and_first_meaningful_frame() {
+    for (reason, frame, present) in [
+        ("*** Caught signal (Illegal instruction) **", "Monitor::preinit", ["SIGILL in", "lscpu"]),
+        ("terminate called after throwing an instance of 'std::bad_alloc'", "Paxos::begin", ["bad_alloc", "free -h"]),
+        ("x.cc: 7: FAILED ceph_assert(f(a) ==\nb)", "OSDMonitor::prepare_command", ["`f(a) == b`", "stop the client"]),
+        ("x.cc: 7: ceph_abort_msg(\"no\")", "LogMonitor::update_from_paxos", ["with `no`", "Do not restart"]),
+    ] {
+        let text = format!("{reason}\n 1: (ceph::__ceph_abort(int)+0x1) [0x1]\n 2: ({frame}(int)+0x2) [0x2]\n");
+        assert_report(&pasted(&text), &[present[0], frame, present[1]], &["systemctl start", "__ceph_abort"]);
+    }
+}
+
+#[test]
+fn two_crashes_are_not_merged() {
+    let text = "x.cc: 7: FAILED ceph_assert(a)\n 1: (Paxos::begin()+0x1) [0x1]\n\
+        *** Caught signal (Segmentation fault) **\n 2: (Elector::tick()+0x1) [0x1]\n";
+    assert_eq!(report(&pasted(text)).findings[0].title, "the monitor crashed: signal SIGSEGV in `Elector::tick`");
+}
+
+#[test]
+fn the_errno_decides_whether_a_store_is_rebuilt() {
+    for (errno, step) in [("Too many open files", "LimitNOFILE"), ("Read-only file system", "journalctl -k")] {
+        let text = format!(
+            "{WITHOUT_C}\n{TIME} -1 rocksdb: IO error: While open a file: /var/lib/ceph/mon/ceph-c/store.db/1.sst: \
+             {errno}\n{TIME} -1 error opening mon data directory at '/var/lib/ceph/mon/ceph-c': (22) Invalid argument"
+        );
+        assert_report(&pasted(&text), &[&format!("mon.c cannot use its store: {errno}"), step], &["--mkfs"]);
+    }
+}
+
+#[test]
+fn a_stuck_operation_does_not_restart_a_monitor_that_the_quorum_needs() {
+    let text = format!("HEALTH_WARN 2 slow ops, oldest one blocked for 90000 sec, mon.a has slow ops\n{WITHOUT_C}");
+    assert_report(&pasted(&text), &["2 slow operations", "25 h", "mon.a ops"], &["stop ceph-mon@a"]);
+}
+
+#[test]
+fn monitors_are_not_called_healthy_if_a_check_may_concern_them() {
+    for check in ["2 daemons have recently crashed", "Failed to apply 1 service(s): mon"] {
+        let text = format!("health: HEALTH_WARN\n 1 osds down\n {check}\nmon: 3 daemons, quorum a,b,c (age 4h)");
+        assert_report(&pasted(&text), &[check, "health detail"], &["healthy"]);
+    }
+}
+
+#[test]
+fn a_step_is_omitted_if_its_result_is_in_the_input() {
+    let mut files = load("faults/leader-killed");
+    assert!(!commands(&report(&files)).concat().contains("tail "));
+    files.retain(|(name, _)| !name.contains(".log"));
+    assert!(commands(&report(&files)).concat().contains("tail "));
+}
+
+#[test]
+fn anonymizing_removes_paths_hosts_and_sites() {
+    for text in [
+        "what():  filesystem error: cannot set permissions: Permission denied [/var/lib/ceph/mon/ceph-acme/store.db]",
+        "./src/mon/Monitor.cc: 7: ceph_abort_msg(\"acme\")",
+        "Netsplit detected between acme1 and acme2",
+        "host acme (root=default) (2 osds) is down\nmon: 3 daemons, quorum a,b (age 4h), out of quorum: acme",
+    ] {
+        let mut evidence = read(&pasted(text)).evidence;
+        let before = diagnose(&evidence, &Options::default());
+        evidence.anonymize();
+        let after = diagnose(&evidence, &Options::default());
+        assert!(before.findings[0].title.contains("acme") && !format!("{after:?}").contains("acme"), "{after:?}");
+        assert_eq!(after.findings[0].cause, before.findings[0].cause);
+    }
+}

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use monscope_core::input::Reader;
-use monscope_core::internal::is_log;
+use monscope_core::internal::{finish_reading, is_log};
 use monscope_core::text::Lang;
 
 use super::routes::{Routes, UserFile};
@@ -92,7 +92,7 @@ fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
         reader.begin(&input::label(&file.path));
         reader.feed(&contents(file)?);
     }
-    if let Some(first) = files.first().filter(|_| reader.finish().status().is_none()) {
+    if let Some(first) = files.first().filter(|_| finish_reading(reader).status().is_none()) {
         let label = input::label(&first.path);
         let opened = input::parse(&contents(first)?, &label, lang)?;
         if opened.found.is_empty() {

@@ -35,7 +35,6 @@ pub(crate) mod report;
 mod retired;
 pub(crate) mod scenario;
 pub(crate) mod sim;
-pub(crate) mod status;
 pub(crate) mod text;
 pub(crate) mod views;
 

@@ -45,9 +45,13 @@ retired! {
     StepLink: LogsCheckLink;
     StepMemory: LogsCheckMemory;
     StepLoad: LogsCheckStore;
-    CaseStartTitle: PasteTitle;
+    CaseStartTitle: PasteTitle CaseStartIntro;
+    StepCollectStatus: CliCollect CliCollectThen;
+    SummaryLost: LogsNoQuorumSince;
+    ReportRestartPlan: ReportPredictions;
     CaseStartPaste: PasteHint;
-    CaseDiagnose: PasteRun;
+    CaseDiagnose: PasteRun CaseShowExample;
+    PrintedNoAddresses: PrintedNoAddress;
     CaseReading: PasteReading;
     CaseRefused: PasteFolder PasteUnreadable;
     CaseOneScenario: PasteFirst;

@@ -176,7 +176,7 @@ impl Writer<'_> {
                     && observation.period.is_some()
                     && matches!(observation.fact, Fact::Message(..))
                     || (&known.file, known.line) == (&quote.file, quote.line)
-                        && (quote.line.is_some() || known.text == quote.text)
+                        && (quote.line.is_some() && !observation.is(Message::ClusterCheck) || known.text == quote.text)
             };
             if !quotes.iter().any(is_copy) {
                 quotes.push(quote);
@@ -191,7 +191,7 @@ impl Writer<'_> {
     pub fn quote(&self, observation: &Observation) -> Quote {
         let source = &observation.source;
         let text = match &observation.fact {
-            Fact::NoAnswer => self.options.lang.say(Phrase::ReportEmptyFile),
+            Fact::NoAnswer if source.text.is_empty() => self.options.lang.say(Phrase::ReportEmptyFile),
             Fact::Message(Message::Unrecognized, _) if source.text.is_empty() => {
                 self.options.lang.say(Phrase::ReportWithheld)
             }

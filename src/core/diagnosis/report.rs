@@ -244,7 +244,7 @@ pub fn collection_steps(options: &Options) -> Vec<NextStep> {
 
 /// The identifier of every cause that a finding can have.
 pub fn causes() -> impl Iterator<Item = &'static str> {
-    rules::all().map(|rule| rule.cause.id())
+    Cause::ALL.into_iter().map(Cause::id)
 }
 
 fn restart_plan(writer: &Writer<'_>) -> Option<RestartPlan> {

@@ -173,7 +173,7 @@ pub(crate) struct Election {
     pub is_requested: bool,
 }
 
-/// The meaning of a message. `messages/table.rs` has the words of each.
+/// The meaning of a message. `logs/parse/table.rs` has the words of each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Message {
     // The process.

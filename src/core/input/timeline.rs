@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use super::excerpt::excerpt;
 use super::logs::{Kind, Reason, Run};
-use super::messages::excerpt;
 use super::observation::{Election, Fact, Observation, Period, Source, unnamed};
 
 /// The state of a cluster depends only on its last elections.

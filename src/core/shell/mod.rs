@@ -230,7 +230,7 @@ impl Command {
             (Self::Journal, _) => format!("journalctl -u {unit} -n 100"),
             (Self::DescribeContainer, Rook) => target.kubectl(&format!("describe pods -l mon={name}")),
             (Self::DescribeContainer, _) => return Self::Journal.lines(target),
-            (Self::Operations, _) => target.daemon("ops"),
+            (Self::Operations, _) => target.daemon(r#"ops | grep -E '"(description|age|num_ops)"'"#),
             (Self::Cpu, _) => "lscpu".into(),
             (Self::MonHost, Rook) => target.kubectl("get configmap rook-ceph-mon-endpoints -o yaml"),
             (Self::MonHost, Cephadm) => format!("grep 'mon.host' {store}/config"),

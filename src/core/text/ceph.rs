@@ -22,7 +22,6 @@ phrases! {
     PrintedBetween = "this Ceph output contains extra characters, such as `> ` at the start of each line; paste the \
         original output",
     PrintedMember = "a monitor name and address",
-    PrintedNoAddress = "cannot parse the address of mon.{name}: `{addr}`",
     PrintedNotClassic = "this output does not show the election strategy. The strategy is unlikely to be `classic`, \
         because a monitor is disallowed as leader or the leader is not the lowest-ranked quorum member; {instead}",
 

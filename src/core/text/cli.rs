@@ -11,11 +11,6 @@ phrases! {
         was due",
     CliOmitted = "({n} more; `--format json` prints every event)",
     CliSimulated = "This output comes from a simulation. To diagnose the real cluster, use `monscope why`.",
-    CliCollect = "To diagnose a cluster, collect the output of as many of these commands as you can. Replace NAME with \
-        each monitor's name.",
-    CliCollectThen = "Save each command's output to a file, for example by appending `> mon_status.NAME.txt 2>&1`. \
-        Keep error messages and empty files: they are evidence too. Then run `monscope why FOLDER`, or run `monscope \
-        why -` and paste the output. To get the commands for cephadm, Rook, MicroCeph or Proxmox, add `--install`.",
     CliState = "{headline}. {detail}",
     CliEnd = "At {at} s: {state}",
     CliTotals = "Elections won: {n}. Map updates were blocked for {span} in total, including startup.",

@@ -43,7 +43,6 @@ phrases! {
     ReportNoFault = "No fault that monscope recognizes is current in the input.",
     ReportMonitors = "Monitors",
     ReportRestartPlan = "Restart plan",
-    ReportPredictions = "Predictions",
     ReportTimes = "({count} times)",
     ReportPeriod = "from {from} to {to}",
     ReportRepeated = "{count} times from {from} to {to}, on average every {span}",

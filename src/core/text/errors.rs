@@ -41,6 +41,7 @@ phrases! {
         systemd.exec`.",
     SystemError = "{mons} logged an error: {error}",
     StoreError = "{mons} cannot use its store: {error}",
+    DeviceLikely = "The disk or its file system has failed.",
     StoreBackend = "{mons} cannot open its store, because this Ceph version does not support the store's database",
     StoreBackendLikely = "The store uses LevelDB instead of RocksDB. Its data is intact, and the previous Ceph version \
         can still open it.",
@@ -115,12 +116,13 @@ phrases! {
     TopicManagers = "managers",
     TopicAuthentication = "authentication settings",
     TopicUnknown = "unspecified daemons or settings",
-    StepSite = "Check that site's power and network first. To see which site it is, run:",
+    StepSite = "Check that site's power and network first.",
+    StepWhichSite = "List the site and the hosts that are down:",
     StepSiteLink = "Check the link, routes and firewalls between the two sites, in both directions.",
     StepHost = "Check the power and the network of {host}.",
     StepFindHost = "Find the failed host, and check its power and network:",
     StepPlacementGroups = "Check that all placement groups are `active+clean`. Until they are, the stores keep \
-        growing:",
+        growing. The command needs an active manager:",
     StepHealthManual = "Look up the code under \"Health checks\" in Ceph's documentation.",
 
     // Clients.

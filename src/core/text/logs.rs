@@ -19,7 +19,6 @@ phrases! {
         about {before} when it began.",
     LogsNoOutage = "The logs show no outage.",
     LogsOutageUnknown = "The logs do not show how long map updates were blocked.",
-    LogsNoQuorumSince = "According to these logs, there has been no quorum since {at}.",
     LogsNormal = "Each election followed a monitor's start or stop, or a command. Not checked: why a monitor \
         restarted.",
     LogsNotNormal = "This is not normal: a healthy cluster holds an election only when an operator starts or stops a \

@@ -7,7 +7,6 @@ phrases! {
 
     // The start screen.
     CaseStartTitle = "What is wrong with your cluster?",
-    CaseStartIntro = "Find your symptom and run the command shown. Replace NAME with the monitor's name.",
     SymptomHangs = "`ceph -s` hangs",
     SymptomHangsHow = "There may be no quorum. Run this command on every monitor host. It works without a quorum, and \
         even its error messages are useful for diagnosis.",
@@ -16,7 +15,6 @@ phrases! {
     SymptomElections = "Repeated elections",
     SymptomElectionsHow = "Collect the monitor log from every monitor host. Complete log files give better results and \
         can be any size.",
-    CaseShowExample = "Show an example",
     CaseExampleOf = "Show an example: {symptom}",
     CaseStartPaste = "Paste the output, or drop files anywhere on the page",
     CasePlaceholder = "Status output, monitor logs or a monscope scenario",

@@ -7,6 +7,10 @@ use crate::diagnosis::{Cause, Confidence, Finding, NextStep, Options, Report};
 use crate::input::logs::{Election, Instant, Kind, Outage, Run};
 use crate::text::Phrase;
 
+/// Released programs select these causes by their own kind, although the timeline has a kind for their effect.
+const KEEPS_OWN_LINE: [Cause; 6] =
+    [Cause::Partition, Cause::Unreachable, Cause::Mtu, Cause::WrongKey, Cause::Hung, Cause::Netsplit];
+
 /// A `finding` line of `run --log`.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
@@ -71,8 +75,9 @@ pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec
                 && line.cause.is_none_or(|cause| cause == finding.cause)
         });
         let mut same: Vec<&mut LogFinding> = same.map(|(line, _)| line).collect();
-        let is_covered =
-            timeline_names(finding).all(|name| same.iter().flat_map(|it| &it.monitors).any(|it| it == name));
+        let names_all =
+            |line: &LogFinding| timeline_names(finding).all(|name| line.monitors.iter().any(|it| it == name));
+        let is_covered = !KEEPS_OWN_LINE.contains(&finding.kind) && same.iter().any(|line| names_all(line));
         let is_shared = same.last().is_some_and(|line| line.cause.is_some());
         same.iter_mut().for_each(|line| line.cause = Some(finding.cause));
         match same.last_mut().filter(|_| is_covered) {

@@ -1,9 +1,11 @@
 //! Errors of a client such as the `ceph` command. They are never evidence about a daemon.
 
 use super::Confidence::Observed;
-use super::steps::{Step, step};
+use super::crashes::DUPLICATE_ADDRESS;
+use super::steps::{MON_HOST, Step, step};
 use super::{Context, Detect, Detection, Role, Rule, Severity};
 use crate::diagnosis::Cause;
+use crate::input::detail::Detail;
 use crate::input::observation::{Fact, Message, Observation};
 use crate::shell::Command::{ClusterStatus, MonStatus};
 use crate::text::{Phrase, Strings};
@@ -52,5 +54,13 @@ fn denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 /// A client logs further errors after each of the above.
 fn other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_explained = context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]);
-    detect(context, |it| it.is(Message::ClientError) && !is_explained).into_iter().collect()
+    let Some(detection) = detect(context, |it| it.is(Message::ClientError) && !is_explained) else { return Vec::new() };
+    // A client builds its monmap with the same code as a monitor.
+    let is_duplicate = |line: &&Observation| matches!(line.detail.as_deref(), Some(Detail::Crash(it)) if it.text().contains(DUPLICATE_ADDRESS));
+    let has_duplicate = detection.evidence.iter().any(is_duplicate);
+    vec![if has_duplicate {
+        detection.because(Strings::CrashDuplicateAddress).advising(&[MON_HOST])
+    } else {
+        detection
+    }]
 }

@@ -20,7 +20,9 @@ const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
 /// Ceph prints a crash's assertion, signal and backtraces within this many lines of each other.
 const MAX_REPORT_LINES: u64 = 150;
 
-const LIMITS: Step = step(Strings::StepLimits, &[]);
+/// From the assertion in `MonMap::add`.
+pub(super) const DUPLICATE_ADDRESS: &str = "addr_mons.count";
+pub(super) const LIMITS: Step = step(Strings::StepLimits, &[]);
 
 pub(super) const CURRENT: &[Rule] = &[
     Rule::new(Cause::OutOfMemory, Phrase::OutOfMemory, Detect::Messages(&[Message::OutOfMemory]), &[MEMORY, START])
@@ -48,9 +50,9 @@ const AREAS: &[(&[&str], Phrase, &[Step])] = &[
     (&["SIGILL"], Strings::CrashCpu, &[step(Strings::StepCpu, &[Cpu])]),
     (&["bad_alloc"], Strings::CrashMemory, &[MEMORY]),
     (&["Thread::create", "Too many open files"], Strings::CrashLimits, &[LIMITS]),
-    (&["addr_mons.count"], Strings::CrashDuplicateAddress, &[MON_HOST]),
-    (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Strings::CrashMonmap, &[MON_HOST]),
     (&["_command"], Strings::CrashCommand, &[step(Strings::StepLastCommand, &[]), SEARCH_TRACKER]),
+    (&[DUPLICATE_ADDRESS], Strings::CrashDuplicateAddress, &[MON_HOST]),
+    (&["MonMap::build_initial", "MonMap::init_with", "MonMap::add"], Strings::CrashMonmap, &[MON_HOST]),
     (&["rocksdb::", "leveldb::", "DBStore::", "write to db", "SIGBUS"], Strings::CrashDatabase, &[STORE, DISK_SPACE]),
     (
         &["_from_paxos", "Monitor::preinit"],
@@ -77,6 +79,15 @@ impl<'a> CrashReport<'a> {
             latest(in_file).is_some_and(|last| last.source.line.abs_diff(line.source.line) <= MAX_REPORT_LINES)
         };
         lines = lines.iter().copied().filter(|(line, _)| is_last(line)).collect();
+        // Assertions and exceptions end in SIGABRT, so the report of any other signal starts with that signal.
+        let signals = || lines.iter().filter(|(_, crash)| matches!(crash, Crash::Signal(_)));
+        let fatal = signals().find(|(line, crash)| {
+            crash.text() != "SIGABRT"
+                && !lines.iter().any(|(other, its)| other.is(Message::Crashed) && its != crash && other.is_after(line))
+        });
+        if let Some((signal, _)) = fatal.copied() {
+            lines.retain(|(line, _)| !signal.is_after(line));
+        }
         lines.sort_by_key(|(line, crash)| {
             let rank = match crash {
                 Crash::Assertion(_) | Crash::Abort(_) => (0, 0),
@@ -213,6 +224,7 @@ fn system_errors<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut found = Vec::new();
     for monitor in &context.cluster.monitors {
         let mut lines = monitor.messages(&[Message::SystemError]);
+        lines.retain(|line| !context.cites(line));
         lines.sort_by_key(|line| (line.detail.as_ref().map(|it| it.key()), std::cmp::Reverse(line.at())));
         lines.dedup_by_key(|line| line.detail.as_ref().map(|it| it.key()));
         found.extend(lines.into_iter().filter_map(|line| detect(monitor, line)));

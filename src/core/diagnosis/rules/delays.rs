@@ -20,6 +20,8 @@ pub(super) const MAX_ONGOING_AGE_US: i64 = 5 * 60 * 1_000_000;
 const MIN_STALL_SECS: f64 = 30.0;
 /// No slow disk or election delays an operation for so long while the quorum keeps working.
 const MIN_STUCK_SECS: u64 = 3_600;
+/// More operations than this are a backlog.
+const MAX_STUCK_OPERATIONS: u64 = 100;
 
 const OPERATIONS: Step = step(Strings::StepOperations, &[Operations]);
 const RESTART: Step = step(Strings::StepRestartStuck, &[Restart]);
@@ -91,7 +93,10 @@ fn describe<'a>(cluster: &Cluster<'a>, monitor: &Monitor<'a>, mut detection: Det
         detection.remarks.push(Strings::SlowOpsShared.with("count", ops.count).with("span", span));
         return detection;
     }
-    let is_stuck = age >= Some(MIN_STUCK_SECS) && cluster.has_quorum() && monitor.in_quorum != Some(false);
+    let is_stuck = age >= Some(MIN_STUCK_SECS)
+        && ops.count <= MAX_STUCK_OPERATIONS
+        && cluster.has_quorum()
+        && monitor.in_quorum != Some(false);
     let count: Said =
         if ops.count == 1 { Strings::SlowOpsOne.into() } else { Strings::SlowOpsMany.with("count", ops.count) };
     let title = match age {

@@ -98,11 +98,13 @@ fn failing<'a>(cluster: &Cluster<'a>, kind: Message, code: fn(&Observation) -> &
 
 fn netsplit<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let detect = |check: &'a Observation| {
-        let detection = Detection::about(check.monitors.iter().map(String::as_str).collect(), Observed, vec![check]);
+        // A line that is cut off names only one end.
+        let ends = check.monitors.iter().map(String::as_str).filter(|_| check.monitors.len() == 2);
+        let detection = Detection::about(ends.collect(), Observed, vec![check]);
         const TEST_SITES: &[Step] = &[step(Strings::StepSiteLink, &[])];
         // Ceph names the locations instead if whole sites are split.
         match check.detail.as_deref() {
-            _ if !check.monitors.is_empty() => detection,
+            _ if !detection.monitors.is_empty() => detection,
             Some(Detail::Sites([first, second])) => {
                 detection.titled(Strings::SiteSplit).with("first", first).with("second", second).advising(TEST_SITES)
             }

@@ -1,7 +1,6 @@
 //! The table of rules. Each rule recognizes one cause, and says what to do about it.
 //!
-//! To add a cause, add a rule to one of the tables below, its text to `text/findings.rs`, and a fixture to
-//! `tests/diagnosis/causes.txt`. A new log message also needs a row in `input/messages/table.rs`.
+//! `docs/architecture.md` describes how to add a cause.
 
 mod clients;
 mod clocks;

@@ -16,9 +16,14 @@ use crate::text::{Phrase, Said, Strings};
 const FIND_HOST: &[Step] = &[step(Strings::StepFindHost, &[OsdsDown]), TRIAGE];
 
 pub(super) const FAILED_HOSTS: &[Rule] = &[
-    Rule::new(Cause::SiteDown, Strings::SiteDown, Detect::Cluster(site_down), &[step(Strings::StepSite, &[OsdsDown])])
-        .likely(Strings::SiteDownLikely)
-        .explains(&[Kind::Lost, Kind::Stop]),
+    Rule::new(
+        Cause::SiteDown,
+        Strings::SiteDown,
+        Detect::Cluster(site_down),
+        &[step(Strings::StepSite, &[]), step(Strings::StepWhichSite, &[OsdsDown])],
+    )
+    .likely(Strings::SiteDownLikely)
+    .explains(&[Kind::Lost, Kind::Stop]),
     Rule::new(Cause::HostDown, Strings::HostDown, Detect::Cluster(host_down), &[step(Strings::StepHost, &[])])
         .plural(Strings::HostDownPlural)
         .explains(&[Kind::Lost, Kind::Stop]),
@@ -80,11 +85,14 @@ fn host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let mut checks = failing(context.cluster);
     checks.retain(|(_, check)| check.topic == Topic::HostDown);
     let quorum = context.cluster.quorum().map(|quorum| quorum.observation);
+    let counts = checks.iter().filter(|(_, check)| check.host.is_none()).map(|(line, _)| *line);
     let (mut found, mut unmatched) = (Vec::new(), Vec::new());
     for name in missing(context) {
         // Most deployment tools name a monitor after its host.
         match checks.iter().find(|(_, check)| check.host.as_deref() == Some(name)) {
-            Some((line, _)) => found.push(Detection::about(vec![name], Inferred, vec![*line]).citing(quorum)),
+            Some((line, _)) => {
+                found.push(Detection::about(vec![name], Inferred, vec![*line]).citing(counts.clone()).citing(quorum))
+            }
             None => unmatched.push(name),
         }
     }
@@ -112,6 +120,7 @@ fn elsewhere<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     topics.dedup();
     let Some(list) = list(&topics) else { return Vec::new() };
     let is_unclear = topics.contains(&Topic::Unknown);
+    let lacks_details = is_unclear && checks.iter().all(|(line, check)| check.code.is_none() || line.period.is_some());
     let has_faults = context.found.iter().any(|(rule, it)| it.severity(rule) < Severity::Note);
     let is_complete = cluster.has_quorum() && cluster.health_lines().next().is_some() && !has_faults && !is_unclear;
     let title = match cluster.quorum() {
@@ -125,7 +134,7 @@ fn elsewhere<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         let osds: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
         detection = detection.because(Strings::SlowOsds).with("osds", osds.join(", "));
     }
-    vec![detection.titled(title).with("topics", list).advising(if is_unclear { &[HEALTH_DETAIL] } else { &[] })]
+    vec![detection.titled(title).with("topics", list).advising(if lacks_details { &[HEALTH_DETAIL] } else { &[] })]
 }
 
 fn list(topics: &[Topic]) -> Option<Said> {
@@ -136,7 +145,6 @@ fn list(topics: &[Topic]) -> Option<Said> {
         Topic::FileSystems => Phrase::verbatim("CephFS"),
         Topic::Managers => Strings::TopicManagers,
         Topic::Authentication => Strings::TopicAuthentication,
-        Topic::Cephadm => Phrase::verbatim("cephadm"),
         Topic::Unknown => Strings::TopicUnknown,
     };
     let (first, rest) = topics.split_first()?;

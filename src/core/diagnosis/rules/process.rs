@@ -15,6 +15,8 @@ use crate::mon::State;
 use crate::shell::Command::{ClusterStatus, ProcessState, Restart, ServiceStatus, Start, TestPorts};
 use crate::text::{Phrase, Strings};
 
+const START_IF_DOWN: super::Step = step(Phrase::StepStartIfDown, &[Start]);
+
 pub(super) const DOWN: &[Rule] = &[
     Rule::new(Cause::Stopped, Phrase::Stopped, Detect::Monitor(stopped), &[SERVICE, READ_LOG, START])
         .explains(&[Kind::Shutdown, Kind::Stop, Kind::Lost])
@@ -40,22 +42,13 @@ pub(super) const UNEXPLAINED: &[Rule] = &[
         Cause::Isolated,
         Phrase::Isolated,
         Detect::Cluster(isolated),
-        &[
-            ASK_PEERS,
-            step(Phrase::StepPeerPorts, &[TestPorts]).on(Scope::Peers),
-            step(Phrase::StepStartIfDown, &[Start]).on(Scope::Peers),
-        ],
+        &[ASK_PEERS, step(Phrase::StepPeerPorts, &[TestPorts]).on(Scope::Peers), START_IF_DOWN.on(Scope::Peers)],
     )
     .explains(&[Kind::NoMajority, Kind::Outside])
     .likely(Phrase::IsolatedLikely),
-    Rule::new(
-        Cause::Absent,
-        Phrase::Absent,
-        Detect::Monitor(absent),
-        &[TRIAGE, SERVICE, READ_LOG, step(Phrase::StepStartIfDown, &[Start])],
-    )
-    .explains(&[Kind::Lost, Kind::Stop])
-    .plural(Phrase::AbsentPlural),
+    Rule::new(Cause::Absent, Phrase::Absent, Detect::Monitor(absent), &[TRIAGE, SERVICE, READ_LOG, START_IF_DOWN])
+        .explains(&[Kind::Lost, Kind::Stop])
+        .plural(Phrase::AbsentPlural),
     Rule::new(Cause::Unresponsive, Phrase::Unresponsive, Detect::Monitor(unresponsive), &[TRIAGE]),
     Rule::new(
         Cause::AbsentUnnamed,
@@ -102,12 +95,14 @@ fn stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detec
     };
     // A log shows that the process ended, but not that it has stayed down.
     let confidence = if evidence.iter().any(|it| it.period.is_none()) { Observed } else { Inferred };
-    let has_failed =
-        !has(Message::Terminated) && evidence.iter().any(|it| matches!(it.detail.as_deref(), Some(Detail::Exit(_))));
+    let is_orderly = has(Message::Terminated);
+    let has_failed = !is_orderly && evidence.iter().any(|it| matches!(it.detail.as_deref(), Some(Detail::Exit(_))));
     let detection = Detection { likely, ..Detection::of(monitor, confidence, evidence)? };
     let detection = detection.citing(missing).citing(monitor.last_errors());
     Some(if has_failed {
         detection.titled(Strings::ExitedWithError).advising(&[JOURNAL, READ_LOG, START])
+    } else if is_orderly {
+        detection.advising(&[SERVICE, START_IF_DOWN])
     } else {
         detection
     })

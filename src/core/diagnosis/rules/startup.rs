@@ -1,12 +1,12 @@
 //! The errors with which `ceph-mon` gives up.
 
 use super::Confidence::Observed;
-use super::crashes::describe_error;
-use super::steps::{CONFIRM_QUORUM, DISK_SPACE, KEEP_STORE, REBUILD, START, STORE, Step, VERSIONS, step};
+use super::crashes::{LIMITS, describe_error};
+use super::steps::{CONFIRM_QUORUM, DISK_SPACE, KEEP_STORE, MEMORY, REBUILD, START, STORE, Step, VERSIONS, step};
 use super::{Context, Detect, Detection, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
-use crate::input::detail::Detail;
+use crate::input::detail::{Detail, ErrorClass};
 use crate::input::logs::Kind;
 use crate::input::observation::Message::*;
 use crate::input::observation::{Fact, Message, Observation};
@@ -144,8 +144,21 @@ pub(super) const RULES: &[Rule] = &[
 /// States the failed operation, its path and the errno.
 fn store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>> {
     let detection = Detection::of(monitor, Observed, monitor.current(&[kind]))?;
-    Some(match detection.evidence[0].detail.as_deref() {
-        Some(Detail::System(error)) => detection.titled(Strings::StoreError).with("error", describe_error(error)),
+    let lines = monitor.current(&[kind, SystemError]).into_iter();
+    let errors = lines.filter_map(|line| match line.detail.as_deref()? {
+        Detail::System(error) if line.is(kind) || error.path.as_ref()?.contains("store.db") => Some((line, error)),
+        _ => None,
+    });
+    // Ceph turns most of RocksDB's errors into `Invalid argument`, after it has logged the real one.
+    let Some((line, error)) = errors.min_by_key(|(_, error)| error.class == ErrorClass::Other) else {
+        return Some(detection);
+    };
+    let detection = detection.titled(Strings::StoreError).with("error", describe_error(error)).citing([line]);
+    Some(match error.class {
+        ErrorClass::Limit => detection.because(Strings::CrashLimits).advising(&[LIMITS, START]),
+        ErrorClass::Memory => detection.because(Strings::CrashMemory).advising(&[MEMORY, START]),
+        // A new store on the same device would fail too.
+        ErrorClass::Device => detection.because(Strings::DeviceLikely).advising(&[STORE]),
         _ => detection,
     })
 }

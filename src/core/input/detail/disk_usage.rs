@@ -1,7 +1,9 @@
 //! Reads the output of `df` for a monitor's data directory. Without a quorum, Ceph cannot report a full disk.
 
+use std::collections::BTreeMap;
+
 use super::after;
-use crate::input::messages::excerpt;
+use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Message, Observation, Source};
 
 /// `df` rounds up, so this is certainly within `mon_data_avail_crit`.
@@ -16,8 +18,11 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         let used: u32 = row.split_whitespace().find_map(|word| word.strip_suffix('%')?.parse().ok())?;
         let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
         let source = Source { file, line, text: excerpt(row), summary: "df" };
-        (is_name && used >= MIN_CRITICAL_PERCENT)
-            .then(|| Observation::new(Fact::Message(Message::DiskCritical, None), vec![name.to_owned()], source))
+        is_name.then(|| (name.to_owned(), (used, source)))
     };
-    rows.filter_map(observe).collect()
+    let last_rows: BTreeMap<_, _> = rows.filter_map(observe).collect();
+    let critical = last_rows.into_iter().filter(|(_, (used, _))| *used >= MIN_CRITICAL_PERCENT);
+    critical
+        .map(|(name, (_, source))| Observation::new(Fact::Message(Message::DiskCritical, None), vec![name], source))
+        .collect()
 }

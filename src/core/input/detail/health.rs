@@ -14,22 +14,20 @@ pub(crate) enum Topic {
     FileSystems,
     Managers,
     Authentication,
-    Cephadm,
     /// The summary does not say which daemons it is about.
     Unknown,
 }
 
 const SITE_TYPES: [&str; 7] = ["datacenter", "zone", "region", "room", "row", "rack", "chassis"];
 /// The first row with a word of the check gives its topic. `None` is for checks that the message table reads.
-const KEYWORDS: [(Option<Topic>, &[&str]); 8] = [
+const KEYWORDS: [(Option<Topic>, &[&str]); 7] = [
     (Some(Topic::Authentication), &["insecure", "auth"]),
     (None, &["mon", "monitor", "skew", "partition"]),
     (Some(Topic::FileSystems), &["mds", "filesystem", "fs", "client"]),
     (Some(Topic::Osds), &["osd", "bluestore", "bluefs", "flag", "crush", "device", "request"]),
     (Some(Topic::Pools), &["pg", "pool", "object", "scrub", "subtree"]),
     (Some(Topic::Managers), &["mgr", "module", "telemetry"]),
-    (Some(Topic::Cephadm), &["stray"]),
-    (Some(Topic::Unknown), &["daemon", "cephadm", "upgrade", "stretch", "service"]),
+    (Some(Topic::Unknown), &["daemon", "stray", "cephadm", "upgrade", "stretch", "service"]),
 ];
 
 #[derive(Clone, Debug, PartialEq)]
@@ -61,6 +59,8 @@ impl Check {
                 Topic::HostDown
             }
             _ if text.contains("missing stretch mode buckets") => Topic::DegradedStretch,
+            // These can concern monitors without naming one. Ceph lists at most ten daemons with slow operations.
+            _ if text.contains("failed to apply") || text.contains("]...") => Topic::Unknown,
             _ if !slow_osds.is_empty() => Topic::Osds,
             _ => KEYWORDS
                 .iter()

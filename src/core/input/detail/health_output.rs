@@ -1,12 +1,12 @@
 //! Finds the health checks in the output of `ceph status` and `ceph health`, as text or JSON.
 
 use super::{Check, Detail};
-use crate::input::messages::excerpt;
+use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Message, Observation, Source};
 
 /// These end the list of checks in `ceph status`.
 const SECTIONS: [&str; 8] = ["services:", "data:", "mon:", "mgr:", "osd:", "monmap ", "osdmap ", "pgmap "];
-/// `ceph health` in a loop can fill a file. The last output counts.
+/// Damaged input can have any number of checks.
 const MAX_CHECKS: usize = 500;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -19,54 +19,71 @@ enum Section {
 }
 
 pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
-    let mut found: Vec<Observation> = Vec::new();
+    let mut found: Vec<(Source, Check)> = Vec::new();
     let mut section = Section::Outside;
-    let has_json_checks = text.contains("\"severity\"");
     let mut previous = "";
     for (line, number) in text.lines().zip(1..) {
         let line = line.trim_start_matches(|c: char| c == '>' || c.is_whitespace()).trim_end();
-        let mut checks: Vec<(&str, Option<Check>)> = Vec::new();
-        let status = line.trim_start_matches("health").trim_start_matches([':', ' ']);
-        if let Some(rest) = status.strip_prefix("HEALTH_") {
+        let mut checks: Vec<(&str, Check)> = Vec::new();
+        let status = line.trim_start_matches("health").trim_start_matches([':', ' ']).strip_prefix("HEALTH_");
+        if status.is_some() || line.contains("\"checks\"") {
+            // This output replaces any earlier one, but may only count the hosts that an earlier one named.
+            found.retain(|(_, check)| check.host.is_some() && !line.contains("HEALTH_OK"));
+        }
+        if let Some(rest) = status {
             section = if line.starts_with("health") { Section::Summaries } else { Section::Details };
-            // This output replaces any earlier one, but not the list of hosts.
-            found.retain(|known| known.source.text.ends_with("Offline"));
-
-            let summaries = rest.split_once(' ').into_iter().flat_map(|(_, list)| list.split("; "));
-            checks.extend(summaries.map(|summary| (summary, Check::new(None, summary))));
-        } else if let Some((code, summary)) = coded(line, section) {
+            checks.extend(rest.split_once(' ').into_iter().flat_map(|(_, list)| list.split("; ")).filter_map(summary));
+        } else if let Some((code, text)) = coded(line, section) {
             section = Section::Details;
-            checks.push((summary, Check::new(Some(code), summary)));
-        } else if has_json_checks && line.contains("\"message\"") {
-            for (start, key) in line.match_indices("\"message\"") {
-                let message = line[start + key.len()..].split('"').nth(1).unwrap_or_default();
-                let before = if start == 0 { previous } else { &line[..start] };
-                let is_summary = before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"");
-                checks.push((
-                    message,
-                    if is_summary { Check::new(None, message) } else { Check::from_host_detail(message) },
-                ));
-            }
-        } else if line.is_empty() || SECTIONS.iter().any(|start| line.starts_with(start)) {
+            checks.extend(Check::new(Some(code), text).map(|check| (text, check)));
+        } else if line.contains("\"message\"") {
+            checks.extend(json_messages(line, previous));
+        } else if ends_list(line) {
             section = Section::Outside;
         } else if section == Section::Summaries && !line.starts_with("(muted") {
-            checks.push((line, Check::new(None, line)));
+            checks.extend(summary(line));
         } else {
-            checks.push((line, Check::from_host_detail(line)));
+            checks.extend(failed_host(line));
         }
         previous = line;
-        for (text, check) in
-            checks.into_iter().filter_map(|(text, check)| Some((excerpt(check.as_ref().and(Some(text))?), check?)))
-        {
-            found.retain(|known| known.source.text != text);
-            if found.len() < MAX_CHECKS {
-                let source = Source { file, line: number, text, summary: "health check" };
-                let observation = Observation::new(Fact::Message(Message::ClusterCheck, None), Vec::new(), source);
-                found.push(Observation { detail: Some(Box::new(Detail::Check(check))), ..observation });
-            }
+        for (text, check) in checks {
+            let source = Source { file, line: number, text: excerpt(text), summary: "health check" };
+            found.retain(|(known, _)| known.text != source.text);
+            found.push((source, check));
+            found.truncate(MAX_CHECKS);
         }
     }
-    found
+    let observation = |(source, check)| Observation {
+        detail: Some(Box::new(Detail::Check(check))),
+        ..Observation::new(Fact::Message(Message::ClusterCheck, None), Vec::new(), source)
+    };
+    found.into_iter().map(observation).collect()
+}
+
+fn summary(text: &str) -> Option<(&str, Check)> {
+    Some((text, Check::new(None, text)?))
+}
+
+fn failed_host(text: &str) -> Option<(&str, Check)> {
+    Some((text, Check::from_host_detail(text)?))
+}
+
+/// Output that is cut off can be followed by a prompt or by JSON.
+fn ends_list(line: &str) -> bool {
+    line.is_empty() || line.contains(['$', '#', '{', '"']) || SECTIONS.iter().any(|start| line.starts_with(start))
+}
+
+/// A check's summary and each of its details are objects with a `message`.
+fn json_messages<'a>(line: &'a str, previous: &'a str) -> impl Iterator<Item = (&'a str, Check)> {
+    line.match_indices("\"message\"").filter_map(move |(start, key)| {
+        let message = line[start + key.len()..].split('"').nth(1)?;
+        let before = if start == 0 { previous } else { &line[..start] };
+        if before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"") {
+            summary(message)
+        } else {
+            failed_host(message)
+        }
+    })
 }
 
 /// `[WRN] OSD_DOWN: 1 osds down`; before Octopus, `OSD_DOWN 1 osds down`.

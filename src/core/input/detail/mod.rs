@@ -32,15 +32,16 @@ impl Detail {
     pub fn parse(fact: &Fact, line: &str) -> Option<Box<Self>> {
         use Message::{ClusterCheck, CrashDetail, Crashed, Exited, Netsplit, StoreForbidden, StoreUnreadable};
         let detail = match fact {
-            Fact::Message(Crashed | CrashDetail, _) => Self::Crash(Crash::parse(line)?),
+            Fact::Message(Crashed | CrashDetail | Message::ClientError, _) => Self::Crash(Crash::parse(line)?),
             Fact::Message(Message::SystemError | StoreForbidden | StoreUnreadable, _) => {
                 Self::System(SystemError::parse(line)?)
             }
             Fact::Message(Message::SlowOps, _) => Self::SlowOps(SlowOps::parse(line)?),
             Fact::Message(ClusterCheck, _) => Self::Check(Check::from_log(line)?),
+            Fact::Message(Exited, _) if line.contains("result 'exit-code'") => Self::Exit(None),
             Fact::Message(Exited, _) => Self::Exit(Some(failure_status(line)?)),
             Fact::Process { is_running: false } if line.contains("Result: exit-code") => Self::Exit(None),
-            Fact::Message(Netsplit, _) => {
+            Fact::Message(Netsplit, _) if !line.contains(" mon.") => {
                 let (first, rest) = after(line, " between ")?.split_once(" and ")?;
                 Self::Sites([first, rest.split([' ', '"']).next()?].map(value))
             }
@@ -52,7 +53,7 @@ impl Detail {
     /// Messages with different keys are not repetitions of each other.
     pub fn key(&self) -> String {
         match self {
-            Self::Crash(Crash::Frame { function, .. }) => function.clone(),
+            Self::Crash(crash @ (Crash::Frame { .. } | Crash::Signal(_))) => crash.text().to_owned(),
             Self::System(error) => error.reason.to_owned(),
             Self::Check(check) => check.code.clone().unwrap_or_default(),
             Self::Sites(sites) => sites.join(" "),

@@ -19,6 +19,11 @@ pub(crate) struct SlowOps {
 }
 
 impl SlowOps {
+    /// Whether the line has the start of the health check, but not the end of its list of daemons.
+    pub fn is_cut_off(line: &str) -> bool {
+        after(line, " slow ops, oldest one").is_some_and(|rest| !rest.contains(" has") && !rest.contains(" have"))
+    }
+
     pub(super) fn parse(line: &str) -> Option<Self> {
         let (before, rest) = line.split_once(" slow ops")?;
         let oldest = after(rest, "oldest is ").and_then(|oldest| oldest.split_once('('));

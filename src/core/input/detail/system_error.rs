@@ -57,7 +57,7 @@ pub(crate) struct SystemError {
 }
 
 impl SystemError {
-    pub(super) fn parse(line: &str) -> Option<Self> {
+    pub fn parse(line: &str) -> Option<Self> {
         let (reason, class) = ERRORS.into_iter().find(|(reason, _)| line.contains(reason))?;
         let before = &line[..line.find(reason)?];
         let lowercase = before.to_ascii_lowercase();

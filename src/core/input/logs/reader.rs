@@ -1,7 +1,7 @@
 //! Collects the events and observations of files, line by line.
 
 use crate::input::decode::Problem;
-use crate::input::logs::parse::found::Found;
+use crate::input::logs::parse::found::EventStore;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::parser::{FileParser, ParsedFile};
 use crate::input::logs::run::{File, Run, Trouble};
@@ -55,7 +55,7 @@ pub(in crate::input) struct LogLine<'a> {
 #[derive(Default)]
 pub(in crate::input) struct LogReader {
     assumed: Assumed,
-    found: Found,
+    found: EventStore,
     files: Vec<File>,
     /// Indices of the files that have their newest line first.
     reversed: Vec<usize>,
@@ -65,7 +65,7 @@ pub(in crate::input) struct LogReader {
 
 impl LogReader {
     pub fn new(assumed: Assumed, window: Window) -> Self {
-        Self { assumed, found: Found { window, ..Found::default() }, ..Self::default() }
+        Self { assumed, found: EventStore { window, ..EventStore::default() }, ..Self::default() }
     }
 
     /// Starts the next file. Its name may identify the monitor that wrote it.
@@ -103,7 +103,7 @@ impl LogReader {
 
     pub fn finish(mut self) -> Run {
         self.end(None);
-        let Found { events, timebase, .. } = &mut self.found;
+        let EventStore { events, timebase, .. } = &mut self.found;
         timebase.finish(self.assumed);
         let file_of = |segment: u32| timebase.segments[segment as usize].file;
         for events in events.chunk_by_mut(|event, next| file_of(event.segment) == file_of(next.segment)) {

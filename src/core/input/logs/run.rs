@@ -8,8 +8,8 @@ use super::analysis::merge::{self, Mon};
 use super::analysis::times::Times;
 use super::analysis::votes::{self, Vote};
 use super::analysis::{changes, elections, outages, skew, stalls, states, victories};
-use super::parse::event::{What, Who};
-use super::parse::found::Found;
+use super::parse::event::{EventKind, MonitorRef};
+use super::parse::found::EventStore;
 use super::parse::instant::Instant;
 use super::parse::kept::{Kept, Line};
 use super::parse::timebase::extent;
@@ -273,15 +273,15 @@ pub struct Run {
 }
 
 impl Run {
-    pub(super) fn of(mut found: Found, mut files: Vec<File>, unsupported: Vec<(usize, Said)>, zone: i64) -> Self {
+    pub(super) fn of(mut found: EventStore, mut files: Vec<File>, unsupported: Vec<(usize, Said)>, zone: i64) -> Self {
         let (times, logs) = Times::apply(&mut found);
         for (index, file) in files.iter_mut().enumerate() {
             (file.from, file.to) = times.of_file(index).unzip();
         }
-        let Found { mut events, names, kept, release, mut window, dropped_until, .. } = found;
-        events.retain(|event| event.what == What::Ranked || window.contains(event.at));
+        let EventStore { mut events, names, kept, release, mut window, dropped_until, .. } = found;
+        events.retain(|event| event.what == EventKind::Ranked || window.contains(event.at));
         if dropped_until.is_some() {
-            let first = events.iter().filter(|event| event.what != What::Ranked).map(|event| event.at).min();
+            let first = events.iter().filter(|event| event.what != EventKind::Ranked).map(|event| event.at).min();
             window.since = window.since.max(first);
         }
         let logs: Vec<_> = logs.into_iter().filter_map(|(who, from, to)| Some((who, window.clip(from, to)?))).collect();
@@ -311,7 +311,8 @@ impl Run {
         let changes = changes::find(&merged, &elections, &incidents, &stalls, &outages);
         let states = states::find(&merged, &elections, &incidents, last_stall, begin, end);
         elections.drain(..usize::from(reign.is_some()));
-        let name = |who: &Who| if let Who::Name(name) = who { Some(names.text(*name).to_owned()) } else { None };
+        let name =
+            |who: &MonitorRef| if let MonitorRef::Name(name) = who { Some(names.text(*name).to_owned()) } else { None };
         let zone_offsets = times.zone_offsets.iter().filter_map(|(who, offset)| Some((name(who)?, *offset))).collect();
         let mut run = Self {
             from,

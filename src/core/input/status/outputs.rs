@@ -5,7 +5,7 @@ use super::gather;
 use super::opened::{Opened, latest_views};
 use super::refusal::then_run;
 use crate::input::cluster::derive_scenario;
-use crate::input::messages::excerpt;
+use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Observation, Source};
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{DocError, Place};

@@ -8,7 +8,7 @@ use super::merge::{Act, Merged};
 use super::stalls::{self, Stall};
 use super::victories::round;
 use crate::input::logs::parse::commands::OF_THE_MAP;
-use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::{Election, Kind, Outage, Sure};
 use crate::input::observation::Period;
@@ -74,7 +74,7 @@ fn past_outage(merged: &Merged, election: &Election, stalls: &[Stall]) -> Option
     if !stalls::rules_out_other_quorum(merged, election, monitor) {
         return Some(ChangeRecord { change: Change::PastIsolation, monitors: vec![monitor], period, line });
     }
-    let starts = merged.between(period.first, period.last).iter().filter(|act| act.what == What::Starts);
+    let starts = merged.between(period.first, period.last).iter().filter(|act| act.what == EventKind::Starts);
     let restarted: BTreeSet<usize> = starts.map(|act| act.mon).collect();
     Some(ChangeRecord { change: Change::PastOutage, monitors: restarted.into_iter().collect(), period, line })
 }

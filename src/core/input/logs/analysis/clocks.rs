@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::skew;
 use crate::input::logs::analysis::victories::{Victory, round};
-use crate::input::logs::parse::event::{Seen, What};
+use crate::input::logs::parse::event::{EventKind, Seen};
 
 /// Two monitors, the first one's clock being compared with the second's.
 type Pair = (usize, usize);
@@ -67,7 +67,7 @@ pub(in crate::input) fn order_by_epochs(merged: &mut Merged, victories: &[Victor
                 _ => continue,
             };
             let call = (start..index).rfind(|call| merged.acts[*call].mon == act.mon);
-            let call = call.filter(|call| merged.acts[*call].what == What::Calls);
+            let call = call.filter(|call| merged.acts[*call].what == EventKind::Calls);
             moves.extend(call.into_iter().chain([index]).map(|index| (index, victory.at.plus(shift))));
         }
     }
@@ -146,10 +146,10 @@ fn by_messages(acts: &[Act]) -> BTreeMap<Pair, i64> {
     let mut victories = BTreeMap::new();
     for act in acts.iter().filter(|act| act.seen == Seen::Own) {
         match (act.what, act.peer) {
-            (What::Defers, Some(peer)) => {
+            (EventKind::Defers, Some(peer)) => {
                 acks.insert((act.mon, peer, act.number), act.at);
             }
-            (What::WinsEpoch, _) => {
+            (EventKind::WinsEpoch, _) => {
                 victories.insert((act.mon, act.number), act.at);
             }
             _ => {}
@@ -159,8 +159,8 @@ fn by_messages(acts: &[Act]) -> BTreeMap<Pair, i64> {
     for act in acts.iter().filter(|act| act.seen == Seen::Own) {
         let Some(peer) = act.peer else { continue };
         let sent = match act.what {
-            What::Acked => acks.get(&(peer, act.mon, act.number)),
-            What::Follows => victories.get(&(peer, act.number)),
+            EventKind::Acked => acks.get(&(peer, act.mon, act.number)),
+            EventKind::Follows => victories.get(&(peer, act.number)),
             _ => None,
         };
         if let Some(sent) = sent {

@@ -2,7 +2,7 @@
 
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::victories::{Victory, round};
-use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Reason, Sure};
 
@@ -22,7 +22,7 @@ const FIRST_EPOCH: u32 = 2;
 const MAX_STARTUP: i64 = 600 * SECOND;
 
 pub(in crate::input) fn is_call(act: &Act) -> bool {
-    matches!(act.what, What::Calls | What::Round | What::RoundBumped | What::FirstBoot)
+    matches!(act.what, EventKind::Calls | EventKind::Round | EventKind::RoundBumped | EventKind::FirstBoot)
 }
 
 /// All elections. If `reign` is known, the first entry is the quorum at the start of the logs.
@@ -141,7 +141,9 @@ impl ElectionEvents<'_> {
     fn proposer(&self, first: &Act) -> Option<usize> {
         let near = |act: &&Act| (0..=SECOND / 20).contains(&first.at.since(act.at));
         let heard = |act: &&Act| {
-            matches!(act.what, What::Proposed | What::OldProposal) && act.mon == first.mon && act.line < first.line
+            matches!(act.what, EventKind::Proposed | EventKind::OldProposal)
+                && act.mon == first.mon
+                && act.line < first.line
         };
         let peer = self.acts.iter().rev().skip_while(|act| act.at > first.at).take_while(near).find(heard)?.peer?;
         self.merged.mons[peer].log.is_none().then_some(peer).filter(|peer| {
@@ -156,16 +158,16 @@ impl ElectionEvents<'_> {
             act.mon == call.mon
                 && matches!(
                     act.what,
-                    What::LeaseTimeout
-                        | What::LeaseAckTimeout
-                        | What::CollectTimeout
-                        | What::AcceptTimeout
-                        | What::Exits
-                        | What::Enters
-                        | What::Starts
+                    EventKind::LeaseTimeout
+                        | EventKind::LeaseAckTimeout
+                        | EventKind::CollectTimeout
+                        | EventKind::AcceptTimeout
+                        | EventKind::Exits
+                        | EventKind::Enters
+                        | EventKind::Starts
                 )
         };
-        let reach = |act: &Act| if act.what == What::Starts { MAX_STARTUP } else { MAX_CAUSE_DELAY };
+        let reach = |act: &Act| if act.what == EventKind::Starts { MAX_STARTUP } else { MAX_CAUSE_DELAY };
         let acts = &self.acts[..self.acts.partition_point(|act| act.at <= call.at)];
         acts.iter().rev().take(10_000).filter(is_cause).find(|act| call.at.since(act.at) <= reach(act))
     }
@@ -174,28 +176,28 @@ impl ElectionEvents<'_> {
         let in_log = |reason| (reason, Sure::InLog);
         if let Some(cause) = self.cause(first) {
             return match cause.what {
-                What::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Sure::Concluded),
-                What::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
+                EventKind::LeaseTimeout if self.was_leader_busy() => (Reason::SlowStore, Sure::Concluded),
+                EventKind::LeaseTimeout if cause.is_writing && self.lost_other_peon(cause.mon) => {
                     (Reason::PeonLost, Sure::Concluded)
                 }
-                What::LeaseTimeout => in_log(Reason::Lease),
-                What::LeaseAckTimeout => in_log(Reason::PeonLost),
-                What::CollectTimeout => in_log(Reason::CollectTimeout),
-                What::AcceptTimeout => in_log(Reason::AcceptTimeout),
-                What::Exits => in_log(Reason::QuorumExit),
-                What::Enters => in_log(Reason::QuorumEnter),
+                EventKind::LeaseTimeout => in_log(Reason::Lease),
+                EventKind::LeaseAckTimeout => in_log(Reason::PeonLost),
+                EventKind::CollectTimeout => in_log(Reason::CollectTimeout),
+                EventKind::AcceptTimeout => in_log(Reason::AcceptTimeout),
+                EventKind::Exits => in_log(Reason::QuorumExit),
+                EventKind::Enters => in_log(Reason::QuorumEnter),
                 _ => in_log(Reason::Restart),
             };
         }
         let near = |act: &&Act| (0..=MAX_CAUSE_DELAY).contains(&first.at.since(act.at));
         let mut near = self.acts.iter().filter(near);
-        if near.clone().any(|act| matches!(act.what, What::Commands | What::Joins | What::Removed)) {
+        if near.clone().any(|act| matches!(act.what, EventKind::Commands | EventKind::Joins | EventKind::Removed)) {
             return in_log(Reason::Monmap);
         }
         if self.has_next_monmap() {
             return (Reason::Monmap, Sure::Concluded);
         }
-        if near.any(|act| act.what == What::OldProposal && act.mon == first.mon) || !self.was_member(first.mon) {
+        if near.any(|act| act.what == EventKind::OldProposal && act.mon == first.mon) || !self.was_member(first.mon) {
             return in_log(Reason::Outsider);
         }
         // Its own log would have a timeout, if there had been one.
@@ -211,7 +213,7 @@ impl ElectionEvents<'_> {
                 (Reason::Monmap, Sure::Concluded)
             }
             // Its election timer fired, so it had not received the victory.
-            Some(_) if first.what != What::Calls && self.is_retry(first) => (Reason::Outsider, Sure::Concluded),
+            Some(_) if first.what != EventKind::Calls && self.is_retry(first) => (Reason::Outsider, Sure::Concluded),
             Some(_) => match self.reason_from_quorums(first) {
                 (Reason::Outsider, sure) => (Reason::Outsider, sure),
                 _ => Default::default(),
@@ -244,7 +246,7 @@ impl ElectionEvents<'_> {
     /// All peons timed out during a write, and the same leader then won with the same quorum.
     fn was_leader_busy(&self) -> bool {
         let (Some(victory), mut timeouts) =
-            (self.victory, self.acts.iter().filter(|act| act.what == What::LeaseTimeout).peekable())
+            (self.victory, self.acts.iter().filter(|act| act.what == EventKind::LeaseTimeout).peekable())
         else {
             return false;
         };

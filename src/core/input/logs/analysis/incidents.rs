@@ -10,7 +10,7 @@ use crate::input::logs::analysis::outside;
 use crate::input::logs::analysis::skew::Skew;
 use crate::input::logs::analysis::stalls::{MIN_STALL, Stall};
 use crate::input::logs::parse::commands::REMOVE;
-use crate::input::logs::parse::event::{Seen, What};
+use crate::input::logs::parse::event::{EventKind, Seen};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
@@ -146,7 +146,7 @@ pub(in crate::input) fn sum_up(merged: &Merged, incidents: &[Incident]) -> Vec<I
 }
 
 fn last_monmap(merged: &Merged, index: usize) -> Option<&Act> {
-    merged.acts[..index].iter().rev().take(1_000).find(|act| act.what == What::Map)
+    merged.acts[..index].iter().rev().take(1_000).find(|act| act.what == EventKind::Map)
 }
 
 /// Ceph logs a command before it checks it, so only a newer monmap shows that it succeeded. A peon does not log the
@@ -155,11 +155,11 @@ fn changes_map(merged: &Merged, index: usize) -> bool {
     let after = &merged.acts[index..];
     let epoch = last_monmap(merged, index).map(|act| act.number);
     let mut soon = after.iter().take_while(|act| act.at.since(after[0].at) <= MAP_CHANGE_DELAY).take(1_000);
-    let has_monmap = soon.clone().any(|act| act.what == What::Map);
+    let has_monmap = soon.clone().any(|act| act.what == EventKind::Map);
     soon.any(|act| match act.what {
-        What::Removed => true,
-        What::Map => Some(act.number) > epoch,
-        What::Calls => !has_monmap && act.mon == after[0].mon && act.at.since(after[0].at) <= SECOND,
+        EventKind::Removed => true,
+        EventKind::Map => Some(act.number) > epoch,
+        EventKind::Calls => !has_monmap && act.mon == after[0].mon && act.at.since(after[0].at) <= SECOND,
         _ => false,
     })
 }
@@ -172,7 +172,7 @@ fn membership_changes(merged: &Merged, known: &[Incident]) -> Vec<Incident> {
         !merged.list(act).is_empty()
             && merged.list(act).iter().all(|mon| !merged.mons[*mon].name.starts_with("noname-"))
     };
-    let monmaps = merged.acts.iter().filter(|act| act.what == What::Map && act.number > 0).filter(has_names);
+    let monmaps = merged.acts.iter().filter(|act| act.what == EventKind::Map && act.number > 0).filter(has_names);
     let mut found = Vec::new();
     for (old, new) in monmaps.clone().zip(monmaps.skip(1)).filter(|(old, new)| new.number - 1 == old.number) {
         let logged = known.ending(old.at.plus(-MAP_CHANGE_DELAY), new.at.plus(MAP_CHANGE_DELAY));
@@ -195,36 +195,36 @@ fn from_lines(merged: &Merged) -> Vec<Incident> {
     let mut found: Vec<Incident> = Vec::new();
     for (index, act) in merged.acts.iter().enumerate() {
         let kind = match act.what {
-            What::Starts | What::Launched => Kind::Restart,
-            What::Terminated => Kind::Shutdown,
-            What::Crashed => Kind::Crash,
-            What::DiskFull => Kind::DiskFull,
-            What::Exits => Kind::QuorumExit,
-            What::Enters => Kind::QuorumEnter,
+            EventKind::Starts | EventKind::Launched => Kind::Restart,
+            EventKind::Terminated => Kind::Shutdown,
+            EventKind::Crashed => Kind::Crash,
+            EventKind::DiskFull => Kind::DiskFull,
+            EventKind::Exits => Kind::QuorumExit,
+            EventKind::Enters => Kind::QuorumEnter,
             // The leader logs the same line when a member only updates its address or location.
-            What::Joins if last_monmap(merged, index).is_some_and(|map| merged.list(map).contains(&act.mon)) => {
+            EventKind::Joins if last_monmap(merged, index).is_some_and(|map| merged.list(map).contains(&act.mon)) => {
                 continue;
             }
-            What::Commands | What::Joins | What::Removed | What::NotInMap => Kind::Monmap,
-            What::Writes if act.number >= MIN_WRITE_BURST => Kind::Writes,
-            What::OutOfMemory => Kind::OutOfMemory,
-            What::Ended => Kind::Stop,
-            What::Foreign => Kind::OtherCluster,
-            What::LateLease => Kind::LateLease,
+            EventKind::Commands | EventKind::Joins | EventKind::Removed | EventKind::NotInMap => Kind::Monmap,
+            EventKind::Writes if act.number >= MIN_WRITE_BURST => Kind::Writes,
+            EventKind::OutOfMemory => Kind::OutOfMemory,
+            EventKind::Ended => Kind::Stop,
+            EventKind::Foreign => Kind::OtherCluster,
+            EventKind::LateLease => Kind::LateLease,
             _ => continue,
         };
         let mut incident = Incident::of(kind, act);
         match act.what {
-            What::Commands => {
+            EventKind::Commands => {
                 incident.monitors = act.peer.into_iter().collect();
                 incident.is = if changes_map(merged, index) { Sure::InLog } else { Sure::Unknown };
             }
-            What::Writes => incident.monitors.clear(),
-            What::LateLease => incident.monitors = act.peer.into_iter().collect(),
-            What::Launched => incident.number = LAUNCHED,
-            What::Joins => incident.number = JOINS,
-            What::Removed => incident.number = REMOVED,
-            What::NotInMap => incident.number = NOT_IN_MAP,
+            EventKind::Writes => incident.monitors.clear(),
+            EventKind::LateLease => incident.monitors = act.peer.into_iter().collect(),
+            EventKind::Launched => incident.number = LAUNCHED,
+            EventKind::Joins => incident.number = JOINS,
+            EventKind::Removed => incident.number = REMOVED,
+            EventKind::NotInMap => incident.number = NOT_IN_MAP,
             _ => {}
         }
         // A forwarded command is logged by the peon and the leader, and an exit is logged twice.
@@ -232,8 +232,8 @@ fn from_lines(merged: &Merged) -> Vec<Incident> {
         let reach = match act.what {
             _ if is_recurring => MAX_INCIDENT_GAP,
             // A container exits some time after its process.
-            What::Ended => MAX_EXIT_DELAY,
-            What::Starts => MAX_LAUNCH_DELAY,
+            EventKind::Ended => MAX_EXIT_DELAY,
+            EventKind::Starts => MAX_LAUNCH_DELAY,
             _ => MAX_COMMAND_SPREAD,
         };
         // The journal has whole seconds, so its record of an exit can sort before the monitor's last line.
@@ -356,7 +356,15 @@ fn merge_flapping(merged: &Merged, found: &mut Vec<Incident>) {
 
 /// Whether the event shows that its monitor is running.
 pub(in crate::input) fn is_alive(act: &Act) -> bool {
-    let of_others = [What::Silent, What::Map, What::Skewed, What::Lacked, What::Lacks, What::OutOfMemory, What::Ended];
+    let of_others = [
+        EventKind::Silent,
+        EventKind::Map,
+        EventKind::Skewed,
+        EventKind::Lacked,
+        EventKind::Lacks,
+        EventKind::OutOfMemory,
+        EventKind::Ended,
+    ];
     let says = !of_others.contains(&act.what);
-    act.seen == Seen::Own && says || is_call(act) || act.what == What::Wins
+    act.seen == Seen::Own && says || is_call(act) || act.what == EventKind::Wins
 }

@@ -3,7 +3,7 @@
 use crate::input::logs::analysis::incidents::{Incident, SECOND, is_alive};
 use crate::input::logs::analysis::merge::Merged;
 use crate::input::logs::analysis::victories::round;
-use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
@@ -70,7 +70,7 @@ pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Inc
 fn is_starting(merged: &Merged, apart: &[usize], before: &Election, election: &Election) -> bool {
     let since = merged.acts.partition_point(|act| act.at < before.at.plus(-TURN));
     let mut acts = merged.acts[since..].iter().take_while(|act| act.at <= election.won_at.unwrap_or(election.at));
-    acts.any(|act| act.what == What::Starts && apart.contains(&act.mon))
+    acts.any(|act| act.what == EventKind::Starts && apart.contains(&act.mon))
 }
 
 /// Was it won with somebody missing?
@@ -82,7 +82,7 @@ fn first_timeout(merged: &Merged, election: &Election) -> Option<Instant> {
     let to = merged.acts.partition_point(|act| act.at <= election.at);
     let acts = merged.acts[..to].iter().rev().take_while(|act| election.at.since(act.at) <= 3 * SECOND);
     let timeout = |act: &&crate::input::logs::analysis::merge::Act| {
-        matches!(act.what, What::LeaseTimeout | What::LeaseAckTimeout)
+        matches!(act.what, EventKind::LeaseTimeout | EventKind::LeaseAckTimeout)
     };
     acts.filter(timeout).last().map(|act| act.at)
 }
@@ -104,8 +104,8 @@ fn by_turns(merged: &Merged, before: &Election, election: &Election) -> Option<V
     // The first one goes on calling, and didn't start anew.
     let after = merged.acts.partition_point(|act| act.at <= at);
     let after = merged.acts[after..].iter().take_while(|act| act.at.since(at) <= TURN);
-    let next = after.filter(|act| act.mon == one).find(|act| is_alive(act) || act.what == What::Starts);
-    next.is_some_and(|act| act.what != What::Starts).then(|| vec![one, other])
+    let next = after.filter(|act| act.mon == one).find(|act| is_alive(act) || act.what == EventKind::Starts);
+    next.is_some_and(|act| act.what != EventKind::Starts).then(|| vec![one, other])
 }
 
 /// An outsider repeatedly starts elections and learns their epochs, so it exchanges messages with the peons. The same
@@ -140,7 +140,7 @@ fn missed_by_one(merged: &Merged, before: &Election, election: &Election) -> Opt
     let from = merged.acts.partition_point(|act| act.at <= before.won_at.unwrap_or(before.at));
     let to = merged.acts.partition_point(|act| act.at <= election.won_at.unwrap_or(election.at));
     let mut missed: Vec<usize> = Vec::new();
-    for act in merged.acts[from..to.max(from)].iter().filter(|act| act.what == What::LeaseTimeout) {
+    for act in merged.acts[from..to.max(from)].iter().filter(|act| act.what == EventKind::LeaseTimeout) {
         if !missed.contains(&act.mon) {
             missed.push(act.mon);
         }

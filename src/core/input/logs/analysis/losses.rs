@@ -7,7 +7,7 @@ use crate::input::logs::analysis::incidents::{Incident, SECOND, Timeline, is_ali
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::analysis::victories;
 use crate::input::logs::parse::commands::REMOVE;
-use crate::input::logs::parse::event::{Seen, What};
+use crate::input::logs::parse::event::{EventKind, Seen};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
@@ -40,8 +40,10 @@ pub(in crate::input) fn find(
     broken: &[Incident],
     end: Instant,
 ) -> Vec<Incident> {
-    let has_details =
-        merged.acts.iter().any(|act| matches!(act.what, What::Round | What::RoundBumped | What::FirstBoot));
+    let has_details = merged
+        .acts
+        .iter()
+        .any(|act| matches!(act.what, EventKind::Round | EventKind::RoundBumped | EventKind::FirstBoot));
     let by_mon = vec![Vec::new(); merged.mons.len()];
     let mut tracker = Tracker { merged, by_mon, has_details, end, found: Vec::new() };
     for (index, act) in merged.acts.iter().enumerate().filter(|(_, act)| act.mon < merged.mons.len()) {
@@ -144,7 +146,7 @@ impl Tracker<'_> {
         }
         let acts = &self.merged.acts;
         let mut after = acts[acts.partition_point(|act| act.at <= won_at)..].iter();
-        let missed = after.find(|act| act.what == What::LeaseTimeout && act.mon != leader)?;
+        let missed = after.find(|act| act.what == EventKind::LeaseTimeout && act.mon != leader)?;
         let when = When { from: missed.at.plus(-LEADER_LOST.0), to: missed.at.plus(-LEADER_LOST.1) };
         Some(Absence { mon: leader, when, missed: missed.at, is_missed: true, lines: vec![missed.line] })
     }
@@ -156,12 +158,12 @@ impl Tracker<'_> {
         let acts = &acts[acts.partition_point(|act| act.at <= since)..acts.partition_point(|act| act.at <= until)];
         let is_leader = match before {
             Some(before) => before.won_by == Some(mon),
-            None => acts.iter().any(|act| act.what == What::LeaseTimeout),
+            None => acts.iter().any(|act| act.what == EventKind::LeaseTimeout),
         };
-        let (whats, delay): (&[What], (i64, i64)) = if is_leader {
-            (&[What::LeaseTimeout], LEADER_LOST)
+        let (whats, delay): (&[EventKind], (i64, i64)) = if is_leader {
+            (&[EventKind::LeaseTimeout], LEADER_LOST)
         } else {
-            (&[What::LeaseAckTimeout, What::AcceptTimeout], PEON_LOST)
+            (&[EventKind::LeaseAckTimeout, EventKind::AcceptTimeout], PEON_LOST)
         };
         let sign = acts.iter().find(|act| whats.contains(&act.what) && act.mon != mon);
         let missed = sign.map_or(election.at, |sign| sign.at);
@@ -197,25 +199,25 @@ impl Tracker<'_> {
     }
 
     fn start(&self, mon: usize, from: Instant, to: Instant) -> Option<&Act> {
-        self.acts(mon, from, to).find(|act| act.what == What::Starts)
+        self.acts(mon, from, to).find(|act| act.what == EventKind::Starts)
     }
 
     /// Whether a log line states why the monitor left.
     fn is_explained(&self, gone: &Absence, until: Instant) -> bool {
-        let says = |act: &Act| act.what.ends() || matches!(act.what, What::Exits | What::Absent);
+        let says = |act: &Act| act.what.ends() || matches!(act.what, EventKind::Exits | EventKind::Absent);
         let from = gone.when.from.plus(-SECOND);
         let acts = &self.merged.acts;
         let all = &acts[acts.partition_point(|act| act.at < from)..];
         // `ceph mon remove` ends it, too.
         let is_removed =
-            |act: &Act| act.what == What::Commands && REMOVE.contains(&act.number) && act.peer == Some(gone.mon);
+            |act: &Act| act.what == EventKind::Commands && REMOVE.contains(&act.number) && act.peer == Some(gone.mon);
         self.acts(gone.mon, from, until).any(says) || all.iter().take_while(|act| act.at <= until).any(is_removed)
     }
 
     /// Its own lease timeout fired at about the same time, and it then reached no majority.
     fn is_isolated(&self, gone: &Absence) -> bool {
         let mut near = self.acts(gone.mon, gone.missed.plus(-MAX_TIMEOUT_SPREAD), gone.missed.plus(MAX_TIMEOUT_SPREAD));
-        let missed = near.find(|act| act.what == What::LeaseTimeout).map(|act| act.at);
+        let missed = near.find(|act| act.what == EventKind::LeaseTimeout).map(|act| act.at);
         missed.is_some_and(|at| !self.acts(gone.mon, at, at.plus(3 * SECOND)).any(is_call))
     }
 
@@ -258,7 +260,7 @@ impl Tracker<'_> {
         let members = |election: &Election| election.quorum.clone().unwrap_or_default();
         let (before, at) = (members(reign), election.won_at.unwrap_or(election.at));
         for mon in members(election).into_iter().filter(|mon| !before.contains(mon)) {
-            let is_logged = |act: &Act| matches!(act.what, What::Starts | What::Enters | What::Joins);
+            let is_logged = |act: &Act| matches!(act.what, EventKind::Starts | EventKind::Enters | EventKind::Joins);
             if !before.is_empty() && !self.acts(mon, reign.at, at).any(is_logged) {
                 let when = When { from: reign.at, to: at };
                 let incident = Incident::new(Kind::Back, vec![mon], when, Sure::Concluded);
@@ -302,7 +304,8 @@ impl Tracker<'_> {
         let known: BTreeSet<(usize, Option<Instant>)> = stops.collect();
         let at = |election: &Election| election.won_at.unwrap_or(election.at);
         for mon in 0..self.merged.mons.len() {
-            let starts = self.acts(mon, Instant(i64::MIN), Instant(i64::MAX)).filter(|act| act.what == What::Starts);
+            let starts =
+                self.acts(mon, Instant(i64::MIN), Instant(i64::MAX)).filter(|act| act.what == EventKind::Starts);
             let starts: Vec<(Instant, u32)> = starts.map(|act| (act.at, act.line)).collect();
             let mut since = Instant(i64::MIN);
             for (start, line) in starts {
@@ -326,7 +329,7 @@ impl Tracker<'_> {
                 let from = logged.map_or(member, |logged| logged.max(member));
                 // Had it still been running when the leases stopped, it would have logged a timeout or a call too.
                 let silence = self.merged.between(from.plus(LEASE_INTERVAL), start);
-                let timeout = silence.iter().find(|act| act.what == What::LeaseTimeout);
+                let timeout = silence.iter().find(|act| act.what == EventKind::LeaseTimeout);
                 let to = timeout
                     .map(|act| act.at.plus(LEASE_INTERVAL))
                     .filter(|to| *to < start && !silence.iter().any(|act| is_call(act) && act.at <= *to));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::input::logs::parse::event::{Event, Precision, Seen, What, Who};
+use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Seen};
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::names::Names;
 use crate::scenario::addr_key;
@@ -25,7 +25,7 @@ const NEAR: usize = 200;
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Act {
     pub(in crate::input) at: Instant,
-    pub(in crate::input) what: What,
+    pub(in crate::input) what: EventKind,
     /// The place of the monitor in [`Merged::mons`].
     pub(in crate::input) mon: usize,
     pub(in crate::input) peer: Option<usize>,
@@ -83,7 +83,7 @@ impl Merged {
 
     /// The monmap that the leader logs right after a victory.
     pub(super) fn monmap_after(&self, won_at: Instant) -> Option<&Act> {
-        self.between(won_at, won_at.plus(MAX_MONMAP_DELAY)).iter().take(NEAR).find(|act| act.what == What::Map)
+        self.between(won_at, won_at.plus(MAX_MONMAP_DELAY)).iter().take(NEAR).find(|act| act.what == EventKind::Map)
     }
 
     pub(in crate::input) fn list(&self, act: &Act) -> &[usize] {
@@ -95,25 +95,25 @@ impl Merged {
 struct Roster<'a> {
     names: &'a Names,
     mons: Vec<Mon>,
-    known: BTreeMap<Who, usize>,
+    known: BTreeMap<MonitorRef, usize>,
     /// Who has this rank now.
-    ranks: BTreeMap<u8, Who>,
+    ranks: BTreeMap<u8, MonitorRef>,
 }
 
 impl Roster<'_> {
-    fn mon(&mut self, who: Who) -> Option<usize> {
+    fn mon(&mut self, who: MonitorRef) -> Option<usize> {
         let who = match who {
-            Who::Rank(rank) => self.ranks.get(&rank).copied().unwrap_or(who),
+            MonitorRef::Rank(rank) => self.ranks.get(&rank).copied().unwrap_or(who),
             who => who,
         };
         let name = match who {
-            Who::Name(name) => self.names.text(name).to_owned(),
-            Who::Rank(rank) => rank.to_string(),
-            Who::Nobody | Who::Owner => return None,
+            MonitorRef::Name(name) => self.names.text(name).to_owned(),
+            MonitorRef::Rank(rank) => rank.to_string(),
+            MonitorRef::Nobody | MonitorRef::Owner => return None,
         };
         let place = *self.known.entry(who).or_insert(self.mons.len());
         if place == self.mons.len() {
-            let rank = if let Who::Rank(rank) = who { Some(rank) } else { None };
+            let rank = if let MonitorRef::Rank(rank) = who { Some(rank) } else { None };
             self.mons.push(Mon {
                 name,
                 rank,
@@ -129,22 +129,26 @@ impl Roster<'_> {
     /// There are monitors below the highest rank, and as many as the health counts, even if no line names them.
     fn add_nameless(&mut self, events: &[Event]) {
         let highest = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
-        let counted = events.iter().filter(|event| matches!(event.what, What::Lacked | What::Lacks));
+        let counted = events.iter().filter(|event| matches!(event.what, EventKind::Lacked | EventKind::Lacks));
         let all = counted.map(|event| event.number).max().unwrap_or_default().max(highest);
         for rank in 0..RANKS_MAX {
             let members = self.mons.iter().filter(|mon| mon.is_member()).count();
             if members < all as usize && !self.ranks.contains_key(&rank) {
-                self.mon(Who::Rank(rank));
+                self.mon(MonitorRef::Rank(rank));
             }
         }
     }
 }
 
-pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Who, (Instant, Instant))]) -> Merged {
+pub(in crate::input) fn merge(
+    mut events: Vec<Event>,
+    names: &Names,
+    logs: &[(MonitorRef, (Instant, Instant))],
+) -> Merged {
     events.sort_by_key(|event| event.at);
-    let mut ranks: BTreeMap<u8, Who> = BTreeMap::new();
-    for event in events.iter().filter(|event| event.what == What::Ranked) {
-        if let Who::Rank(rank) = event.peer {
+    let mut ranks: BTreeMap<u8, MonitorRef> = BTreeMap::new();
+    for event in events.iter().filter(|event| event.what == EventKind::Ranked) {
+        if let MonitorRef::Rank(rank) = event.peer {
             ranks.entry(rank).or_insert(event.who);
         }
     }
@@ -156,7 +160,7 @@ pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Wh
     let mut merged = Merged { lists: vec![Vec::new()], acts: Vec::with_capacity(events.len()), ..Merged::default() };
     let mut places: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
     for event in &events {
-        if let (What::Ranked, Who::Rank(rank)) = (event.what, event.peer) {
+        if let (EventKind::Ranked, MonitorRef::Rank(rank)) = (event.what, event.peer) {
             roster.ranks.insert(rank, event.who);
             if let Some(mon) = roster.mon(event.who) {
                 roster.mons[mon].rank = Some(rank);
@@ -165,14 +169,23 @@ pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Wh
             }
             continue;
         }
-        if event.who == Who::Nobody && (event.what.ends() || matches!(event.what, What::Starts | What::Exits)) {
+        if event.who == MonitorRef::Nobody
+            && (event.what.ends() || matches!(event.what, EventKind::Starts | EventKind::Exits))
+        {
             merged.anonymous_events.push(event.at);
         }
-        let is_of_all =
-            matches!(event.what, What::Map | What::Skewed | What::Future | What::Lacked | What::Lacks | What::Writes);
+        let is_of_all = matches!(
+            event.what,
+            EventKind::Map
+                | EventKind::Skewed
+                | EventKind::Future
+                | EventKind::Lacked
+                | EventKind::Lacks
+                | EventKind::Writes
+        );
         let Some(mon) = roster.mon(event.who).or(is_of_all.then_some(usize::MAX)) else { continue };
         let list: Vec<usize> = match event.what {
-            What::Writes => Vec::new(),
+            EventKind::Writes => Vec::new(),
             _ => names.members(event.list).iter().filter_map(|who| roster.mon(*who)).collect(),
         };
         let list = if list.is_empty() {
@@ -216,28 +229,28 @@ pub(in crate::input) fn merge(mut events: Vec<Event>, names: &Names, logs: &[(Wh
 }
 
 /// If one rank and one name are left over, they belong together.
-fn pair_up(list: &[Who], names: &[Who], ranks: &mut BTreeMap<u8, Who>) {
-    let unnamed = |who: &&Who| matches!(who, Who::Rank(rank) if !ranks.contains_key(rank));
-    let unranked = |who: &&Who| !ranks.values().any(|known| known == *who);
-    let left: Vec<Who> = list.iter().filter(unnamed).copied().collect();
-    let names: Vec<Who> = names.iter().filter(unranked).copied().collect();
-    if let ([Who::Rank(rank)], [name]) = (&left[..], &names[..]) {
+fn pair_up(list: &[MonitorRef], names: &[MonitorRef], ranks: &mut BTreeMap<u8, MonitorRef>) {
+    let unnamed = |who: &&MonitorRef| matches!(who, MonitorRef::Rank(rank) if !ranks.contains_key(rank));
+    let unranked = |who: &&MonitorRef| !ranks.values().any(|known| known == *who);
+    let left: Vec<MonitorRef> = list.iter().filter(unnamed).copied().collect();
+    let names: Vec<MonitorRef> = names.iter().filter(unranked).copied().collect();
+    if let ([MonitorRef::Rank(rank)], [name]) = (&left[..], &names[..]) {
         ranks.insert(*rank, *name);
     }
 }
 
 /// A quorum of ranks follows from those who found each other, and a map names all ranks.
-fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, Who>) {
-    let (mut outside, mut skewed): (&[Who], Who) = (&[], Who::Nobody);
+fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, MonitorRef>) {
+    let (mut outside, mut skewed): (&[MonitorRef], MonitorRef) = (&[], MonitorRef::Nobody);
     for event in events {
         let list = names.members(event.list);
         match event.what {
-            What::Outside => outside = list,
+            EventKind::Outside => outside = list,
             // The measurement names a rank, and the health check that follows names the monitor.
-            What::Skewed if list.is_empty() => skewed = event.peer,
-            What::Skewed if list.len() == 1 => pair_up(&[skewed], list, ranks),
-            What::Wins | What::WinsEpoch if list.len() == outside.len() => pair_up(list, outside, ranks),
-            What::Map if names.are_ranks_old => {
+            EventKind::Skewed if list.is_empty() => skewed = event.peer,
+            EventKind::Skewed if list.len() == 1 => pair_up(&[skewed], list, ranks),
+            EventKind::Wins | EventKind::WinsEpoch if list.len() == outside.len() => pair_up(list, outside, ranks),
+            EventKind::Map if names.are_ranks_old => {
                 let mut by_address = list.to_vec();
                 by_address.sort_by_cached_key(|who| names.addresses.get(who).map(|address| addr_key(address)));
                 for (rank, who) in (0..RANKS_MAX).zip(by_address) {
@@ -246,8 +259,9 @@ fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, Who>) {
                     }
                 }
             }
-            What::Map => {
-                let all: Vec<Who> = (0..list.len().min(RANKS_MAX.into())).map(|rank| Who::Rank(rank as u8)).collect();
+            EventKind::Map => {
+                let all: Vec<MonitorRef> =
+                    (0..list.len().min(RANKS_MAX.into())).map(|rank| MonitorRef::Rank(rank as u8)).collect();
                 pair_up(&all, list, ranks);
             }
             _ => {}
@@ -260,7 +274,7 @@ fn without_copies(acts: &mut Vec<Act>) {
     let is_same = |one: &Act, other: &Act| {
         // Quorums by name and by rank are the same lists here.
         (one.what, one.mon, one.list) == (other.what, other.mon, other.list)
-            && (one.what != What::Commands || (one.number, one.peer) == (other.number, other.peer))
+            && (one.what != EventKind::Commands || (one.number, one.peer) == (other.number, other.peer))
     };
     let mut drop = vec![false; acts.len()];
     for (place, act) in acts.iter().enumerate() {
@@ -279,7 +293,7 @@ fn without_copies(acts: &mut Vec<Act>) {
                 is_better && is_same(act, other) && act.number == other.number
             });
         }
-        if act.seen == Seen::Own && act.what != What::Commands {
+        if act.seen == Seen::Own && act.what != EventKind::Commands {
             continue;
         }
         let reach = if act.seen == Seen::Late { LATE } else { SAME };
@@ -306,12 +320,12 @@ fn retime_late(merged: &mut Merged) {
     for place in 0..merged.acts.len() {
         let act = merged.acts[place];
         match (act.what, act.seen) {
-            (What::Wins, Seen::Own) => {
+            (EventKind::Wins, Seen::Own) => {
                 (previous, won) = (won, Some(act));
                 (first, next_first) = (next_first, None);
             }
-            (What::Calls, Seen::Own) => next_first = next_first.or(Some(act.at)),
-            (What::Calls, Seen::Late) => {
+            (EventKind::Calls, Seen::Own) => next_first = next_first.or(Some(act.at)),
+            (EventKind::Calls, Seen::Late) => {
                 let Some(won) = won.filter(|won| act.at.since(won.at) <= LATE) else { continue };
                 let was_out = previous.is_some_and(|previous| !merged.list(&previous).contains(&act.mon));
                 merged.acts[place].at = first.filter(|_| was_out).unwrap_or(won.at);

@@ -2,7 +2,7 @@
 
 use crate::input::logs::analysis::incidents::{Incident, SECOND};
 use crate::input::logs::analysis::merge::{Act, Merged};
-use crate::input::logs::parse::event::{Seen, What};
+use crate::input::logs::parse::event::{EventKind, Seen};
 use crate::input::logs::run::{Kind, Sure, When};
 
 /// Who has just started may look for so long.
@@ -11,10 +11,11 @@ const LEAST: i64 = 20 * SECOND;
 pub(in crate::input) fn find(merged: &Merged, known: &[Incident]) -> Vec<Incident> {
     let mut found: Vec<Incident> = Vec::new();
     for mon in 0..merged.mons.len() {
-        let own = merged.acts.iter().filter(|act| act.mon == mon && act.seen == Seen::Own && act.what != What::Silent);
+        let own =
+            merged.acts.iter().filter(|act| act.mon == mon && act.seen == Seen::Own && act.what != EventKind::Silent);
         let own: Vec<&Act> = own.collect();
-        let runs = own.chunk_by(|one, next| one.what == What::Seeks && next.what == What::Seeks);
-        for run in runs.filter(|run| run[0].what == What::Seeks) {
+        let runs = own.chunk_by(|one, next| one.what == EventKind::Seeks && next.what == EventKind::Seeks);
+        for run in runs.filter(|run| run[0].what == EventKind::Seeks) {
             let when = When { from: run[0].at, to: run[run.len() - 1].at };
             let explains = |other: &Incident| {
                 other.monitors.contains(&mon)

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::incidents::Incident;
 use super::merge::{Act, Merged};
-use crate::input::logs::parse::event::{Seen, What};
+use crate::input::logs::parse::event::{EventKind, Seen};
 use crate::input::logs::parse::instant::{MINUTE, SECOND};
 use crate::input::logs::run::{Kind, Sure, When};
 
@@ -24,7 +24,8 @@ pub(in crate::input) struct Skew {
 
 /// One incident for each monitor and period with skew.
 pub(in crate::input) fn find(merged: &Merged) -> Vec<Incident> {
-    let warnings: Vec<&Act> = merged.acts.iter().filter(|it| matches!(it.what, What::Skewed | What::Future)).collect();
+    let warnings: Vec<&Act> =
+        merged.acts.iter().filter(|it| matches!(it.what, EventKind::Skewed | EventKind::Future)).collect();
     let periods = warnings.chunk_by(|act, next| next.at.since(act.at) <= MAX_WARNING_GAP);
     periods.flat_map(|warnings| in_period(merged, warnings)).collect()
 }
@@ -65,7 +66,7 @@ fn in_period(merged: &Merged, warnings: &[&Act]) -> Vec<Incident> {
 
 /// For each monitor that reported skew, the median for each of its peers.
 fn measurements(warnings: &[&Act]) -> BTreeMap<usize, BTreeMap<usize, Skew>> {
-    let pairs = |what: What| {
+    let pairs = |what: EventKind| {
         let mut amounts: BTreeMap<(usize, usize), Vec<u32>> = BTreeMap::new();
         for act in warnings.iter().filter(|act| act.what == what && act.number > 0) {
             if let Some(peer) = act.peer {
@@ -75,7 +76,7 @@ fn measurements(warnings: &[&Act]) -> BTreeMap<usize, BTreeMap<usize, Skew>> {
         amounts
     };
     // The leader's check has no sign. A message from the future shows which of two clocks is ahead.
-    let (checks, futures) = (pairs(What::Skewed), pairs(What::Future));
+    let (checks, futures) = (pairs(EventKind::Skewed), pairs(EventKind::Future));
     let mut found: BTreeMap<usize, BTreeMap<usize, Skew>> = BTreeMap::new();
     for ((reporter, peer), mut millis) in if checks.is_empty() { futures.clone() } else { checks } {
         millis.sort_unstable();
@@ -102,7 +103,7 @@ pub(in crate::input) fn compensate(merged: &mut Merged) -> BTreeMap<usize, i64> 
         let range = acts.partition_point(|act| act.at < from)..acts.partition_point(|act| act.at <= to.plus(MINUTE));
         let own = range.filter(|index| acts[*index].mon == monitor);
         // A clock is often set during a reboot: what the previous process logged keeps its time.
-        let start = own.clone().map(|index| &acts[index]).find(|act| act.what == What::Starts);
+        let start = own.clone().map(|index| &acts[index]).find(|act| act.what == EventKind::Starts);
         let start = start.filter(|start| start.at <= from.plus(ELECTION_BEFORE_CHECK));
         let is_previous = |act: &Act| start.is_some_and(|start| act.seen == Seen::Own && act.line < start.line);
         moves.extend(own.filter(|index| !is_previous(&acts[*index])).map(|index| (index, skew.micros)));

@@ -6,7 +6,7 @@ use super::elections::is_call;
 use super::losses::LEADER_LOST;
 use super::merge::Merged;
 use super::victories::{members, round};
-use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::{Instant, SECOND};
 use crate::input::logs::run::Election;
 
@@ -40,7 +40,8 @@ pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Sta
     let mut found = Vec::new();
     let mut open: Option<Stall> = None;
     for act in &merged.acts {
-        let shows_quorum = matches!(act.what, What::Wins | What::Follows | What::Settled | What::Commits);
+        let shows_quorum =
+            matches!(act.what, EventKind::Wins | EventKind::Follows | EventKind::Settled | EventKind::Commits);
         if act.what.is_timeout() && open.is_none() && was_member(act.mon, act.at) {
             open = Some(Stall { monitor: act.mon, from: act.at, until: None, line: act.line, is_cluster_wide: false });
         } else if (shows_quorum || is_call(act))

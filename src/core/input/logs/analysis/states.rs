@@ -3,7 +3,7 @@
 use crate::input::logs::analysis::incidents::Incident;
 use crate::input::logs::analysis::merge::{Merged, Mon};
 use crate::input::logs::analysis::stalls::Stall;
-use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, State, Stretch, Sure};
 
@@ -38,8 +38,9 @@ fn electing(merged: &Merged, election: &Election) -> Vec<usize> {
     let end = election.won_at.unwrap_or(election.tried_at);
     let began = merged.acts.partition_point(|act| act.at < election.at);
     let during = merged.acts[began..].iter().take_while(|act| act.at <= end);
-    let acts = during.filter(|act| matches!(act.what, What::Calls | What::Round | What::Defers | What::Acked));
-    let joined = acts.flat_map(|act| [Some(act.mon), act.peer.filter(|_| act.what == What::Acked)]).flatten();
+    let acts = during
+        .filter(|act| matches!(act.what, EventKind::Calls | EventKind::Round | EventKind::Defers | EventKind::Acked));
+    let joined = acts.flat_map(|act| [Some(act.mon), act.peer.filter(|_| act.what == EventKind::Acked)]).flatten();
     let mut electing: Vec<usize> = joined.chain(election.called_by.iter().copied()).collect();
     electing.extend(election.quorum.iter().flatten());
     electing.sort_unstable();

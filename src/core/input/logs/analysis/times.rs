@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::victories::round_of;
-use crate::input::logs::parse::event::{Event, Precision, Seen, What, Who};
-use crate::input::logs::parse::found::Found;
+use crate::input::logs::parse::event::{Event, EventKind, MonitorRef, Precision, Seen};
+use crate::input::logs::parse::found::EventStore;
 use crate::input::logs::parse::instant::{Instant, MINUTE, SECOND};
 use crate::input::logs::parse::timebase::{LineTime, Timebase, extent};
 
@@ -14,25 +14,25 @@ const MAX_ZONE_DIFFERENCE: i64 = 52 * ZONE_STEP;
 const ROUND_TOLERANCE: i64 = 30 * SECOND;
 
 /// When each round, or each start with its process ID, was first logged.
-type Landmarks = BTreeMap<(What, u32), Instant>;
+type Landmarks = BTreeMap<(EventKind, u32), Instant>;
 
 /// Maps provisional times to final ones.
 #[derive(Debug, Default)]
 pub(in crate::input) struct Times {
     pub timebase: Timebase,
     /// The monitor that wrote each file; `None` if several did.
-    owners: BTreeMap<usize, Option<Who>>,
+    owners: BTreeMap<usize, Option<MonitorRef>>,
     /// How far the local times of a monitor's host are ahead of the other logs.
-    pub zone_offsets: BTreeMap<Who, i64>,
+    pub zone_offsets: BTreeMap<MonitorRef, i64>,
     /// Whether an election was logged without fractions of a second.
     pub has_whole_seconds: bool,
 }
 
 impl Times {
     /// Corrects the times of the events, and returns the period that each monitor's own log covers.
-    pub fn apply(found: &mut Found) -> (Self, Vec<(Who, Instant, Instant)>) {
+    pub fn apply(found: &mut EventStore) -> (Self, Vec<(MonitorRef, Instant, Instant)>) {
         let mut times = Self { timebase: std::mem::take(&mut found.timebase), ..Self::default() };
-        for (segment, who) in found.coverage.keys().filter(|(_, who)| matches!(who, Who::Name(_))) {
+        for (segment, who) in found.coverage.keys().filter(|(_, who)| matches!(who, MonitorRef::Name(_))) {
             let owner = times.owners.entry(times.timebase.segments[*segment as usize].file).or_insert(Some(*who));
             *owner = owner.filter(|owner| owner == who);
         }
@@ -42,8 +42,8 @@ impl Times {
         }
         order_simultaneous(&mut found.events);
         times.has_whole_seconds =
-            found.events.iter().any(|it| it.what == What::Calls && it.precision == Precision::Seconds);
-        let period = |((segment, who), range): (&(u32, Who), &(Instant, Instant))| {
+            found.events.iter().any(|it| it.what == EventKind::Calls && it.precision == Precision::Seconds);
+        let period = |((segment, who), range): (&(u32, MonitorRef), &(Instant, Instant))| {
             let [from, to] = [range.0, range.1].map(|at| times.corrected(LineTime { at, segment: *segment }, *who));
             (*who, from.min(to), from.max(to))
         };
@@ -52,7 +52,9 @@ impl Times {
     }
 
     pub fn of_line(&self, file: usize, line: u64, at: Instant) -> Instant {
-        self.timebase.segment_of(file, line).map_or(at, |segment| self.corrected(LineTime { at, segment }, Who::Nobody))
+        self.timebase
+            .segment_of(file, line)
+            .map_or(at, |segment| self.corrected(LineTime { at, segment }, MonitorRef::Nobody))
     }
 
     /// The earliest and the latest time in a file.
@@ -61,32 +63,32 @@ impl Times {
         let indices = segments.partition_point(|it| it.file < file)..segments.partition_point(|it| it.file <= file);
         let ends = indices.flat_map(|index| {
             let (from, to) = segments[index].range;
-            [from, to].map(|at| self.corrected(LineTime { at, segment: index as u32 }, Who::Nobody))
+            [from, to].map(|at| self.corrected(LineTime { at, segment: index as u32 }, MonitorRef::Nobody))
         });
         extent(ends.map(|at| (at, at)))
     }
 
-    fn corrected(&self, time: LineTime, writer: Who) -> Instant {
+    fn corrected(&self, time: LineTime, writer: MonitorRef) -> Instant {
         let offset = self.local_host(time, writer).and_then(|host| self.zone_offsets.get(&host));
         self.timebase.corrected(time).plus(-offset.copied().unwrap_or_default())
     }
 
     /// The monitor in whose local zone a time is; `None` if the time states its zone.
-    fn local_host(&self, time: LineTime, writer: Who) -> Option<Who> {
+    fn local_host(&self, time: LineTime, writer: MonitorRef) -> Option<MonitorRef> {
         let segment = self.timebase.segments.get(time.segment as usize).filter(|segment| segment.lacks_zone)?;
         Some(self.owners.get(&segment.file).copied().flatten().unwrap_or(writer))
     }
 
     /// Compares when each host logged the same election rounds. Only whole zones are recognized, never skew.
-    fn find_zone_offsets(&self, events: &[Event]) -> BTreeMap<Who, i64> {
+    fn find_zone_offsets(&self, events: &[Event]) -> BTreeMap<MonitorRef, i64> {
         // By host, or `None` for all times with a zone.
-        let mut rounds: BTreeMap<Option<Who>, Landmarks> = BTreeMap::new();
+        let mut rounds: BTreeMap<Option<MonitorRef>, Landmarks> = BTreeMap::new();
         // By monitor, and by whether the time is local.
-        let mut own: BTreeMap<(Who, bool), Landmarks> = BTreeMap::new();
-        let mut started: BTreeSet<Who> = BTreeSet::new();
+        let mut own: BTreeMap<(MonitorRef, bool), Landmarks> = BTreeMap::new();
+        let mut started: BTreeSet<MonitorRef> = BTreeSet::new();
         for event in events {
             let round = round_of(event.what, event.number);
-            if round.is_none() && event.what != What::Starts {
+            if round.is_none() && event.what != EventKind::Starts {
                 continue;
             }
             let (host, at) = (self.local_host(event.time(), event.who), self.timebase.corrected(event.time()));
@@ -95,13 +97,13 @@ impl Times {
                 None => _ = started.insert(event.who),
                 // After a start, a monitor begins with the epoch that it had when it stopped.
                 Some(_) if started.remove(&event.who) => {}
-                Some(round) => _ = rounds.entry(host).or_default().entry((What::Round, round)).or_insert(at),
+                Some(round) => _ = rounds.entry(host).or_default().entry((EventKind::Round, round)).or_insert(at),
             }
         }
         // Times with a zone are the reference. Without any, the zone that most hosts share is.
         let agreeing = |one| rounds.values().filter(|other| zone_difference(one, other) == Some(0)).count();
         let reference = rounds.get(&None).or_else(|| rounds.values().rev().max_by_key(|one| agreeing(one)));
-        let offset = |host: Who| {
+        let offset = |host: MonitorRef| {
             // The same lines in a journal and in the log file are the best evidence.
             let zoned = own.get(&(host, false)).and_then(|zoned| zone_difference(own.get(&(host, true))?, zoned));
             zoned.or_else(|| zone_difference(rounds.get(&Some(host))?, reference?)).filter(|offset| *offset != 0)
@@ -110,8 +112,8 @@ impl Times {
     }
 }
 
-const fn writer(event: &Event) -> Who {
-    if matches!(event.seen, Seen::Own) { event.who } else { Who::Nobody }
+const fn writer(event: &Event) -> MonitorRef {
+    if matches!(event.seen, Seen::Own) { event.who } else { MonitorRef::Nobody }
 }
 
 /// The difference in whole zones between the common landmarks. A single simultaneous one rules out a difference.
@@ -133,7 +135,7 @@ fn order_simultaneous(events: &mut [Event]) {
         let mut victories = 0;
         for event in group {
             event.at = event.at.plus(victories);
-            victories += i64::from(event.what == What::Wins);
+            victories += i64::from(event.what == EventKind::Wins);
         }
     }
 }

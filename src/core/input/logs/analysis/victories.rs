@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::input::logs::analysis::elections::is_call;
 use crate::input::logs::analysis::merge::{Act, Merged};
-use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
 /// Lines about one victory are that close.
@@ -31,11 +31,11 @@ pub(in crate::input) const fn round(act: &Act) -> Option<u32> {
     round_of(act.what, act.number)
 }
 
-pub(in crate::input) const fn round_of(what: What, epoch: u32) -> Option<u32> {
+pub(in crate::input) const fn round_of(what: EventKind, epoch: u32) -> Option<u32> {
     match what {
-        What::Round if epoch.is_multiple_of(2) => Some(epoch.saturating_add(1)),
-        What::Round | What::FirstBoot => Some(epoch),
-        What::RoundBumped => Some(epoch.saturating_add(2)),
+        EventKind::Round if epoch.is_multiple_of(2) => Some(epoch.saturating_add(1)),
+        EventKind::Round | EventKind::FirstBoot => Some(epoch),
+        EventKind::RoundBumped => Some(epoch.saturating_add(2)),
         _ => None,
     }
 }
@@ -48,8 +48,8 @@ pub(in crate::input) fn find(merged: &Merged) -> Vec<Victory> {
             rounds.insert(act.mon, epoch);
         }
         match act.what {
-            What::Wins | What::WinsEpoch => won(merged, act, &mut rounds, &mut found),
-            What::Follows | What::Victory => heard(merged, act, &mut found),
+            EventKind::Wins | EventKind::WinsEpoch => won(merged, act, &mut rounds, &mut found),
+            EventKind::Follows | EventKind::Victory => heard(merged, act, &mut found),
             _ => {}
         }
     }
@@ -65,7 +65,7 @@ pub(in crate::input) fn find(merged: &Merged) -> Vec<Victory> {
 
 fn won(merged: &Merged, act: &Act, rounds: &mut BTreeMap<usize, u32>, found: &mut Vec<Victory>) {
     let quorum = merged.list(act).to_vec();
-    let told = (act.what == What::WinsEpoch).then_some(act.number);
+    let told = (act.what == EventKind::WinsEpoch).then_some(act.number);
     // A round of its own comes before each victory: none since the last line means that this is about the same one.
     let round = rounds.remove(&act.mon);
     // One that is alone needs no votes: its epochs go up by one.
@@ -133,7 +133,7 @@ fn between(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
         let Some(epoch) = round(act) else { continue };
         let before = called.insert(act.mon, (act.at, epoch));
         let Some((since, earlier)) = before else { continue };
-        let is_settled = act.what == What::Round && act.number.is_multiple_of(2) && act.number > earlier;
+        let is_settled = act.what == EventKind::Round && act.number.is_multiple_of(2) && act.number > earlier;
         let first = found.partition_point(|victory| victory.at <= since);
         let is_known = found.get(first).is_some_and(|victory| victory.at <= act.at);
         if is_settled && !is_known && epochs.insert(act.number) {
@@ -161,7 +161,7 @@ fn settled(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
         if is_call(act) {
             called.insert(act.mon, (act.at, round(act)));
         }
-        if act.what != What::Settled {
+        if act.what != EventKind::Settled {
             continue;
         }
         let Some((since, round)) = called.remove(&act.mon) else { continue };
@@ -185,7 +185,7 @@ fn committed(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
         if is_call(act) {
             last_call = Some(act);
         }
-        let Some(call) = last_call.take_if(|_| act.what == What::Commits) else { continue };
+        let Some(call) = last_call.take_if(|_| act.what == EventKind::Commits) else { continue };
         let (earlier, later) = found.split_at(found.partition_point(|victory| victory.at < call.at));
         let is_outsider = earlier.last().is_some_and(|last| last.is_told && !last.quorum.contains(&call.mon));
         // The leader may commit once more before the proposal reaches it.
@@ -222,9 +222,9 @@ fn unsaid(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
 pub(in crate::input) fn members(merged: &Merged, at: Instant) -> Vec<usize> {
     let later = &merged.acts[merged.acts.partition_point(|act| act.at < at)..];
     let mut soon = later.iter().take_while(|act| act.at.since(at) <= SOON).take(1_000);
-    let told = soon.find(|act| matches!(act.what, What::Map | What::Lacks | What::Lacked));
+    let told = soon.find(|act| matches!(act.what, EventKind::Map | EventKind::Lacks | EventKind::Lacked));
     let is_in = |mon: &usize| match told {
-        Some(act) if act.what == What::Map => merged.list(act).contains(mon),
+        Some(act) if act.what == EventKind::Map => merged.list(act).contains(mon),
         Some(act) => merged.mons[*mon].first_rank.is_none_or(|rank| u32::from(rank) < act.number),
         None => true,
     };
@@ -240,7 +240,7 @@ fn name_epochs(merged: &Merged, found: &mut [Victory]) {
         let (from, to) = (found[place].at, found.get(place + 1).map(|next| next.at));
         let first = merged.acts.partition_point(|act| act.at <= from);
         let until = merged.acts[first..].iter().take_while(|act| to.is_none_or(|to| act.at < to));
-        let settled = |act: &&Act| act.what == What::Round && act.number.is_multiple_of(2) && act.number > 0;
+        let settled = |act: &&Act| act.what == EventKind::Round && act.number.is_multiple_of(2) && act.number > 0;
         let members = &found[place].quorum;
         let seen = until.filter(settled).find(|act| members.contains(&act.mon)).map(|act| act.number);
         found[place].epoch = seen.or_else(|| {
@@ -259,24 +259,24 @@ pub(in crate::input) fn before(merged: &Merged, found: &[Victory]) -> Option<Vic
     let acts = &merged.acts;
     let (early, late) = acts.split_at(acts.partition_point(|act| act.at <= first.at));
     let soon = late.iter().take_while(|act| act.at.since(first.at) <= SOON);
-    let health = soon.take(1_000).find(|act| matches!(act.what, What::Lacked | What::Lacks));
-    let leader = early.iter().find(|act| matches!(act.what, What::LeaseAckTimeout | What::AcceptTimeout));
-    let peons: Vec<usize> = early.iter().filter(|act| act.what == What::LeaseTimeout).map(|act| act.mon).collect();
+    let health = soon.take(1_000).find(|act| matches!(act.what, EventKind::Lacked | EventKind::Lacks));
+    let leader = early.iter().find(|act| matches!(act.what, EventKind::LeaseAckTimeout | EventKind::AcceptTimeout));
+    let peons: Vec<usize> = early.iter().filter(|act| act.what == EventKind::LeaseTimeout).map(|act| act.mon).collect();
     let mut all = members(merged, first.at);
-    all.retain(|mon| !early.iter().any(|act| act.what == What::Joins && act.mon == *mon));
+    all.retain(|mon| !early.iter().any(|act| act.what == EventKind::Joins && act.mon == *mon));
     all.sort_by_key(|mon| merged.mons[*mon].rank.unwrap_or(u8::MAX));
     // With the usual strategy the lowest rank leads: who is below it was out already.
     if let Some(leader) = leader.and_then(|act| merged.mons.get(act.mon)) {
         all.retain(|mon| merged.mons[*mon].rank.is_none_or(|rank| Some(rank) >= leader.rank));
     }
     let quorum = match health {
-        Some(act) if act.what == What::Lacked => merged.list(act).to_vec(),
+        Some(act) if act.what == EventKind::Lacked => merged.list(act).to_vec(),
         _ if health.is_some() || leader.is_some() || !peons.is_empty() => all,
         _ => return None,
     };
     let mut others = quorum.iter().copied().filter(|mon| !peons.contains(mon));
     // Leases also stop while a leader waits for a lost peon to accept a write.
-    let is_waiting = early.iter().all(|act| act.what != What::LeaseTimeout || act.is_writing)
+    let is_waiting = early.iter().all(|act| act.what != EventKind::LeaseTimeout || act.is_writing)
         && others.clone().next() == first.winner;
     let gone = others.clone().find(|mon| !peons.is_empty() && !is_waiting && !first.quorum.contains(mon));
     let winner = leader.map(|act| act.mon).or(gone).or_else(|| others.next());

@@ -1,7 +1,7 @@
 //! Who voted for whom: only monitors that log more than usual say it.
 
 use super::merge::Merged;
-use crate::input::logs::parse::event::What;
+use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
 /// Places in [`crate::input::logs::Run::monitors`].
@@ -16,8 +16,8 @@ pub struct Vote {
 pub(in crate::input) fn find(merged: &Merged) -> Vec<Vote> {
     let vote = |act: &super::merge::Act| {
         let (from, to) = match act.what {
-            What::Defers => (act.mon, act.peer?),
-            What::Acked => (act.peer?, act.mon),
+            EventKind::Defers => (act.mon, act.peer?),
+            EventKind::Acked => (act.peer?, act.mon),
             _ => return None,
         };
         Some(Vote { at: act.at, from, to })

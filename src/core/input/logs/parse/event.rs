@@ -5,7 +5,7 @@ use crate::input::logs::parse::timebase::LineTime;
 
 /// Whom a line names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::input) enum Who {
+pub(in crate::input) enum MonitorRef {
     #[default]
     Nobody,
     /// The place of its name among all names.
@@ -17,7 +17,7 @@ pub(in crate::input) enum Who {
 
 /// What the table of forms makes of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::input) enum What {
+pub(in crate::input) enum EventKind {
     /// The last line before a silence.
     Silent,
 
@@ -86,7 +86,7 @@ pub(in crate::input) enum What {
     Runs,
 }
 
-impl What {
+impl EventKind {
     pub(in crate::input) const fn is_timeout(self) -> bool {
         matches!(self, Self::LeaseTimeout | Self::LeaseAckTimeout | Self::CollectTimeout | Self::AcceptTimeout)
     }
@@ -134,11 +134,11 @@ pub(in crate::input) struct Event {
     pub(in crate::input) segment: u32,
     pub(in crate::input) precision: Precision,
     /// The writer according to this line alone; `who` may come from the lines around it.
-    pub(in crate::input) named: Who,
-    pub(in crate::input) what: What,
-    pub(in crate::input) who: Who,
+    pub(in crate::input) named: MonitorRef,
+    pub(in crate::input) what: EventKind,
+    pub(in crate::input) who: MonitorRef,
     /// Whom else it names: who proposed, who leads.
-    pub(in crate::input) peer: Who,
+    pub(in crate::input) peer: MonitorRef,
     pub(in crate::input) seen: Seen,
     /// Was Paxos in the middle of a write?
     pub(in crate::input) is_writing: bool,

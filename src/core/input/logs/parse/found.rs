@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::event::{Event, What, Who};
+use super::event::{Event, EventKind, MonitorRef};
 use super::instant::{HOUR, Instant};
 use super::kept::Kept;
 use super::names::Names;
@@ -15,14 +15,14 @@ const MAX_TEXT_BYTES: usize = 48 << 20;
 const MAX_ZONE_CORRECTION: i64 = 27 * HOUR;
 
 #[derive(Default)]
-pub(in crate::input) struct Found {
+pub(in crate::input) struct EventStore {
     /// In the order of reading, with provisional times. Each has its line in `kept`.
     pub events: Vec<Event>,
     pub names: Names,
     pub kept: Kept,
     pub timebase: Timebase,
     /// The period that each monitor's own log covers in each segment.
-    pub coverage: BTreeMap<(u32, Who), (Instant, Instant)>,
+    pub coverage: BTreeMap<(u32, MonitorRef), (Instant, Instant)>,
     /// The release in the latest start of a monitor.
     pub release: Option<(Instant, String)>,
     pub window: Window,
@@ -30,10 +30,10 @@ pub(in crate::input) struct Found {
     pub dropped_until: Option<Instant>,
 }
 
-impl Found {
+impl EventStore {
     /// Notes that a monitor's own log has a line at this time.
-    pub fn cover(&mut self, who: Who, LineTime { at, segment }: LineTime) {
-        if who != Who::Nobody {
+    pub fn cover(&mut self, who: MonitorRef, LineTime { at, segment }: LineTime) {
+        if who != MonitorRef::Nobody {
             let (from, to) = self.coverage.entry((segment, who)).or_insert((at, at));
             (*from, *to) = (at.min(*from), at.max(*to));
         }
@@ -42,7 +42,7 @@ impl Found {
     /// Returns whether the event was kept. Ranks are needed however old they are.
     pub fn push(&mut self, event: Event, file: usize, number: u64, text: &[u8]) -> bool {
         let is_dropped = self.dropped_until.is_some_and(|until| event.at <= until);
-        if event.what != What::Ranked && (is_dropped || self.is_outside_window(&event)) {
+        if event.what != EventKind::Ranked && (is_dropped || self.is_outside_window(&event)) {
             return false;
         }
         let line = self.kept.keep(file, number, text);
@@ -65,7 +65,8 @@ impl Found {
 
     /// Drops the oldest fifth of the events of all files, and adjusts the given indices into `events`.
     pub fn drop_oldest(&mut self, indices: [&mut usize; 2]) {
-        let mut times: Vec<Instant> = self.events.iter().filter(|it| it.what != What::Ranked).map(|it| it.at).collect();
+        let mut times: Vec<Instant> =
+            self.events.iter().filter(|it| it.what != EventKind::Ranked).map(|it| it.at).collect();
         // Only damaged input changes ranks this often.
         let keeps_ranks = 2 * times.len() > self.events.len();
         if !keeps_ranks {
@@ -74,7 +75,7 @@ impl Found {
         let fifth = times.len() / 5;
         let until = *times.select_nth_unstable(fifth).1;
         self.dropped_until = self.dropped_until.max(Some(until));
-        let is_kept = |event: &Event| event.at > until || keeps_ranks && event.what == What::Ranked;
+        let is_kept = |event: &Event| event.at > until || keeps_ranks && event.what == EventKind::Ranked;
         for index in indices {
             *index = self.events.iter().take(*index).filter(|event| is_kept(event)).count();
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::input::logs::parse::event::Who;
+use crate::input::logs::parse::event::MonitorRef;
 
 /// More names than any cluster has: damaged logs invent them.
 const NAMES_MAX: usize = 1_000;
@@ -12,14 +12,14 @@ const LISTS_MAX: usize = 100_000;
 #[derive(Debug)]
 pub(in crate::input) struct Names {
     names: Vec<String>,
-    lists: Vec<Vec<Who>>,
+    lists: Vec<Vec<MonitorRef>>,
     known: BTreeMap<Vec<u8>, u32>,
     /// The rank that each had last.
-    ranks: BTreeMap<Who, u8>,
+    ranks: BTreeMap<MonitorRef, u8>,
     /// Do ranks follow the addresses?
     pub(in crate::input) are_ranks_old: bool,
     /// The addresses that a map gave them.
-    pub(in crate::input) addresses: BTreeMap<Who, String>,
+    pub(in crate::input) addresses: BTreeMap<MonitorRef, String>,
 }
 
 impl Default for Names {
@@ -36,24 +36,24 @@ impl Default for Names {
 }
 
 impl Names {
-    pub(in crate::input) fn name(&mut self, name: &[u8]) -> Who {
+    pub(in crate::input) fn name(&mut self, name: &[u8]) -> MonitorRef {
         let name = name.strip_prefix(b"mon.").unwrap_or(name);
         let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
         if name.is_empty() || name.len() > NAME_LENGTH_MAX || !name.iter().all(is_name) {
-            return Who::Nobody;
+            return MonitorRef::Nobody;
         }
         if let Some(at) = self.names.iter().position(|known| known.as_bytes() == name) {
-            return Who::Name(at as u16);
+            return MonitorRef::Name(at as u16);
         }
         if self.names.len() >= NAMES_MAX {
-            return Who::Nobody;
+            return MonitorRef::Nobody;
         }
         self.names.push(String::from_utf8_lossy(name).into_owned());
-        Who::Name(self.names.len() as u16 - 1)
+        MonitorRef::Name(self.names.len() as u16 - 1)
     }
 
     /// Notes which rank a monitor has; true: it had another, or none.
-    pub(in crate::input) fn is_new_rank(&mut self, who: Who, rank: u8) -> bool {
+    pub(in crate::input) fn is_new_rank(&mut self, who: MonitorRef, rank: u8) -> bool {
         self.ranks.insert(who, rank) != Some(rank)
     }
 
@@ -72,11 +72,11 @@ impl Names {
             return *known;
         }
         let words = text.split(|byte| matches!(byte, b',' | b' ')).filter(|word| !word.is_empty());
-        let mut list: Vec<Who> = Vec::new();
+        let mut list: Vec<MonitorRef> = Vec::new();
         for word in words {
             match if are_ranks { rank(word) } else { self.name(word) } {
                 // What follows is no part of the list any more.
-                Who::Nobody => break,
+                MonitorRef::Nobody => break,
                 who if list.contains(&who) => {}
                 who => list.push(who),
             }
@@ -90,7 +90,7 @@ impl Names {
         place
     }
 
-    pub(in crate::input) fn members(&self, list: u32) -> &[Who] {
+    pub(in crate::input) fn members(&self, list: u32) -> &[MonitorRef] {
         self.lists.get(list as usize).map_or(&[], Vec::as_slice)
     }
 
@@ -104,7 +104,7 @@ impl Names {
             let address = &after[..address_length(after)];
             rest = after[address.len()..].trim_start_matches(',');
             let who = self.name(name.as_bytes());
-            if who != Who::Nobody {
+            if who != MonitorRef::Nobody {
                 names.push(name);
                 self.addresses.insert(who, plain(address).to_owned());
             }
@@ -135,13 +135,13 @@ fn plain(address: &str) -> &str {
     one.trim_start_matches("v2:").split('/').next().unwrap_or_default()
 }
 
-pub(in crate::input) fn rank(text: &[u8]) -> Who {
+pub(in crate::input) fn rank(text: &[u8]) -> MonitorRef {
     let digits = text.len();
     if !(1..=3).contains(&digits) || !text.iter().all(u8::is_ascii_digit) {
-        return Who::Nobody;
+        return MonitorRef::Nobody;
     }
     let number = text.iter().fold(0_u32, |number, digit| number * 10 + u32::from(digit - b'0'));
-    u8::try_from(number).map_or(Who::Nobody, Who::Rank)
+    u8::try_from(number).map_or(MonitorRef::Nobody, MonitorRef::Rank)
 }
 
 /// The number with which a text begins; 0 if with none.

@@ -13,6 +13,8 @@ pub(super) enum Source {
     /// The kernel, a shell utility, or a service that is not part of Ceph. It counts only where it mentions a monitor.
     Host,
     OtherDaemon,
+    /// An offline tool that works on a copy of a store. It shares its code and its errors with the monitor.
+    Tool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -37,7 +39,8 @@ impl Origin<'_> {
 const OTHER_DAEMONS: [&str; 7] = ["osd", "mgr", "mds", "rgw", "radosgw", "crashcollector", "exporter"];
 const CLIENTS: [&str; 5] = ["ceph", "rados", "rbd", "radosgw-admin", "microceph.ceph"];
 const UTILITIES: &str =
-    "apt apt-get chmod chown cp dd df dnf du ip ls mkdir mount mv nc ping ps rm rsync scp ss tar yum";
+    "apt apt-get chmod chown cp dd df dnf du find ip ls mkdir mount mv nc ping ps rm rsync scp ss stat tar touch yum";
+const TOOLS: &str = "ceph-monstore-tool ceph-kvstore-tool ceph-objectstore-tool";
 /// Commands whose arguments decide whose output follows.
 const WRAPPERS: &str = "cat cephadm ceph-mon docker grep head journalctl kubectl less microceph monmaptool oc \
     podman pveceph pvesh snap ssh sudo systemctl tail timeout watch";
@@ -117,6 +120,11 @@ pub(super) fn of_content(text: &str, is_native: bool) -> Origin<'_> {
     }
 }
 
+/// `cp: cannot stat …`. A container's entry point runs `chown` on the store, so its failure does concern the monitor.
+pub(super) fn is_utility_error(text: &str) -> bool {
+    text.split_once(": ").is_some_and(|(program, _)| program != "chown" && is_in(UTILITIES, program))
+}
+
 /// `I | op-mon: …`. Rook's operator quotes the output of the `ceph` commands that it runs.
 pub(super) fn is_operator_line(text: &str) -> bool {
     matches!(text.as_bytes(), [b'A'..=b'Z', b' ', b'|', b' ', ..])
@@ -187,7 +195,7 @@ pub(in crate::input) fn is_comment(line: &[u8]) -> bool {
     let Some(text) = line.trim_ascii_start().strip_prefix(b"# ") else { return false };
     let text = String::from_utf8_lossy(text);
     let program = program(&text);
-    !CLIENTS.contains(&program) && !is_in(UTILITIES, program) && !is_in(WRAPPERS, program)
+    !CLIENTS.contains(&program) && ![UTILITIES, TOOLS, WRAPPERS].iter().any(|list| is_in(list, program))
 }
 
 fn program(command: &str) -> &str {
@@ -224,6 +232,8 @@ fn of_command(command: &str) -> Origin<'_> {
             (true, _) => Origin { source: Source::Client, ..target },
             (false, _) => Source::Client.into(),
         }
+    } else if is_in(TOOLS, program) && target.monitor.is_none() {
+        Source::Tool.into()
     } else if is_in(UTILITIES, program) {
         Source::Host.into()
     } else if ["ssh", "grep"].contains(&program) {

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::mem;
 
 use super::blocks::{ANY_DAEMON, Blocks, UNNAMED};
-use super::event::{Seen, What};
-use super::found::Found;
+use super::event::{EventKind, Seen};
+use super::found::EventStore;
 use super::header::{self, Body, Component, Entry};
 use super::instant::{Instant, SECOND};
 use super::matches::{self, MessageMatch};
@@ -17,11 +17,11 @@ use super::states::States;
 use super::timebase::{FileClock, LineTime};
 use super::values::About;
 use super::{mentions, wrapping};
-use crate::input::detail::Detail;
+use crate::input::detail::{Detail, SystemError};
+use crate::input::excerpt::excerpt_at;
 use crate::input::file_names;
 use crate::input::logs::reader::{Assumed, LogLine};
 use crate::input::logs::run::File;
-use crate::input::messages::excerpt_at;
 use crate::input::observation::{self, Fact, Message, Observation, Period};
 
 /// The timestamps and prefixes of a record fit into this.
@@ -45,7 +45,7 @@ impl<'a> Record<'a> {
         self.header.map(|(_, time)| time.at)
     }
 
-    pub fn kind(&self) -> Option<What> {
+    pub fn kind(&self) -> Option<EventKind> {
         self.event.map(|event| event.spec.kind)
     }
 
@@ -57,7 +57,7 @@ impl<'a> Record<'a> {
     fn writer(&self) -> &'a [u8] {
         let Some(body) = self.body.filter(|body| body.seen == Seen::Own) else { return b"" };
         let is_about_writer = matches!(body.component, Component::Process | Component::Host)
-            || matches!(self.kind(), Some(What::Calls | What::Wins));
+            || matches!(self.kind(), Some(EventKind::Calls | EventKind::Wins));
         self.event.filter(|_| is_about_writer).map_or(body.name, |event| event.captures.mon)
     }
 }
@@ -100,7 +100,7 @@ pub(in crate::input::logs) struct FileParser {
 }
 
 impl FileParser {
-    pub fn new(file: usize, name: &str, assumed: Assumed, found: &mut Found) -> Self {
+    pub fn new(file: usize, name: &str, assumed: Assumed, found: &mut EventStore) -> Self {
         let file_name = file_names::parse(name).filter(|it| it.is_certain);
         Self {
             file,
@@ -124,7 +124,7 @@ impl FileParser {
     }
 
     /// If several records ran together, the result has the time of the first and the rest of the line as its message.
-    pub fn line<'a>(&mut self, line: &'a [u8], found: &mut Found) -> Option<LogLine<'a>> {
+    pub fn line<'a>(&mut self, line: &'a [u8], found: &mut EventStore) -> Option<LogLine<'a>> {
         self.lines += 1;
         let (tag, line) = origin::split_tag(line).unwrap_or(("", line));
         if !tag.is_empty() {
@@ -159,11 +159,11 @@ impl FileParser {
         Some(LogLine { at: time.at, is_ceph, message: entry.message })
     }
 
-    fn read_time(&mut self, entry: &Entry<'_>, found: &mut Found) -> LineTime {
+    fn read_time(&mut self, entry: &Entry<'_>, found: &mut EventStore) -> LineTime {
         self.clock.read(&entry.stamp, entry.outer.as_ref(), self.lines, &mut found.timebase)
     }
 
-    fn untimed_line(&mut self, tag: &str, line: &[u8], found: &mut Found) {
+    fn untimed_line(&mut self, tag: &str, line: &[u8], found: &mut EventStore) {
         if self.is_other_daemons {
             return;
         }
@@ -180,7 +180,7 @@ impl FileParser {
         self.switch_to(tag, found);
         match heading {
             Some(origin) => self.begin_block(origin, found),
-            None if wrapping::is_open_list(&text) => self.hold(line, None),
+            None if wrapping::is_unfinished(&text) => self.hold(line, None),
             None => self.record(self.lines, line, None, found),
         }
     }
@@ -191,7 +191,7 @@ impl FileParser {
     }
 
     #[inline]
-    fn release(&mut self, found: &mut Found) {
+    fn release(&mut self, found: &mut EventStore) {
         if let Some((number, time)) = self.held.take() {
             let line = mem::take(&mut self.buffer);
             self.record(number, &line, header::parse(&line).as_ref().zip(time), found);
@@ -199,7 +199,7 @@ impl FileParser {
         }
     }
 
-    fn split_records(&mut self, mut rest: &[u8], found: &mut Found) {
+    fn split_records(&mut self, mut rest: &[u8], found: &mut EventStore) {
         while !rest.is_empty() {
             let head = &rest[..rest.len().min(MAX_HEADER_BYTES)];
             let next = header::parse(head).and_then(|it| header::next_record(rest, &it, head.len() - it.message.len()));
@@ -212,14 +212,14 @@ impl FileParser {
         }
     }
 
-    fn begin_block(&mut self, origin: Origin<'_>, found: &mut Found) {
+    fn begin_block(&mut self, origin: Origin<'_>, found: &mut EventStore) {
         self.recorder.end_section(self.blocks.writer(), found);
         self.blocks.begin(origin);
         (self.previous_native, self.client_thread) = (None, None);
     }
 
     #[inline]
-    fn switch_to(&mut self, tag: &str, found: &mut Found) {
+    fn switch_to(&mut self, tag: &str, found: &mut EventStore) {
         let current = self.blocks.tag();
         if !(tag.is_empty() && current.is_empty()) && tag != current {
             self.recorder.end_section(self.blocks.writer(), found);
@@ -228,7 +228,7 @@ impl FileParser {
         }
     }
 
-    fn record(&mut self, number: u64, line: &[u8], header: Option<(&Entry<'_>, LineTime)>, found: &mut Found) {
+    fn record(&mut self, number: u64, line: &[u8], header: Option<(&Entry<'_>, LineTime)>, found: &mut EventStore) {
         let embedded;
         let body = match header {
             Some((entry, _)) if entry.is_native || entry.body.is_some() => entry.body.as_ref(),
@@ -262,7 +262,7 @@ impl FileParser {
     }
 
     /// Debug lines are most of a large log. They report no faults, so they are not searched.
-    fn debug_record(&mut self, record: &Record<'_>, entry: &Entry<'_>, found: &mut Found) {
+    fn debug_record(&mut self, record: &Record<'_>, entry: &Entry<'_>, found: &mut EventStore) {
         let mut name = record.writer();
         if name.is_empty() && record.event.is_some() && !entry.front.is_empty() {
             name = origin_in_front(entry).monitor.unwrap_or_default().as_bytes();
@@ -280,7 +280,7 @@ impl FileParser {
         self.track(record, name, found);
     }
 
-    fn searched_record(&mut self, record: &Record<'_>, found: &mut Found) {
+    fn searched_record(&mut self, record: &Record<'_>, found: &mut EventStore) {
         let entry = record.header.map(|(entry, _)| entry);
         let mut message = entry.map_or_else(|| header::unquoted(record.line), |entry| entry.message);
         let is_plain = entry.is_some_and(|it| it.is_native && it.outer.is_none() && it.front.is_empty());
@@ -298,13 +298,30 @@ impl FileParser {
             None if record.body.is_some_and(|body| body.component == Component::Host) => Source::Host.into(),
             None => entry.filter(|_| !is_plain).map(origin_in_front).unwrap_or_default(),
         };
-        if outer.source == Source::OtherDaemon && record.writer().is_empty() {
+        let is_tool_output = self.blocks.source() == Source::Tool && journal.is_none();
+        if (outer.source == Source::OtherDaemon || is_tool_output) && record.writer().is_empty() {
             return;
         }
         let text = String::from_utf8_lossy(message.trim_ascii());
-        let matches = matches::find_messages(&text, entry.is_some(), entry.is_some_and(|it| it.level == Some(-1)));
+        if entry.is_none() && self.blocks.source() != Source::Monitor && origin::is_utility_error(&text) {
+            return;
+        }
+        // The journal has a monitor's standard error, which has no levels.
+        let is_monitor_process = journal.as_ref().is_some_and(|it| it.program == "ceph-mon");
+        let is_error = match entry.and_then(|entry| entry.level) {
+            Some(level) => level == -1,
+            None => {
+                is_monitor_process
+                    && record.body.is_none()
+                    && SystemError::parse(&text).is_some_and(|it| it.operation.is_some())
+            }
+        };
+        let mut matches = matches::find_messages(&text, entry.is_some(), is_error);
+        for own in matches.iter_mut().filter(|it| is_monitor_process && it.about == About::Client) {
+            (own.fact, own.about) = (Fact::Message(Message::Unrecognized, None), About::Daemon);
+        }
         let origin = self.find_origin(record, &text, outer, &matches, found);
-        if record.kind() == Some(What::Starts) && origin.source != Source::OtherDaemon {
+        if record.kind() == Some(EventKind::Starts) && origin.source != Source::OtherDaemon {
             self.recorder.end_section(self.blocks.writer(), found);
             self.blocks.start_process();
         }
@@ -335,7 +352,7 @@ impl FileParser {
         text: &'a str,
         outer: Origin<'a>,
         matches: &[MessageMatch],
-        found: &mut Found,
+        found: &mut EventStore,
     ) -> Origin<'a> {
         let client_thread = self.client_thread.take();
         if let Some(name) = mentions::exact(record.writer()) {
@@ -352,7 +369,7 @@ impl FileParser {
         }
         let is_monitors = has(|about| matches!(about, About::Writer { .. }))
             || record.body.is_some_and(|body| body.component == Component::Elector)
-            || matches!(record.kind(), Some(What::Launched));
+            || matches!(record.kind(), Some(EventKind::Launched));
         if origin.source != Source::Client && (is_monitors || outer.source == Source::Monitor) {
             origin = Origin { source: Source::Monitor, monitor: origin.monitor.or(outer.monitor) };
         }
@@ -382,7 +399,7 @@ impl FileParser {
     }
 
     /// Makes `source` that of the current block, or of a new one.
-    fn enter(&mut self, source: Source, found: &mut Found) {
+    fn enter(&mut self, source: Source, found: &mut EventStore) {
         match self.blocks.source() {
             current if current == source => {}
             Source::Unknown | Source::Client if source == Source::Monitor => self.blocks.set_source(source),
@@ -397,7 +414,7 @@ impl FileParser {
 
     /// Passes a record to the timeline and to the monitors' states. `writer` is empty if the line names none.
     #[inline]
-    fn track(&mut self, record: &Record<'_>, writer: &[u8], found: &mut Found) {
+    fn track(&mut self, record: &Record<'_>, writer: &[u8], found: &mut EventStore) {
         self.recorder.is_interleaved = self.blocks.is_interleaved();
         self.recorder.is_reversed = self.clock.is_reversed();
         self.recorder.record(record, writer, found);
@@ -448,7 +465,7 @@ impl FileParser {
         }
     }
 
-    pub fn finish(mut self, file: &mut File, found: &mut Found) -> ParsedFile {
+    pub fn finish(mut self, file: &mut File, found: &mut EventStore) -> ParsedFile {
         self.release(found);
         self.recorder.end_section(self.blocks.writer(), found);
         self.clock.finish(&mut found.timebase);

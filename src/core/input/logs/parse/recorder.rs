@@ -1,8 +1,8 @@
 //! Turns the records of one file into events of the timeline.
 
 use super::commands::{self, Command};
-use super::event::{Event, Precision, Seen, What, Who};
-use super::found::Found;
+use super::event::{Event, EventKind, MonitorRef, Precision, Seen};
+use super::found::EventStore;
 use super::header::{Body, Component};
 use super::instant::{Instant, SECOND};
 use super::names::{millis, number, rank};
@@ -23,9 +23,9 @@ pub(super) struct Recorder {
     pub is_interleaved: bool,
     pub is_reversed: bool,
     /// The writer of this section, once a line has named it.
-    owner: Who,
+    owner: MonitorRef,
     /// The writer of the previous section, or else the monitor in the file's name.
-    fallback: Who,
+    fallback: MonitorRef,
     has_owners_rank: bool,
     /// Indices of events: the first of this file, and the first that may lack its writer.
     start: usize,
@@ -47,13 +47,13 @@ pub(super) struct Recorder {
 }
 
 impl Recorder {
-    pub fn new(file: usize, named_by_file: Option<&str>, found: &mut Found) -> Self {
+    pub fn new(file: usize, named_by_file: Option<&str>, found: &mut EventStore) -> Self {
         let (start, fallback) = (found.events.len(), found.names.name(named_by_file.unwrap_or_default().as_bytes()));
         Self { file, fallback, start, pending: start, level: i8::MIN, ..Self::default() }
     }
 
     /// `writer` is the monitor that the line names as its writer, or empty.
-    pub fn record(&mut self, record: &Record<'_>, writer: &[u8], found: &mut Found) {
+    pub fn record(&mut self, record: &Record<'_>, writer: &[u8], found: &mut EventStore) {
         let Some((entry, time)) = record.header else { return };
         self.line = record.number;
         if found.is_full() {
@@ -61,7 +61,7 @@ impl Recorder {
             self.burst = None;
         }
         let named = self.follow_writer(record, writer, found);
-        if record.kind() == Some(What::Starts) {
+        if record.kind() == Some(EventKind::Starts) {
             self.silence = self.last.filter(|last| last.at <= time.at).map(|last| (last, time.at));
         }
         if entry.is_from_daemon() && !entry.is_excerpt() {
@@ -81,9 +81,9 @@ impl Recorder {
             segment: time.segment,
             precision,
             named,
-            what: What::Runs,
-            who: Who::Nobody,
-            peer: Who::Nobody,
+            what: EventKind::Runs,
+            who: MonitorRef::Nobody,
+            peer: MonitorRef::Nobody,
             seen: body.seen,
             is_writing: false,
             number: 0,
@@ -92,7 +92,7 @@ impl Recorder {
         };
         self.settle(&blank, body, record.line, found);
         let is_first_prefix = !body.prefix.is_empty() && !std::mem::replace(&mut self.has_owners_rank, true);
-        let event = record.event.filter(|event| event.spec.kind != What::Commits || self.awaits_commit);
+        let event = record.event.filter(|event| event.spec.kind != EventKind::Commits || self.awaits_commit);
         if is_first_prefix || event.is_some() && body.seen == Seen::Own && body.component != Component::Host {
             found.cover(self.owner, time);
         }
@@ -107,24 +107,24 @@ impl Recorder {
     }
 
     /// Records the writer's rank for a line that is no event.
-    fn push_rank(&mut self, blank: &Event, body: &Body<'_>, found: &mut Found) {
+    fn push_rank(&mut self, blank: &Event, body: &Body<'_>, found: &mut EventStore) {
         let (who, peer) = (found.names.name(body.name), rank(body.rank));
-        let Who::Rank(number) = peer else { return };
+        let MonitorRef::Rank(number) = peer else { return };
         // In merged logs, the writer changes with nearly every line.
         if !self.is_interleaved || found.names.is_new_rank(who, number) {
-            let who = if who == Who::Nobody { peer } else { who };
-            self.push(Event { what: What::Ranked, who, peer, ..*blank }, b"", found);
+            let who = if who == MonitorRef::Nobody { peer } else { who };
+            self.push(Event { what: EventKind::Ranked, who, peer, ..*blank }, b"", found);
         }
     }
 
     /// A monitor that is in a quorum after its call has finished the election, even if no line names the winner.
-    fn settle(&mut self, blank: &Event, body: &Body<'_>, line: &[u8], found: &mut Found) {
+    fn settle(&mut self, blank: &Event, body: &Body<'_>, line: &[u8], found: &mut EventStore) {
         if body.state == b"electing" {
             self.begin_electing(found);
         } else if (self.is_electing || self.is_reversed) && body.is_in_quorum() {
             let who = found.names.name(body.name);
-            let peer = if body.state == b"leader" { who } else { Who::Nobody };
-            let event = Event { what: What::Settled, who, named: who, peer, ..*blank };
+            let peer = if body.state == b"leader" { who } else { MonitorRef::Nobody };
+            let event = Event { what: EventKind::Settled, who, named: who, peer, ..*blank };
             if self.is_reversed {
                 self.later_settled = Some(event);
             } else {
@@ -134,7 +134,7 @@ impl Recorder {
         }
     }
 
-    fn begin_electing(&mut self, found: &mut Found) {
+    fn begin_electing(&mut self, found: &mut EventStore) {
         self.is_electing = true;
         if let Some(settled) = self.later_settled.take() {
             self.push(settled, b"", found);
@@ -142,17 +142,17 @@ impl Recorder {
     }
 
     /// Begins a section if the line has another writer, and returns that writer. The elector logs only its rank.
-    fn follow_writer(&mut self, record: &Record<'_>, name: &[u8], found: &mut Found) -> Who {
+    fn follow_writer(&mut self, record: &Record<'_>, name: &[u8], found: &mut EventStore) -> MonitorRef {
         let who = match (self.owner, record.body) {
             (_, Some(body)) if name.is_empty() && record.event.is_some() && body.seen == Seen::Own => rank(body.rank),
-            _ if name.is_empty() => Who::Nobody,
-            (Who::Name(owner), _) if found.names.text(owner).as_bytes() == name => self.owner,
+            _ if name.is_empty() => MonitorRef::Nobody,
+            (MonitorRef::Name(owner), _) if found.names.text(owner).as_bytes() == name => self.owner,
             _ => found.names.name(name),
         };
         let is_excerpt = || record.header.is_some_and(|(entry, _)| entry.is_excerpt());
-        let is_owners_rank = matches!((self.owner, who), (Who::Name(_), Who::Rank(_))) && !is_excerpt();
-        if who != Who::Nobody && who != self.owner && !is_owners_rank {
-            if self.owner != Who::Nobody {
+        let is_owners_rank = matches!((self.owner, who), (MonitorRef::Name(_), MonitorRef::Rank(_))) && !is_excerpt();
+        if who != MonitorRef::Nobody && who != self.owner && !is_owners_rank {
+            if self.owner != MonitorRef::Nobody {
                 self.end_section(None, found);
             }
             self.owner = who;
@@ -161,15 +161,18 @@ impl Recorder {
         who
     }
 
-    fn attribute_pending(&mut self, owner: Who, found: &mut Found) {
+    fn attribute_pending(&mut self, owner: MonitorRef, found: &mut EventStore) {
         let pending = std::mem::replace(&mut self.pending, found.events.len());
-        found.events[pending..].iter_mut().filter(|event| event.who == Who::Owner).for_each(|event| event.who = owner);
+        found.events[pending..]
+            .iter_mut()
+            .filter(|event| event.who == MonitorRef::Owner)
+            .for_each(|event| event.who = owner);
     }
 
     /// `writer` is the monitor of the block. It applies if no record of the section has named one.
-    pub fn end_section(&mut self, writer: Option<&str>, found: &mut Found) {
+    pub fn end_section(&mut self, writer: Option<&str>, found: &mut EventStore) {
         let writer = found.names.name(writer.unwrap_or_default().as_bytes());
-        let named = [self.owner, writer, self.fallback].into_iter().find(|who| *who != Who::Nobody);
+        let named = [self.owner, writer, self.fallback].into_iter().find(|who| *who != MonitorRef::Nobody);
         let owner = named.unwrap_or_default();
         self.attribute_pending(owner, found);
         if let (Some(first), Some(last)) = (self.first.take(), self.last) {
@@ -177,14 +180,21 @@ impl Recorder {
             found.cover(owner, last);
         }
         self.fallback = owner;
-        (self.owner, self.is_electing, self.has_owners_rank) = (Who::Nobody, false, false);
+        (self.owner, self.is_electing, self.has_owners_rank) = (MonitorRef::Nobody, false, false);
     }
 
     /// Completes an event with the captures of its line.
-    fn push_event(&mut self, base: Event, body: &Body<'_>, captures: &Captures<'_>, line: &[u8], found: &mut Found) {
+    fn push_event(
+        &mut self,
+        base: Event,
+        body: &Body<'_>,
+        captures: &Captures<'_>,
+        line: &[u8],
+        found: &mut EventStore,
+    ) {
         let kind = base.what;
         let names = &mut found.names;
-        let own = if self.owner == Who::Nobody { Who::Owner } else { self.owner };
+        let own = if self.owner == MonitorRef::Nobody { MonitorRef::Owner } else { self.owner };
         let who = match body.seen {
             _ if !captures.mon.is_empty() => names.name(captures.mon),
             Seen::Own => own,
@@ -196,7 +206,7 @@ impl Recorder {
             named: if captures.mon.is_empty() { base.named } else { who },
             peer: match rank(captures.peer) {
                 // `mon.1 10.0.0.2:6789/0 clock skew …` names a rank.
-                rank @ Who::Rank(_) if kind == What::Skewed => rank,
+                rank @ MonitorRef::Rank(_) if kind == EventKind::Skewed => rank,
                 _ if captures.peer.is_empty() => rank(captures.from),
                 _ => names.name(captures.peer),
             },
@@ -210,17 +220,19 @@ impl Recorder {
             event.list = names.list(captures.ranks, true);
         }
         match kind {
-            What::Calls => {
+            EventKind::Calls => {
                 self.awaits_commit = true;
                 if body.seen == Seen::Own {
                     self.begin_electing(found);
                 }
             }
-            What::Wins | What::Commits => self.awaits_commit = false,
-            What::Skewed | What::Future => event.number = millis(captures.number),
-            What::Runs if matches!(body.state, b"probing" | b"synchronizing" | b"electing") => event.what = What::Seeks,
-            What::Map => event.list = names.map(captures.map),
-            What::Commands => match commands::read(captures.text) {
+            EventKind::Wins | EventKind::Commits => self.awaits_commit = false,
+            EventKind::Skewed | EventKind::Future => event.number = millis(captures.number),
+            EventKind::Runs if matches!(body.state, b"probing" | b"synchronizing" | b"electing") => {
+                event.what = EventKind::Seeks
+            }
+            EventKind::Map => event.list = names.map(captures.map),
+            EventKind::Commands => match commands::read(captures.text) {
                 Some(Command::Map(index, name)) => {
                     event.number = index as u32;
                     event.peer = names.name(name);
@@ -228,31 +240,31 @@ impl Recorder {
                 Some(Command::Write(words)) => {
                     let words: Vec<u8> = words.iter().map(|byte| if *byte == b' ' { b'_' } else { *byte }).collect();
                     return self.push_write(
-                        Event { what: What::Writes, number: 1, peer: Who::Nobody, ..event },
+                        Event { what: EventKind::Writes, number: 1, peer: MonitorRef::Nobody, ..event },
                         &words,
                         found,
                     );
                 }
                 None => return,
             },
-            What::Starts if found.release.as_ref().is_none_or(|(at, _)| *at <= event.at) => {
+            EventKind::Starts if found.release.as_ref().is_none_or(|(at, _)| *at <= event.at) => {
                 let version = captures.text.split(|byte| *byte == b' ').next().unwrap_or_default();
                 found.release = Some((event.at, String::from_utf8_lossy(&version[..version.len().min(20)]).into()));
             }
             _ => {}
         }
         self.learn_ranks(&event, body, captures, found);
-        if kind != What::Ranked {
+        if kind != EventKind::Ranked {
             self.push(event, line, found);
         }
     }
 
     /// Records a command that writes. Those that follow at once are only counted.
-    fn push_write(&mut self, mut event: Event, words: &[u8], found: &mut Found) {
+    fn push_write(&mut self, mut event: Event, words: &[u8], found: &mut EventStore) {
         event.list = found.names.list(words, false);
         if let Some((index, last)) = &mut self.burst
             && let Some(first) = found.events.get_mut(*index)
-            && first.what == What::Writes
+            && first.what == EventKind::Writes
             && first.list == event.list
             && event.at.since(*last) < MAX_BURST_GAP
         {
@@ -264,12 +276,14 @@ impl Recorder {
     }
 
     /// Records the pairs of name and rank in a line.
-    fn learn_ranks(&mut self, event: &Event, body: &Body<'_>, captures: &Captures<'_>, found: &mut Found) {
+    fn learn_ranks(&mut self, event: &Event, body: &Body<'_>, captures: &Captures<'_>, found: &mut EventStore) {
         let names = &mut found.names;
-        let mut pairs: Vec<(Who, Who)> = Vec::new();
+        let mut pairs: Vec<(MonitorRef, MonitorRef)> = Vec::new();
         if !body.name.is_empty() {
             pairs.push((names.name(body.name), rank(body.rank)));
-        } else if body.seen == Seen::Copy && matches!(event.what, What::Calls | What::Wins) && captures.mon != body.rank
+        } else if body.seen == Seen::Copy
+            && matches!(event.what, EventKind::Calls | EventKind::Wins)
+            && captures.mon != body.rank
         {
             pairs.push((event.who, rank(body.rank)));
         }
@@ -284,32 +298,32 @@ impl Recorder {
             pairs.extend(names.members(event.list).iter().copied().zip(names.members(ranks).iter().copied()));
         }
         for (who, rank) in pairs {
-            let Who::Rank(index) = rank else { continue };
-            if matches!(who, Who::Name(_)) && found.names.is_new_rank(who, index) {
-                let event = Event { what: What::Ranked, who, peer: rank, number: 0, list: 0, ..*event };
+            let MonitorRef::Rank(index) = rank else { continue };
+            if matches!(who, MonitorRef::Name(_)) && found.names.is_new_rank(who, index) {
+                let event = Event { what: EventKind::Ranked, who, peer: rank, number: 0, list: 0, ..*event };
                 self.push(event, b"", found);
             }
         }
     }
 
     /// Returns whether the event was kept.
-    fn push(&mut self, event: Event, line: &[u8], found: &mut Found) -> bool {
+    fn push(&mut self, event: Event, line: &[u8], found: &mut EventStore) -> bool {
         if event.seen == Seen::Own
-            && event.what != What::Ranked
+            && event.what != EventKind::Ranked
             && let Some((LineTime { at, segment }, until)) = self.silence.take()
         {
             let number = u32::try_from(until.since(at) / 1_000_000).unwrap_or(u32::MAX);
-            let (what, named, peer) = (What::Silent, Who::Nobody, Who::Nobody);
+            let (what, named, peer) = (EventKind::Silent, MonitorRef::Nobody, MonitorRef::Nobody);
             found.push(Event { at, segment, what, named, peer, number, list: 0, ..event }, self.file, self.line, b"");
         }
         found.push(event, self.file, self.line, line)
     }
 
     /// In merged logs, a line that names no monitor could be from any, and so could a silence.
-    pub fn forget_inferred_writers(&self, found: &mut Found) {
-        let own = |event: &&mut Event| event.seen == Seen::Own && event.what != What::Ranked;
+    pub fn forget_inferred_writers(&self, found: &mut EventStore) {
+        let own = |event: &&mut Event| event.seen == Seen::Own && event.what != EventKind::Ranked;
         for event in found.events[self.start..].iter_mut().filter(own) {
-            if !matches!(event.named, Who::Rank(rank) if !found.names.has_rank(rank)) {
+            if !matches!(event.named, MonitorRef::Rank(rank) if !found.names.has_rank(rank)) {
                 event.who = event.named;
             }
         }

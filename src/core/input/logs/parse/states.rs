@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use super::blocks::Blocks;
-use super::event::{Seen, What};
+use super::event::{EventKind, Seen};
 use super::mentions;
 use super::names::number;
 use super::parser::Record;
 use super::tally::Tally;
+use crate::input::excerpt::excerpt;
 use crate::input::logs::Instant;
-use crate::input::messages::excerpt;
 use crate::input::observation::{Fact, Observation, Period, Source};
 use crate::mon::State;
 
@@ -55,7 +55,7 @@ impl States {
         let Some(body) = record.body else { return };
         if !record.header.is_some_and(|(entry, _)| entry.is_debug()) {
             self.flush_repetition();
-            self.note_prefix(position, body.prefix, record.kind().is_some_and(What::is_timeout));
+            self.note_prefix(position, body.prefix, record.kind().is_some_and(EventKind::is_timeout));
             self.note_event(position, record, blocks.writer());
         } else if !body.prefix.is_empty() {
             // Debug lines are most of a large log, so one that repeats the last prefix only moves a position.
@@ -95,19 +95,24 @@ impl States {
         let named = mentions::exact(event.captures.mon).or_else(|| mentions::exact(body.name));
         match (event.spec.kind, body.seen, named.or(writer)) {
             (kind, _, Some(name)) if kind.is_timeout() => self.note_state(position, name, State::Probing, text),
-            (What::Round | What::RoundBumped, _, Some(name)) => {
+            (EventKind::Round | EventKind::RoundBumped, _, Some(name)) => {
                 // An even epoch means that the previous election had a winner.
                 if number(event.captures.number).is_multiple_of(2) {
                     self.interrupt(name);
                 }
                 self.note_state(position, name, State::Electing, text);
             }
-            (kind @ (What::Calls | What::Wins), Seen::Own, Some(name)) => {
+            (kind @ (EventKind::Calls | EventKind::Wins), Seen::Own, Some(name)) => {
                 self.note_monitor(name, None, position.at);
-                self.note_state(position, name, if kind == What::Wins { State::Leader } else { State::Electing }, text);
+                self.note_state(
+                    position,
+                    name,
+                    if kind == EventKind::Wins { State::Leader } else { State::Electing },
+                    text,
+                );
             }
             // Only the leader logs map updates.
-            (What::Commits, Seen::Copy, _) if !event.captures.number.is_empty() => {
+            (EventKind::Commits, Seen::Copy, _) if !event.captures.number.is_empty() => {
                 if let Some(author) = mentions::author(&String::from_utf8_lossy(text)) {
                     self.note_state(position, &author, State::Leader, text);
                 }

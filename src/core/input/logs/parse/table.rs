@@ -8,7 +8,7 @@
 //!   start as possible, because pagers cut lines off. Of two that overlap, the one that starts first wins.
 //! - In a row that gives both, backticks mark the keywords, unless they are the whole pattern.
 
-use super::event::What as E;
+use super::event::EventKind as E;
 use super::header::Component::{self, *};
 use super::values::{self, Hit, Parsed};
 use crate::input::observation::Message::{self, *};
@@ -234,6 +234,9 @@ pub(super) static ROWS: &[Row] = &[
     message("killed by the OOM killer", OutOfMemory, By(values::unit)),
     message("Start request repeated too quickly", RestartLoop, By(values::unit)),
     message("start request repeated too quickly", RestartLoop, By(values::unit)),
+    message("Failed with result 'exit-code'", Exited, By(values::unit)),
+    message("Failed with result 'timeout'", Exited, By(values::unit)),
+    message("  Restarting (", RestartLoop, By(values::docker_row)),
     message("CrashLoopBackOff", RestartLoop, By(values::container)),
     message("ain process exited, code=", Exited, By(values::exit_status)),
     message("Active: ", Exited, By(values::unit_state)),

@@ -91,6 +91,11 @@ pub(super) fn unit(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     (origin::of_mention(hit.line).source == Source::Monitor).then(|| plain(message, writer()))
 }
 
+/// A row of `docker ps`, which ends with the container's name.
+pub(super) fn docker_row(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
+    (origin::of_label(hit.after).source == Source::Monitor).then(|| plain(message, writer()))
+}
+
 /// A state or error of a container. A row of `kubectl get` names its pod; other lines concern that of their block.
 pub(super) fn container(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     // Units remove the old container before each start, and `exec` does not start one.

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use memchr::memmem;
 
 use super::header;
+use crate::input::detail::SlowOps;
 
 /// Mail programs wrap lines at about these lengths.
 const WRAPPED_LENGTHS: RangeInclusive<usize> = 40..=132;
@@ -26,9 +27,11 @@ pub(super) fn may_continue(line: &[u8]) -> bool {
     WRAPPED_LENGTHS.contains(&line.len())
 }
 
-/// A list of monitors in status output that goes on in the next line.
-pub(super) fn is_open_list(text: &str) -> bool {
-    text.ends_with(',') && text.contains(" mon.") && !text.starts_with('"')
+/// Whether a line without a timestamp goes on in the next line.
+pub(super) fn is_unfinished(text: &str) -> bool {
+    let is_list = text.ends_with(',') && text.contains(" mon.") && !text.starts_with('"');
+    let is_assertion = text.contains(": FAILED ") && text.matches('(').count() > text.matches(')').count();
+    is_list || is_assertion || SlowOps::is_cut_off(text)
 }
 
 /// Appends `line` to `record`, unless it begins something else. Returns whether it did.
@@ -36,7 +39,9 @@ pub(super) fn join(record: &mut Vec<u8>, line: &[u8]) -> bool {
     let text = header::unquoted(line);
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
     let is_frame = (1..=2).contains(&digits) && text[digits..].starts_with(b": ");
-    let is_assertion = [": FAILED ", ": ceph_abort"].iter().any(|words| memmem::find(text, words.as_bytes()).is_some());
+    let is_assertion = [": FAILED ", ": ceph_abort", ": In function '"]
+        .iter()
+        .any(|words| memmem::find(text, words.as_bytes()).is_some());
     let is_start = is_frame || is_assertion || LINE_STARTS.iter().any(|start| text.starts_with(start.as_bytes()));
     if text.is_empty() || is_start || record.len() > MAX_JOINED_BYTES {
         return false;

@@ -1,1 +1,0 @@
-//! Released forms of the status.
