@@ -108,3 +108,9 @@ fn anonymizing_removes_paths_hosts_and_sites() {
         assert_eq!(after.findings[0].cause, before.findings[0].cause);
     }
 }
+
+#[test]
+fn a_finding_quotes_the_row_of_its_own_pod() {
+    let pods = "rook-ceph-mon-a-6f5c7-x2x4z 2/2 Running 0 5d\nrook-ceph-mon-b-6f5c8-x2x4y 0/2 Pending 0 5d\n";
+    assert_report(&pasted(pods), &["mon.b is not running", "paste:2", "Pending"], &["2/2"]);
+}

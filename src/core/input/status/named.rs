@@ -2,7 +2,7 @@
 
 use super::commands::{Found, Parsed};
 use super::facts::{self, observed};
-use crate::input::observation::{Fact, Monmap, Observation, Quorum};
+use crate::input::observation::{Fact, Monmap, Observation, Quorum, Source};
 use crate::input::status::import::{Listing, Member, plain_addr};
 use crate::mon::{Rank, RankSet};
 use crate::scenario::format::keywords::{COMMANDS, OTHER_TOOLS};
@@ -34,6 +34,8 @@ pub(super) struct Mon {
     pub(super) is_up: Option<bool>,
     /// What a process list says, where it is unambiguous.
     pub(super) is_running: Option<bool>,
+    /// Its row in a table. The line counts from the first row.
+    pub(super) row: Source,
 }
 
 impl Mon {
@@ -99,7 +101,7 @@ impl Named {
         if self.is_quorum_assumed || self.command == "microceph status" {
             let listed = |mon: &&Mon| mon.is_running.map_or(Fact::Listed, |is_running| Fact::Process { is_running });
             let named = mons.iter().filter(|mon| !mon.name.starts_with("rank-"));
-            return named.map(|mon| observed(listed(mon), vec![mon.name.clone()])).collect();
+            return named.map(|mon| Observation::new(listed(mon), vec![mon.name.clone()], mon.row.clone())).collect();
         }
         let member = |mon: &&Mon| facts::member(&mon.name, &plain_addr(mon.addr.as_deref().unwrap_or_default()));
         let monmap = Monmap {

@@ -128,8 +128,13 @@ impl Outputs {
 
 impl Output {
     fn observations(&self, file: usize) -> impl Iterator<Item = Observation> {
-        let source = Source { file, line: self.line.into(), text: self.text.clone(), summary: self.command };
-        let facts = self.found.iter().flat_map(|parsed| &parsed.facts);
-        facts.map(move |fact| Observation { source: source.clone(), ..fact.clone() })
+        self.found.iter().flat_map(|parsed| &parsed.facts).map(move |fact| {
+            let row = &fact.source;
+            let text = if row.text.is_empty() { &self.text } else { &row.text }.clone();
+            Observation {
+                source: Source { file, line: u64::from(self.line) + row.line, text, summary: self.command },
+                ..fact.clone()
+            }
+        })
     }
 }

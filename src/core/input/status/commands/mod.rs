@@ -20,8 +20,10 @@ mod status;
 mod time_sync_status;
 
 use super::import::{self, Listing};
+use super::named::Mon;
 use super::opened::View;
-use crate::input::observation::Observation;
+use crate::input::excerpt::excerpt;
+use crate::input::observation::{Observation, Source};
 use crate::scenario::syntax::{DocError, Node, Place};
 use crate::text::Phrase;
 
@@ -130,10 +132,13 @@ impl<'a> Lines<'a> {
     }
 
     /// The rows of a table whose first one this line is.
-    pub(super) fn rows<T>(&self, row: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
+    pub(super) fn rows(&self, row: impl Fn(&str) -> Option<Mon>) -> Option<Vec<Mon>> {
         const MOST: usize = 64;
         let is_first = !self.above(1).any(|line| row(line).is_some());
-        let rows: Vec<T> = self.on(MOST).iter().map_while(|line| row(line)).collect();
+        let parse = |(line, text): (u64, &&str)| {
+            row(text).map(|mon| Mon { row: Source { line, text: excerpt(text), ..Source::default() }, ..mon })
+        };
+        let rows: Vec<Mon> = (0..).zip(self.on(MOST)).map_while(parse).collect();
         (is_first && !rows.is_empty()).then_some(rows)
     }
 
