@@ -87,9 +87,12 @@ fn monitors_are_not_called_healthy_if_a_check_may_concern_them() {
 #[test]
 fn a_step_is_omitted_if_its_result_is_in_the_input() {
     let mut files = load("faults/leader-killed");
-    assert!(!commands(&report(&files)).concat().contains("tail "));
     files.retain(|(name, _)| !name.contains(".log"));
     assert!(commands(&report(&files)).concat().contains("tail "));
+    let log =
+        ["00", "05"].map(|second| format!("2026-03-01T10:00:{second}.000+0000 7f1c2a7fc640 1 mon.a@0(leader) e1 x\n"));
+    files.push(("ceph-mon.a.log".to_owned(), log.concat().into()));
+    assert_report(&files, &["mon.a is not running", "systemctl status"], &["tail "]);
 }
 
 #[test]

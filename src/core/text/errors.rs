@@ -53,6 +53,7 @@ phrases! {
     OmittedErrors = "Earlier errors that are not shown: {count}.",
     StepOwnHost = "the monitor's host",
     StepJournal = "On {host}, read the service's output, which includes errors during startup:",
+    StepHostLogs = "On {host}, check what the service and the kernel logged at that time:",
     StepPathOwner = "On {host}, check the owner, permissions and SELinux label of that path.",
     StepPathExists = "On {host}, check that the path exists, and that its volume is mounted.",
     StepStoreFsid = "Compare both fsids in the message with the cluster's. If you injected a monmap, create it again \

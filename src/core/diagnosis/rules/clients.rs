@@ -56,7 +56,10 @@ fn other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_explained = context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]);
     let Some(detection) = detect(context, |it| it.is(Message::ClientError) && !is_explained) else { return Vec::new() };
     // A client builds its monmap with the same code as a monitor.
-    let is_duplicate = |line: &&Observation| matches!(line.detail.as_deref(), Some(Detail::Crash(it)) if it.text().contains(DUPLICATE_ADDRESS));
+    let is_duplicate = |line: &&Observation| match line.detail.as_deref() {
+        Some(Detail::Crash(crash)) => crash.text().contains(DUPLICATE_ADDRESS),
+        _ => false,
+    };
     let has_duplicate = detection.evidence.iter().any(is_duplicate);
     vec![if has_duplicate {
         detection.because(Strings::CrashDuplicateAddress).advising(&[MON_HOST])

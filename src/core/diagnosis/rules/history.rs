@@ -1,7 +1,7 @@
 //! Past outages and departures from the quorum that the logs show.
 
 use super::Confidence::Inferred;
-use super::steps::{LINK, LOAD, READ_LOG};
+use super::steps::{HOST_LOGS, LINK, LOAD, READ_LOG};
 use super::{Context, Detect, Detection, Rule};
 use crate::diagnosis::Cause;
 use crate::diagnosis::monitor::Monitor;
@@ -15,17 +15,18 @@ use crate::text::{Phrase, Strings};
 const MAX_DETECTION_US: i64 = 15_000_000;
 
 pub(super) const RULES: &[Rule] = &[
-    Rule::warning(Cause::EarlierOutage, Strings::EarlierOutage, Detect::Cluster(earlier_outages), &[READ_LOG])
-        .explains(&[Kind::Stop, Kind::Lost]),
+    Rule::warning(
+        Cause::EarlierOutage,
+        Strings::EarlierOutage,
+        Detect::Cluster(earlier_outages),
+        &[READ_LOG, HOST_LOGS],
+    )
+    .explains(&[Kind::Stop, Kind::Lost]),
     Rule::warning(Cause::Flapping, Phrase::Flapping, Detect::Monitor(flapping), &[READ_LOG, LOAD])
         .explains(&[Kind::ComesAndGoes, Kind::Stop, Kind::Lost])
         .likely(Phrase::FlappingLikely),
-    Rule::warning(Cause::Interruption, Phrase::Interruption, Detect::Monitor(interruption), &[READ_LOG]).explains(&[
-        Kind::Stop,
-        Kind::Lost,
-        Kind::Freeze,
-        Kind::CutOff,
-    ]),
+    Rule::warning(Cause::Interruption, Phrase::Interruption, Detect::Monitor(interruption), &[READ_LOG, HOST_LOGS])
+        .explains(&[Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff]),
     Rule::warning(Cause::EarlierBrokenLink, Phrase::EarlierBrokenLink, Detect::Cluster(earlier_broken_link), &[LINK])
         .explains(&[Kind::BrokenLink]),
 ];

@@ -9,7 +9,7 @@ use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::input::detail::{Check, Detail, Topic};
 use crate::input::logs::Kind;
-use crate::input::observation::Observation;
+use crate::input::observation::{Message, Observation};
 use crate::shell::Command::OsdsDown;
 use crate::text::{Phrase, Said, Strings};
 
@@ -114,7 +114,12 @@ fn host_down<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 fn elsewhere<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let mut checks = failing(cluster);
-    checks.retain(|(line, _)| !context.cites(line));
+    let is_own_crash = |check: &Check| {
+        check.code.as_deref() == Some("RECENT_CRASH")
+            && check.count == Some(1)
+            && context.is_cited(Message::RecentCrash)
+    };
+    checks.retain(|(line, check)| !context.cites(line) && !is_own_crash(check));
     let mut topics: Vec<Topic> = checks.iter().map(|(_, check)| check.topic.max(Topic::HostDown)).collect();
     topics.sort();
     topics.dedup();

@@ -3,7 +3,7 @@
 use super::Confidence::Observed;
 use super::Role::{Explanation, Remark};
 use super::delays::{MAX_ONGOING_AGE_US, age, describe_age, is_ongoing};
-use super::steps::{DISK_ERRORS, READ_LOG, SEARCH_TRACKER, VERSIONS, step};
+use super::steps::{DISK_ERRORS, HOST_LOGS, READ_LOG, SEARCH_TRACKER, VERSIONS, step};
 use super::{Context, Detect, Detection, Match, Rule, Severity, clocks};
 use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
@@ -59,7 +59,7 @@ pub(super) const RULES: &[Rule] = &[
     Rule::warning(Cause::CatchingUp, Strings::CatchingUp, Detect::Monitor(catching_up), &[])
         .plural(Strings::CatchingUp)
         .severity(Severity::Note),
-    Rule::warning(Cause::OtherErrors, Phrase::OtherErrors, Detect::Monitor(other_errors), &[READ_LOG])
+    Rule::warning(Cause::OtherErrors, Phrase::OtherErrors, Detect::Monitor(other_errors), &[READ_LOG, HOST_LOGS])
         .plural(Phrase::OtherErrors),
     Rule::warning(
         Cause::Unrecognized,

@@ -101,6 +101,7 @@ impl Step {
 
 pub(super) const SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_known();
 pub(super) const JOURNAL: Step = step(Strings::StepJournal, &[Journal]);
+pub(super) const HOST_LOGS: Step = step(Strings::StepHostLogs, &[Journal, KernelLog]);
 pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_known();
 pub(super) const HEALTH_DETAIL: Step = step(Phrase::StepHealth, &[HealthDetail]).unless_known();
 pub(super) const MON_HOST: Step = step(Strings::StepCheckMonHost, &[MonHost]);

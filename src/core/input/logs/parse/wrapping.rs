@@ -48,7 +48,7 @@ pub(super) fn join(record: &mut Vec<u8>, line: &[u8]) -> bool {
     }
     // Quoted-printable encodes a trailing space as `=20`, and a break within a line as `=`.
     record.truncate(record.strip_suffix(b"=20").unwrap_or(record).len());
-    if record.pop_if(|last| *last == b'=').is_none() {
+    if record.ends_with(b"==") || record.pop_if(|last| *last == b'=').is_none() {
         record.truncate(record.trim_ascii_end().len());
         record.push(b' ');
     }
