@@ -3,7 +3,7 @@
 .NOTPARALLEL:
 .PHONY: help run serve test setup build dist release try examples fmt lint doc test-core test-long test-wasm \
 	test-api test-sphinx test-released test-page test-page-long test-browsers test-ceph examples-all branches bench \
-	bench-page bench-smoke shots book figures links clean
+	test-released-rust test-exhaustive bench-page bench-smoke shots book figures links clean
 
 # Every recipe that needs tools starts with this: one place says which they are.
 env := . .ci/env &&
@@ -38,7 +38,9 @@ test: ## install missing tools, run linters and fast tests
 	@echo 'All tests passed.'
 
 test-long: setup examples book release try test-sphinx test-released test-page-long test-browsers bench-smoke
-test-long: ## run the slow tests: released versions, other browsers, exhaustive checks
+test-long: test-exhaustive ## run the slow tests: released versions, other browsers, exhaustive checks
+
+test-exhaustive:
 	$(env) cargo test --locked --lib -- --ignored
 	$(env) cargo test --locked $(optimised_tests) --test core -- --ignored --skip find_a_branch
 
@@ -103,8 +105,11 @@ test-core: ## run the native tests: core, conformance and repository checks
 test-wasm: ## run the wasm tests in headless Chromium
 	$(env) cargo test --locked $(wasm) --test web
 
+test-released: test-released-rust
 test-released: tests/e2e/node_modules/.complete ## test compatibility with released versions; needs `make examples`
 	$(env) node tests/released/run/main.mjs tests/released/data/*
+
+test-released-rust:
 	$(env) node tests/released/rust/run.mjs
 
 test-page: tests/e2e/node_modules/.complete ## run the fast end-to-end tests in Chromium; needs `make build`
