@@ -119,6 +119,7 @@ test("a paste without monitors names the command to use instead", () =>
   withPage({}, async (page) => {
     await page.open();
     await page.drop(await pasted("connection_scores.json"));
+    await reportOf(page).getByText("Show the script").click();
     await reportOf(page).getByText(/ceph (mon dump|quorum_status|daemon .* mon_status)/).first().waitFor();
     page.assertNoComplaints();
   }));

@@ -227,7 +227,7 @@ test("a case that was closed can be reopened, as anonymous as it was", () =>
     await page.button("New case").click();
     await report.waitFor({ state: "detached" });
     await page.button("Reopen the previous report").click();
-    await report.getByRole("heading", { name: "Findings" }).waitFor();
+    await report.getByRole("list", { name: "Findings" }).waitFor();
     assert.equal(await page.button("Anonymize").getAttribute("aria-pressed"), "true");
     page.assertNoComplaints();
   }));
