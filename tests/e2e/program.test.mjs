@@ -189,7 +189,8 @@ test("why exits with 0 only if the input shows a quorum", async () => {
   const results = [truncated, monmap, pods].map((input) => run(["why"], input));
   assert.deepEqual(results.map(({ status }) => status), [2, 1, 1]);
   assert.match(results[0].stderr, /^.*output is incomplete and does not show the quorum/);
-  for (const { stdout } of results.slice(1)) assert.match(stdout, /^.*input does not show whether there is a quorum/);
+  assert.match(results[1].stdout, /^The input does not show whether there is a quorum/);
+  assert.match(results[2].stdout, /^warning: a client .*\nThe input does not show whether there is a quorum/);
 });
 
 test("control characters in the input do not reach the terminal", async () => {

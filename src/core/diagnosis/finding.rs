@@ -261,10 +261,7 @@ impl Writer<'_> {
             };
             applies.then(|| next_step(step, &monitors, &peers, self.cluster.fsid(), &address, self.options))
         };
-        let mut steps: Vec<NextStep> = steps.iter().filter_map(write).collect();
-        // In a container, the journal is the log.
-        steps.dedup_by(|next, step| !next.commands.is_empty() && next.commands == step.commands);
-        steps
+        steps.iter().filter_map(write).collect()
     }
 
     /// Whether the input already has the output of a command for this monitor.

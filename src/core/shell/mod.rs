@@ -224,7 +224,6 @@ impl Command {
             (Self::ReadLog, Rook) => target.kubectl(&format!("logs {deployment} -c mon --tail=200")),
             (Self::ReadLog, MicroCeph) => format!("tail -n 200 /var/snap/microceph/common/logs/ceph-mon.{name}.log"),
             (Self::ReadLog, _) => format!("tail -n 200 /var/log/ceph/ceph-mon.{name}.log"),
-            (Self::Journal, Cephadm) => return Self::ReadLog.lines(target),
             (Self::Journal, Rook) => target.kubectl(&format!("logs {deployment} -c mon --previous --tail=200")),
             (Self::Journal, MicroCeph) => "snap logs -n=100 microceph.mon".into(),
             (Self::Journal, _) => format!("journalctl -u {unit} -n 100"),
