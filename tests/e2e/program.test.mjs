@@ -199,15 +199,16 @@ test("control characters in the input do not reach the terminal", async () => {
   const answers = JSON.stringify(status) + JSON.stringify({ ...status, name: "b", state: `${payload}\nforged` });
   const crafted = JSON.stringify({ ...status, monmap: { ...status.monmap, fsid: payload } });
   const logged = `2026-03-01T10:00:00.000+0000 7f1c2a7fc640 -1 mon.a@0(leader) e3 HELLO ${payload}\n`;
-  // A state that Ceph does not have is not evidence, so `why` does not quote it.
-  const unquoted = run(["why"], answers);
-  assert.doesNotMatch(unquoted.stdout + unquoted.stderr, /HELLO|(?!\n)\p{Cc}|^forged/mu);
+  // A state that Ceph does not have is not evidence, so neither command quotes it.
+  for (const { stdout, stderr } of [run(["why"], answers), run(["run", "-", "--until", "1s"], answers)]) {
+    assert.match(stdout, /mon\.c/);
+    assert.doesNotMatch(stdout + stderr, /HELLO|(?!\n)\p{Cc}|^forged/mu);
+  }
   for (const { stdout, stderr } of [
     run(["why"], await read("tests/pasted/advice/name-with-escape.json")),
     run(["why"], logged),
     run(["why", "--format", "markdown"], logged),
     run(["why", payload]),
-    run(["run", "-", "--until", "1s"], answers),
     run(["run", "-", "--until", "1s"], crafted),
     run(["run", "--log", payload]),
     run(["picture", "-", "--whole"], JSON.stringify({ monscope: 1, monitors: 1, title: payload })),
