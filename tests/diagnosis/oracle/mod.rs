@@ -149,3 +149,10 @@ fn nothing_false_is_stated_and_causes_are_named() {
         results.assert_coverage();
     }
 }
+
+#[test]
+fn a_monitor_is_not_absent_from_a_quorum_that_predates_it() {
+    let mut results = Results::default();
+    [53_320, 56_128].into_iter().for_each(|seed| results.run(seed, false));
+    assert!(results.statements.0.values().all(|(_, failures)| failures.is_empty()));
+}

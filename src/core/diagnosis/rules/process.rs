@@ -176,6 +176,11 @@ pub(super) fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
         return None;
     }
     let quorum = cluster.quorum().map(|quorum| quorum.observation);
+    // A quorum says nothing about a monitor that was added after its monmap.
+    let monmap = quorum.and_then(Observation::monmap).filter(|monmap| monmap.epoch.is_some());
+    if cluster.is_member(monitor.name) == Some(true) && monmap.is_some_and(|it| it.member(monitor.name).is_none()) {
+        return None;
+    }
     let marks = monitor.messages(&[Message::OutOfQuorum]);
     // Without a monmap, a monitor that the logs named earlier may have been removed since.
     let is_counted = cluster.quorum().is_none_or(|quorum| quorum.size.is_none_or(|size| size > quorum.members.len()));
