@@ -3,8 +3,8 @@
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::{Assumed, Input, Instant, Reader, Window};
-use monscope_core::internal::{finish_reading, is_file_refused};
+use monscope_core::input::{Assumed, Instant, Reader, Window};
+use monscope_core::internal::{Reading, finish_reading, is_file_refused};
 
 use crate::error::Error;
 use crate::input;
@@ -13,7 +13,7 @@ use crate::progress::Progress;
 const CHUNK_BYTES: usize = 256 << 10;
 
 pub(crate) struct Loaded {
-    pub input: Input,
+    pub input: Reading,
     /// Like grep, reading continues after a file that cannot be opened.
     pub errors: Vec<Error>,
     pub files_read: usize,

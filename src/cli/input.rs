@@ -5,8 +5,8 @@ use std::fs::{self, File};
 use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
-use monscope_core::input::{self, Evidence};
-use monscope_core::internal::{self, FILE_MAX, Opened, source_errors};
+use monscope_core::input::Evidence;
+use monscope_core::internal::{self, Document, FILE_MAX, open_document, source_errors};
 use monscope_core::scenario::Scenario;
 use monscope_core::scenario::gallery::{self, Entry, GALLERY};
 use monscope_core::text::{Lang, Phrase};
@@ -74,8 +74,8 @@ pub(crate) fn warn_about(scenario: &Scenario, label: &str, lang: Lang) {
     }
 }
 
-pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Opened> {
-    input::open(bytes).map_err(|error| Error::in_source(label, &source_errors(bytes, error), lang))
+pub(crate) fn parse(bytes: &[u8], label: &str, lang: Lang) -> Result<Document> {
+    open_document(bytes).map_err(|error| Error::in_source(label, &source_errors(bytes, error), lang))
 }
 
 /// Reads a whole input of at most [`FILE_MAX`] bytes.

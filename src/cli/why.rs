@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use monscope_core::diagnosis::{Method, Options, QuorumState};
-use monscope_core::input::{Input, Instant, Window};
-use monscope_core::internal::{Strings, file_warnings, full_reports, name_mapping};
+use monscope_core::input::{Instant, Window};
+use monscope_core::internal::{Reading, Strings, file_warnings, full_reports, name_mapping};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
@@ -156,7 +156,7 @@ fn window(args: &Args, zone: i64) -> Result<Window> {
     Ok(window)
 }
 
-fn unusable(input: &Input, window: Window, lang: Lang) -> Error {
+fn unusable(input: &Reading, window: Window, lang: Lang) -> Error {
     let mut problems = file_warnings(&input.problems, lang).into_iter();
     let Some(last) = problems.next_back() else {
         let scope = if window == Window::default() { "" } else { " between `--since` and `--until`" };

@@ -1,15 +1,21 @@
 //! Every output format renders the same report.
 
 use monscope_core::diagnosis::{Method, Options, QuorumState, Report};
-use monscope_core::input::Input;
-use monscope_core::internal::{ReportLine, findings_come_first, full_reports, log_lines, report_lines};
+use monscope_core::input::Window;
+use monscope_core::internal::{
+    Reading, ReportLine, findings_come_first, finish_reading, full_reports, log_lines, report_lines,
+};
 use monscope_core::text::Lang;
 use serde_json::Value;
 
 use super::page::case;
-use super::{File, load, path, read};
+use super::{File, load, path, reader};
 
-fn full_report(input: &Input) -> Report {
+fn read(files: &[File]) -> Reading {
+    finish_reading(reader(files, Window::default()))
+}
+
+fn full_report(input: &Reading) -> Report {
     let [report] = full_reports(input, &Options::new(&input.evidence, Lang::En), [input.evidence.install.method]);
     report
 }
@@ -25,7 +31,7 @@ pub fn text_report(files: &[File]) -> Vec<String> {
 }
 
 /// The `finding` lines of `run --log`.
-fn json_findings(input: &Input) -> Vec<Value> {
+fn json_findings(input: &Reading) -> Vec<Value> {
     let (report, options) = (full_report(input), Options::default());
     let parse = |line: String| serde_json::from_str::<Value>(&line).expect("JSON").get("finding").cloned();
     log_lines(&report, &input.run, &options).filter_map(parse).collect()

@@ -50,13 +50,17 @@ fn load(relative: &str) -> Vec<File> {
     paths.iter().map(read).collect()
 }
 
-fn read_in(files: &[File], window: Window) -> Input {
+fn reader(files: &[File], window: Window) -> Reader {
     let mut reader = Reader::new(Assumed { year: 2026, zone: 0 }, window);
     for (name, bytes) in files {
         reader.begin(name);
         bytes.chunks(4_099).for_each(|chunk| reader.feed(chunk));
     }
-    reader.finish()
+    reader
+}
+
+fn read_in(files: &[File], window: Window) -> Input {
+    reader(files, window).finish()
 }
 
 fn read(files: &[File]) -> Input {

@@ -4,8 +4,8 @@ use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
 use monscope_core::diagnosis::Options;
-use monscope_core::input::{Input, Window};
-use monscope_core::internal::{full_reports, log_lines, log_warnings};
+use monscope_core::input::Window;
+use monscope_core::internal::{Reading, full_reports, log_lines, log_warnings};
 use monscope_core::text::Lang;
 
 use super::{Args, Format};
@@ -29,7 +29,7 @@ pub(super) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     print(&input, &options, args.format).map(|()| status)
 }
 
-fn print(input: &Input, options: &Options, format: Format) -> Result<()> {
+fn print(input: &Reading, options: &Options, format: Format) -> Result<()> {
     let [report] = full_reports(input, options, [options.install.method]);
     match format {
         Format::Json => {

@@ -92,10 +92,10 @@ fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
         reader.begin(&input::label(&file.path));
         reader.feed(&contents(file)?);
     }
-    if let Some(first) = files.first().filter(|_| finish_reading(reader).status().is_none()) {
+    if let Some(first) = files.first().filter(|_| !finish_reading(reader).cluster.is_ok_and(|it| it.is_status())) {
         let label = input::label(&first.path);
         let opened = input::parse(&contents(first)?, &label, lang)?;
-        if opened.found.is_empty() {
+        if !opened.is_status() {
             input::warn_about(&opened.scenario, &label, lang);
         }
         if files.len() > 1 {

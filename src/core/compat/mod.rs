@@ -30,6 +30,7 @@ pub mod paste;
 
 // The modules that these items belonged to still exist, and re-export them.
 mod experiment;
+pub(crate) mod input;
 pub(crate) mod mon;
 pub(crate) mod report;
 mod retired;

@@ -1,7 +1,7 @@
 //! The status reader of release `f725a9c`.
 
-pub use crate::input::status::{FILE_MAX, Installed, Opened, View};
-pub use crate::input::{open, open_text};
+pub use super::input::{Installed, Opened, open, open_text};
+pub use crate::input::status::{FILE_MAX, View};
 use crate::scenario::{DocError, Scenario};
 
 pub fn read_bytes(bytes: &[u8]) -> Result<Scenario, DocError> {

@@ -4,17 +4,11 @@ use crate::diagnosis::events::{describe, first_step};
 use crate::diagnosis::render::json_lines;
 use crate::diagnosis::{Install, LogFinding, Options, Report};
 use crate::input::logs::{Episode, Finding, Kind, Run};
-use crate::input::reader::finish_reading;
-use crate::input::{Input, Reader};
 use crate::shell::Target;
 use crate::text::Phrase;
 
-impl Reader {
-    pub fn finish(self) -> Input {
-        let mut input = finish_reading(self);
-        input.run.findings = input.run.grouped_episodes().into_iter().map(|it| finding(&input.run, it)).collect();
-        input
-    }
+pub(super) fn timeline_findings(run: &Run) -> Vec<Finding> {
+    run.grouped_episodes().into_iter().map(|episode| finding(run, episode)).collect()
 }
 
 impl Run {

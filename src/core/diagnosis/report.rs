@@ -14,8 +14,10 @@ use super::rules::{self, COLLECT, Match, RESTART_PLAN, Severity};
 use super::tolerance::Tolerance;
 use super::verdict::{self, QuorumSummary};
 use super::wording::{name, names};
+use crate::input::Evidence;
+use crate::input::logs::Run;
 use crate::input::observation::{Fact, Observation};
-use crate::input::{Evidence, Input};
+use crate::input::reader::Reading;
 use crate::scenario::{Scenario, is_placeholder_name};
 use crate::shell::{Install, Method};
 use crate::text::{Lang, Phrase, Said, Strings};
@@ -98,9 +100,10 @@ pub fn diagnose_for<const N: usize>(evidence: &Evidence, options: &Options, meth
 }
 
 /// Like [`diagnose_for`], with the events in the logs, the predictions and the assumptions.
-pub fn full_reports<const N: usize>(input: &Input, options: &Options, methods: [Method; N]) -> [Report; N] {
+pub fn full_reports<const N: usize>(input: &Reading, options: &Options, methods: [Method; N]) -> [Report; N] {
     build(&input.evidence, options, methods, &|report| {
-        report.complete(input, options.lang);
+        let scenario = input.cluster.as_ref().ok().map(|document| &document.scenario);
+        report.add_predictions_and_assumptions(&input.evidence, &input.run, scenario, options.lang);
         if input.evidence.is_anonymized {
             report.add_anonymous_events(&input.run, options.lang);
         } else {
@@ -201,12 +204,17 @@ fn checks(cluster: &Cluster<'_>, lang: Lang) -> String {
 }
 
 impl Report {
-    /// Adds the predictions and the assumptions about the logs. If the evidence is anonymized, it adds only the
-    /// assumptions that name no monitor.
-    pub fn complete(&mut self, input: &Input, lang: Lang) {
-        let has_names = !input.evidence.is_anonymized;
-        input.cluster.iter().filter(|_| has_names).for_each(|cluster| self.predict(&cluster.scenario, lang));
-        let assumptions = input.assumptions().filter(|note| has_names || note.value("mons").is_none());
+    /// Omits what would name a monitor if the evidence is anonymized.
+    pub(crate) fn add_predictions_and_assumptions(
+        &mut self,
+        evidence: &Evidence,
+        run: &Run,
+        scenario: Option<&Scenario>,
+        lang: Lang,
+    ) {
+        let has_names = !evidence.is_anonymized;
+        scenario.into_iter().filter(|_| has_names).for_each(|scenario| self.predict(scenario, lang));
+        let assumptions = run.assumptions().filter(|note| has_names || note.value("mons").is_none());
         self.notes.extend(assumptions.map(|note| note.text(lang)));
     }
 

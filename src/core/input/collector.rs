@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::decode::{Problem, Sink};
+use super::document::{self, Document, Found};
 use super::file_names::{self, KnownNames};
 use super::logs::parse::mentions::restore_at_sign;
 use super::logs::parse::origin::{is_comment, is_heading};
@@ -10,12 +11,12 @@ use super::logs::{Assumed, LogReader, Trouble, Window};
 use super::masked_copy::MaskedCopy;
 use super::observation::{Evidence, Fact, Observation, Period, Source, unnamed_rank};
 use super::own_report::ReportFilter;
-use super::reader::{Input, Progress};
+use super::reader::{Progress, Reading};
 use super::status::refusal::then_run;
-use super::status::{Opened, Outputs, facts};
+use super::status::{Outputs, facts};
 use super::status_text::StatusText;
-use super::{clusters, detail, document, install, timeline};
-use crate::scenario::{DocError, Place};
+use super::{clusters, detail, install, timeline};
+use crate::scenario::{DocError, Place, Scenario};
 use crate::shell::Method;
 use crate::text::{Arg, Phrase, Strings};
 
@@ -29,7 +30,7 @@ pub(super) struct Collector {
     pub logs: LogReader,
     outputs: Outputs,
     /// The first file that is a scenario.
-    scenario: Option<Opened>,
+    scenario: Option<Scenario>,
     /// Why the first file with text describes no cluster.
     refusal: Option<DocError>,
     window: Window,
@@ -144,15 +145,15 @@ impl Sink for Collector {
             match opened {
                 // What is left of the file is not the document that it was.
                 _ if file.status.is_thinned && outputs.is_empty() => error = Some(refusal(Strings::InputLongText)),
-                Ok(opened) if opened.found.is_empty() => {
-                    observations = facts::of_scenario(&opened.scenario);
+                Ok(Found::Written(scenario)) => {
+                    observations = facts::of_scenario(&scenario);
                     observations.iter_mut().for_each(|observation| observation.source.file = index);
                     error = Some(refusal(Phrase::InputScenario));
-                    self.scenario.get_or_insert(opened);
+                    self.scenario.get_or_insert(scenario);
                     // Its notes may quote Ceph's messages.
                     found.clear();
                 }
-                Ok(_) => {}
+                Ok(Found::Derived(_)) => {}
                 Err(refusal) => {
                     self.refusal.get_or_insert_with(|| refusal.clone());
                     error = Some(refusal);
@@ -206,7 +207,7 @@ impl Collector {
         Self { logs: LogReader::new(assumed, window), window, ..Self::default() }
     }
 
-    pub fn finish(mut self) -> Input {
+    pub fn finish(mut self) -> Reading {
         if self.has_container_log && self.evidence.install.method == Method::Packages {
             // Rook names monitors with letters, and cephadm after their hosts.
             let is_host_name = |name: &String| name.len() > 2 && unnamed_rank(name).is_none();
@@ -287,23 +288,23 @@ impl Collector {
 
         let problems: Vec<_> =
             problems.into_iter().map(|(file, error)| (evidence.files[file].clone(), error)).collect();
-        let cluster = outputs.merge().ok().or(scenario).ok_or_else(|| {
+        let derived = outputs.merge().ok().map(|scenario| Document { scenario, outputs });
+        let cluster = derived.or(scenario.map(Document::written)).ok_or_else(|| {
             first_refusal.or_else(|| Some(problems.first()?.1.clone())).unwrap_or_else(|| refusal(Phrase::GivenNothing))
         });
-        let cluster = cluster.map(|opened| Opened { installed: evidence.install.method.into(), ..opened });
         match clusters::find_mixed(&evidence) {
             Some(files) => refuse_mixed(evidence.files, files),
-            None => Input { evidence, run, cluster, problems },
+            None => Reading { evidence, run, cluster, problems },
         }
     }
 }
 
 /// The logs of two clusters have already been merged, so nothing that was read can be used.
-fn refuse_mixed(files: Vec<String>, [first, second]: [usize; 2]) -> Input {
+fn refuse_mixed(files: Vec<String>, [first, second]: [usize; 2]) -> Reading {
     let error = DocError::new(Place::NOWHERE, Strings::InputTwoClusters.with("other", &files[first]));
     let mut run = LogReader::default().finish();
     run.remarks.push(Phrase::LogsUnsupported.with("file", &files[second]).with("why", error.said.clone()));
-    Input {
+    Reading {
         problems: vec![(files[second].clone(), error.clone())],
         cluster: Err(error),
         run,

@@ -1,13 +1,28 @@
 //! Opens one text: a scenario, or status output with anything around it.
 
 use super::decode::{encoding, keys, signs, strip_colours};
-use super::install;
 use super::status::import::{self, hint};
-use super::status::{self, FILE_MAX, Opened, Outputs, prose, refusal, surroundings};
+use super::status::{self, FILE_MAX, Outputs, prose, refusal, surroundings};
 use crate::scenario::syntax::{Cursor, Value, json};
 use crate::scenario::{self, DocError, Place, Scenario, format, limits};
-use crate::shell::Install;
 use crate::text::Phrase;
+
+/// A cluster that can be simulated.
+pub struct Document {
+    pub scenario: Scenario,
+    /// The status output that the scenario was derived from, if any.
+    pub(crate) outputs: Outputs,
+}
+
+impl Document {
+    pub(super) fn written(scenario: Scenario) -> Self {
+        Self { scenario, outputs: Outputs::default() }
+    }
+
+    pub const fn is_status(&self) -> bool {
+        !self.outputs.is_empty()
+    }
+}
 
 /// Parses a scenario in the text or JSON format, or the output of Ceph commands such as `ceph mon dump`.
 ///
@@ -18,7 +33,7 @@ pub fn read(document: &str) -> Result<Scenario, DocError> {
         if is_scenario(document) {
             return Err(error);
         }
-        open_text(document).map(|opened| opened.scenario).map_err(|refusal| {
+        parse_document(document).map(|opened| opened.scenario).map_err(|refusal| {
             let is_unrecognized = refusal.said == refusal::then_run(Phrase::GivenNothing);
             if is_unrecognized { error } else { refusal }
         })
@@ -64,49 +79,53 @@ pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
     if import::recognise(value) == import::Kind::Scenario {
         return scenario::parse_value(value);
     }
-    let opened = Outputs::in_value(value).merge();
-    opened.map(|opened| opened.scenario).map_err(|error| error.unwrap_or_else(|| import::refusal(value)))
+    Outputs::in_value(value).merge().map_err(|error| error.unwrap_or_else(|| import::refusal(value)))
 }
 
-/// Reads a file: its cluster, and whatever else it says about the monitors.
-pub fn open(bytes: &[u8]) -> Result<Opened, DocError> {
-    open_text(&encoding::decode(bytes)?)
+/// Opens a file in any supported encoding.
+pub fn open_document(bytes: &[u8]) -> Result<Document, DocError> {
+    parse_document(&encoding::decode(bytes)?)
 }
 
 /// Like [`read`], but also accepts a scenario with typing variations such as `AT 12 S`.
-pub fn open_text(document: &str) -> Result<Opened, DocError> {
-    let masked = without_keys(document);
-    let document = masked.as_deref().unwrap_or(document);
-    let mut install = Install::default();
-    install::detect(document, &mut install);
-    find(document).0.map(|opened| Opened { installed: install.method.into(), ..opened })
+pub(crate) fn parse_document(text: &str) -> Result<Document, DocError> {
+    let (found, outputs) = find(without_keys(text).as_deref().unwrap_or(text));
+    found.map(|found| match found {
+        Found::Written(scenario) => Document::written(scenario),
+        Found::Derived(scenario) => Document { scenario, outputs },
+    })
+}
+
+pub(super) enum Found {
+    Written(Scenario),
+    /// From status output.
+    Derived(Scenario),
 }
 
 /// Also returns the outputs of commands in the document. Some are informative although they describe no cluster.
-pub(super) fn find(document: &str) -> (Result<Opened, DocError>, Outputs) {
+pub(super) fn find(document: &str) -> (Result<Found, DocError>, Outputs) {
     if document.len() > FILE_MAX {
         return (refusal::refuse(Phrase::GivenLong), Outputs::default());
     }
     let own_error = match scenario::parse(document) {
-        Ok(scenario) => return (Ok(written(scenario)), Outputs::default()),
+        Ok(scenario) => return (Ok(Found::Written(scenario)), Outputs::default()),
         Err(error) => error,
     };
     // A file of this size is the output of one command, with nothing around it to remove.
     if document.len() > limits::DOCUMENT_MAX && document.starts_with('{') {
         let outputs = Outputs::in_text(document);
-        if let Ok(opened) = outputs.merge() {
-            return (Ok(opened), outputs);
+        if let Ok(scenario) = outputs.merge() {
+            return (Ok(Found::Derived(scenario)), outputs);
         }
     }
     let text = signs::plain(document);
     let bare = surroundings::without(&text);
     let outputs = Outputs::in_text(&bare);
-    let opened = outputs.merge().or_else(|error| find_scenario(&text, &bare, error, own_error).map(written));
-    (opened, outputs)
-}
-
-fn written(scenario: Scenario) -> Opened {
-    Opened { scenario, ..Opened::default() }
+    let found = outputs
+        .merge()
+        .map(Found::Derived)
+        .or_else(|error| find_scenario(&text, &bare, error, own_error).map(Found::Written));
+    (found, outputs)
 }
 
 /// Looks for a scenario in a text without usable status output, or explains what the text is.

@@ -11,7 +11,7 @@ const MARKERS: &[(Method, &[&str])] = &[
 ];
 
 /// Refines `install` with whatever `text` reveals.
-pub(super) fn detect(text: &str, install: &mut Install) {
+pub(crate) fn detect(text: &str, install: &mut Install) {
     let found = |(method, words): &&(Method, &[&str])| {
         *method == install.method || words.iter().any(|word| text.contains(word))
     };

@@ -15,7 +15,7 @@ mod clusters;
 mod collector;
 mod decode;
 pub(crate) mod detail;
-mod document;
+pub(crate) mod document;
 mod excerpt;
 mod file_names;
 mod install;
@@ -30,8 +30,12 @@ mod status_text;
 pub(crate) mod timeline;
 pub(crate) mod warnings;
 
-pub use document::{open, open_text, read, read_value};
+pub(crate) use decode::encoding::decode as decode_text;
 pub(crate) use document::{parse_own_format, without_keys};
+pub use document::{read, read_value};
+pub(crate) use install::detect as detect_install;
 pub use logs::{Assumed, Instant, Window};
 pub use observation::Evidence;
-pub use reader::{Input, Progress, Reader};
+pub use reader::{Progress, Reader};
+
+pub use crate::compat::input::{Input, open, open_text};

@@ -2,12 +2,11 @@
 
 use super::collector::Collector;
 use super::decode::Decoder;
+use super::document::Document;
 use super::logs::{Assumed, Run, Window};
 use super::masked_copy::{Files, MaskedCopy};
 use super::observation::Evidence;
-use super::status::Opened;
 use crate::scenario::DocError;
-use crate::text::Said;
 
 /// How much has been read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -20,41 +19,28 @@ pub struct Progress {
 }
 
 /// Everything that was read.
-#[derive(Debug)]
-#[non_exhaustive]
-pub struct Input {
+pub struct Reading {
     pub evidence: Evidence,
     /// The timeline of the logs.
     pub run: Run,
     /// The scenario, or the cluster that the status output describes; otherwise why there is none.
-    pub cluster: Result<Opened, DocError>,
+    pub cluster: Result<Document, DocError>,
     /// Files that were skipped or read in part, with the reason.
     pub problems: Vec<(String, DocError)>,
 }
 
-impl Input {
-    /// The cluster that status output describes, as opposed to a scenario.
-    pub fn status(&self) -> Option<&Opened> {
-        self.cluster.as_ref().ok().filter(|opened| !opened.found.is_empty())
-    }
-
-    /// What was assumed about the times in the logs, and which period was kept.
-    pub fn assumptions(&self) -> impl Iterator<Item = &Said> {
-        self.run.remarks.iter().filter(|remark| !self.run.is_empty() && remark.value("file").is_none())
+impl Document {
+    /// All evidence in the file that this was opened from.
+    pub fn evidence(&self, name: &str, bytes: &[u8]) -> Evidence {
+        if self.is_status() { read_evidence(name, bytes) } else { Evidence::of_scenario(&self.scenario) }
     }
 }
 
-impl Opened {
-    /// All evidence in the file that this was opened from.
-    pub fn evidence(&self, name: &str, bytes: &[u8]) -> Evidence {
-        if self.found.is_empty() {
-            return Evidence::of_scenario(&self.scenario);
-        }
-        let mut reader = Reader::default();
-        reader.begin(name);
-        reader.feed(bytes);
-        finish_reading(reader).evidence
-    }
+pub(crate) fn read_evidence(name: &str, bytes: &[u8]) -> Evidence {
+    let mut reader = Reader::default();
+    reader.begin(name);
+    reader.feed(bytes);
+    finish_reading(reader).evidence
 }
 
 /// Reads any mix of status output and logs, file by file, in chunks of any size. Logs are not kept in memory.
@@ -110,7 +96,7 @@ impl Reader {
 }
 
 /// Ends the last file, and combines all of them.
-pub fn finish_reading(mut reader: Reader) -> Input {
+pub fn finish_reading(mut reader: Reader) -> Reading {
     reader.end();
     reader.collector.finish()
 }

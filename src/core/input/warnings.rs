@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::Input;
+use super::reader::Reading;
 use crate::scenario::DocError;
 use crate::text::{Lang, Said, Strings};
 
@@ -24,7 +24,7 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
 }
 
 /// The remarks about the logs, where those about many files are only counted.
-pub fn log_warnings(input: &Input, lang: Lang) -> Vec<String> {
+pub fn log_warnings(input: &Reading, lang: Lang) -> Vec<String> {
     let (of_files, others): (Vec<&Said>, Vec<&Said>) =
         input.run.remarks.iter().partition(|remark| remark.value("file").is_some());
     let omitted = of_files.len().saturating_sub(MAX_WARNINGS);

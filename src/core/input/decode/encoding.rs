@@ -11,7 +11,7 @@ use crate::text::Phrase;
 pub const FILE_MAX: usize = 64 << 20;
 
 /// Returns the text with `\n` line breaks. The text files of an archive are concatenated.
-pub(in crate::input) fn decode(bytes: &[u8]) -> Result<String, DocError> {
+pub(crate) fn decode(bytes: &[u8]) -> Result<String, DocError> {
     let mut text = Text::default();
     let mut decoder = Decoder::new("", &mut text);
     for chunk in bytes.chunks(64 << 10) {

@@ -343,6 +343,11 @@ impl Run {
         self.window
     }
 
+    /// What was assumed about the times in the logs, and which period was kept.
+    pub(crate) fn assumptions(&self) -> impl Iterator<Item = &Said> {
+        self.remarks.iter().filter(|remark| !self.is_empty() && remark.value("file").is_none())
+    }
+
     /// The start of an outage that has not ended when the logs do.
     pub(crate) fn quorum_lost_at(&self) -> Option<Instant> {
         self.outages.last().filter(|outage| outage.to.is_none()).map(|outage| outage.from)

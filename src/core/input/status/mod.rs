@@ -10,19 +10,19 @@ mod gather;
 pub(super) mod import;
 mod named;
 mod objects;
-mod opened;
 mod outputs;
 pub(super) mod prose;
 pub(super) mod refusal;
 pub(super) mod surroundings;
 mod typed;
+mod views;
 mod xml;
 mod yaml;
 
 pub use super::decode::encoding::FILE_MAX;
 pub(super) use import::{Listing, plain_addr as plain_address};
-pub use opened::{Installed, Opened, View};
-pub(super) use outputs::Outputs;
+pub(crate) use outputs::Outputs;
+pub use views::View;
 
 use std::ops::Range;
 

@@ -1,14 +1,16 @@
 //! The outputs of commands that were found in one text.
 
+use std::collections::BTreeSet;
+
 use super::commands::{Found, Parsed};
 use super::gather;
-use super::opened::{Opened, latest_views};
 use super::refusal::then_run;
+use super::views::{View, latest_views};
 use crate::input::cluster::derive_scenario;
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Observation, Source};
 use crate::scenario::syntax::{Node, Value};
-use crate::scenario::{DocError, Place};
+use crate::scenario::{DocError, Place, Scenario};
 use crate::text::Phrase;
 
 /// The health checks of stretch mode have these words.
@@ -17,7 +19,7 @@ const STRETCH_CHECKS: [&str; 2] = ["stretch mode buckets", "Stretch mode buckets
 const MAX_OUTPUTS: usize = 1_000;
 
 #[derive(Default)]
-pub(in crate::input) struct Outputs {
+pub(crate) struct Outputs {
     list: Vec<Output>,
     /// A health check that shows stretch mode, which `ceph status` does not show otherwise.
     stretch_check: Option<Source>,
@@ -75,22 +77,30 @@ impl Outputs {
     }
 
     /// The cluster that the outputs describe together, or why they describe none.
-    pub fn merge(&self) -> Result<Opened, Option<DocError>> {
-        let (mut all, mut ranges, mut found) = (Vec::new(), Vec::new(), Vec::new());
+    pub fn merge(&self) -> Result<Scenario, Option<DocError>> {
+        let (mut all, mut ranges) = (Vec::new(), Vec::new());
         for (output, parsed) in self.parsed() {
             let start = all.len();
             all.extend(output.observations(output.file));
             ranges.extend(parsed.listing.as_ref().map(|listing| (listing, start..all.len())));
-            if parsed.obstacle.is_none() && !found.iter().any(|command| command == output.command) {
-                found.push(output.command.to_owned());
-            }
         }
         all.extend(self.stretch_mode(0));
         let listings = ranges.into_iter().map(|(listing, range)| (listing, &all[range])).collect();
         let mut scenario = derive_scenario(&all, listings).ok_or_else(|| self.error(&all))?;
         let skipped = self.damage.as_ref().map(|error| Phrase::GivenLeftOut.with("line", u64::from(error.line)));
         scenario.import_remarks.extend(skipped);
-        Ok(Opened { scenario, views: latest_views(self.parsed().map(|(_, it)| it)), found, ..Opened::default() })
+        Ok(scenario)
+    }
+
+    /// The commands whose output is usable, each once, in the order of the text.
+    pub fn commands(&self) -> Vec<String> {
+        let mut seen = BTreeSet::new();
+        let usable = self.parsed().filter(|(output, parsed)| parsed.obstacle.is_none() && seen.insert(output.command));
+        usable.map(|(output, _)| output.command.to_owned()).collect()
+    }
+
+    pub fn views(&self) -> Vec<View> {
+        latest_views(self.parsed().map(|(_, parsed)| parsed))
     }
 
     fn parsed(&self) -> impl Iterator<Item = (&Output, &Parsed)> {

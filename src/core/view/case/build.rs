@@ -10,9 +10,9 @@ use crate::diagnosis::{Method, Options, Report};
 use crate::experiment::as_printed;
 use crate::input::anonymize::name_mapping;
 use crate::input::logs::{Run, like_this};
-use crate::input::reader::finish_reading;
+use crate::input::reader::{Reading, finish_reading};
 use crate::input::warnings::file_warnings;
-use crate::input::{Assumed, Evidence, Input, Reader, Window};
+use crate::input::{Assumed, Evidence, Reader, Window};
 use crate::mon::rank::MONITORS_MAX;
 use crate::scenario::{Led, Origin, Scenario, placeholder_name};
 use crate::text::{Lang, Phrase, Said};
@@ -85,7 +85,7 @@ impl Session {
 }
 
 /// What is wrong with the files from index `first` on.
-fn refusal(input: &Input, first: usize, lang: Lang) -> Vec<String> {
+fn refusal(input: &Reading, first: usize, lang: Lang) -> Vec<String> {
     let files = &input.evidence.files[first..];
     // Files from two clusters are refused together, whichever of them is new.
     let is_new = |(file, _): &&(String, crate::DocError)| input.evidence.is_empty() || files.contains(file);
@@ -96,8 +96,8 @@ fn refusal(input: &Input, first: usize, lang: Lang) -> Vec<String> {
     }
 }
 
-fn case(mut input: Input, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phrase) -> Vec<Block>) -> Case {
-    let diagnose = |input: &Input| full_reports(input, &Options::new(&input.evidence, lang), Method::ALL);
+fn case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl Fn(Phrase) -> Vec<Block>) -> Case {
+    let diagnose = |input: &Reading| full_reports(input, &Options::new(&input.evidence, lang), Method::ALL);
     let reports = diagnose(&input);
     let report = &reports[0];
     let mut evidence = input.evidence.clone();

@@ -21,7 +21,7 @@ mod time_sync_status;
 
 use super::import::{self, Listing};
 use super::named::Mon;
-use super::opened::View;
+use super::views::View;
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Observation, Source};
 use crate::scenario::syntax::{DocError, Node, Place};
@@ -33,7 +33,6 @@ pub(super) struct Parsed {
     pub(super) facts: Vec<Observation>,
     /// The details that a simulation needs. `None` if the output does not list all monitors.
     pub(super) listing: Option<Listing>,
-    /// Only for the released field `Opened::views`.
     pub(super) views: Vec<View>,
     /// Why this output alone cannot be simulated, although it is informative.
     pub(super) obstacle: Option<DocError>,

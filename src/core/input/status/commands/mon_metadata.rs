@@ -2,7 +2,7 @@
 
 use super::super::facts::observed;
 use super::super::named::{Mon, Named};
-use super::super::opened::View;
+use super::super::views::View;
 use super::{Found, Parsed, text_of};
 use crate::input::observation::Fact;
 use crate::mon::Release;

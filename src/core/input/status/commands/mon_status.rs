@@ -2,7 +2,7 @@
 
 use super::super::facts::observed;
 use super::super::import::Listing;
-use super::super::opened::View;
+use super::super::views::View;
 use super::{Found, Parsed, map_of, text_of, whole_of};
 use crate::input::observation::{self, Fact, Monmap};
 use crate::mon::State;

@@ -1,0 +1,106 @@
+//! Released forms of what the reader returns.
+
+use super::report::timeline_findings;
+use crate::diagnosis::Report;
+use crate::input::document::{Document, parse_document};
+use crate::input::logs::Run;
+use crate::input::reader::{Reading, finish_reading, read_evidence};
+use crate::input::status::View;
+use crate::input::{Evidence, Reader, decode_text, detect_install, without_keys};
+use crate::scenario::{DocError, Scenario};
+use crate::shell::{Install, Method};
+use crate::text::{Lang, Said};
+
+/// Everything that was read.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Input {
+    pub evidence: Evidence,
+    /// The timeline of the logs.
+    pub run: Run,
+    /// The scenario, or the cluster that the status output describes; otherwise why there is none.
+    pub cluster: Result<Opened, DocError>,
+    /// Files that were skipped or read in part, with the reason.
+    pub problems: Vec<(String, DocError)>,
+}
+
+impl Input {
+    /// The cluster that status output describes, as opposed to a scenario.
+    pub fn status(&self) -> Option<&Opened> {
+        self.cluster.as_ref().ok().filter(|opened| !opened.found.is_empty())
+    }
+
+    /// What was assumed about the times in the logs, and which period was kept.
+    pub fn assumptions(&self) -> impl Iterator<Item = &Said> {
+        self.run.assumptions()
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Opened {
+    pub scenario: Scenario,
+    /// One entry for each monitor that described itself, in the order of the text.
+    pub views: Vec<View>,
+    /// The commands whose output was found, in the order of the text, each once. Empty: it was a scenario.
+    pub found: Vec<String>,
+    pub installed: Installed,
+}
+
+/// How Ceph was installed, if the text shows it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Installed {
+    #[default]
+    Packages,
+    Cephadm,
+    Rook,
+}
+
+impl From<Method> for Installed {
+    fn from(method: Method) -> Self {
+        match method {
+            Method::Cephadm => Self::Cephadm,
+            Method::Rook => Self::Rook,
+            Method::Packages | Method::MicroCeph | Method::Proxmox => Self::Packages,
+        }
+    }
+}
+
+impl Opened {
+    fn new(Document { scenario, outputs }: Document, install: &Install) -> Self {
+        Self { scenario, views: outputs.views(), found: outputs.commands(), installed: install.method.into() }
+    }
+
+    /// All evidence in the file that this was opened from.
+    pub fn evidence(&self, name: &str, bytes: &[u8]) -> Evidence {
+        if self.found.is_empty() { Evidence::of_scenario(&self.scenario) } else { read_evidence(name, bytes) }
+    }
+}
+
+/// Reads a file: its cluster, and whatever else it says about the monitors.
+pub fn open(bytes: &[u8]) -> Result<Opened, DocError> {
+    open_text(&decode_text(bytes)?)
+}
+
+/// Like [`crate::input::read`], but also accepts a scenario with typing variations such as `AT 12 S`.
+pub fn open_text(document: &str) -> Result<Opened, DocError> {
+    let mut install = Install::default();
+    detect_install(without_keys(document).as_deref().unwrap_or(document), &mut install);
+    Ok(Opened::new(parse_document(document)?, &install))
+}
+
+impl Reader {
+    pub fn finish(self) -> Input {
+        let Reading { evidence, mut run, cluster, problems } = finish_reading(self);
+        run.findings = timeline_findings(&run);
+        Input { cluster: cluster.map(|document| Opened::new(document, &evidence.install)), evidence, run, problems }
+    }
+}
+
+impl Report {
+    /// Adds the predictions and the assumptions about the logs. If the evidence is anonymized, it adds only the
+    /// assumptions that name no monitor.
+    pub fn complete(&mut self, input: &Input, lang: Lang) {
+        let scenario = input.cluster.as_ref().ok().map(|opened| &opened.scenario);
+        self.add_predictions_and_assumptions(&input.evidence, &input.run, scenario, lang);
+    }
+}
