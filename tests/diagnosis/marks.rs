@@ -134,3 +134,11 @@ fn the_ends_of_a_broken_link_are_never_drawn_as_unknown() {
         assert!(recording.provenance(at)[..2].iter().all(|it| it.known != Known::Unknown), "{at:?}");
     }
 }
+
+#[test]
+fn no_monitor_is_drawn_in_quorum_during_a_past_outage() {
+    let recording = recording("faults-20.2.4/past-outage", ".log");
+    // The logs end about four minutes after the outage began.
+    let names = names(&recording, Time(recording.end().0 - 230_000_000));
+    assert!(names.contains("out of quorum") && !names.contains("peon") && !names.contains("leader"), "{names}");
+}

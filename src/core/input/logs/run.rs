@@ -309,7 +309,9 @@ impl Run {
         incidents.sort_by_key(|incident| incident.when.from);
         let outages = outages::find(&elections, &incidents, &stalls);
         let changes = changes::find(&merged, &elections, &incidents, &stalls, &outages);
-        let states = states::find(&merged, &elections, &incidents, last_stall, begin, end);
+        let (votes, episodes) = (votes::find(&merged), incidents::sum_up(&merged, &incidents));
+        let monitors = merged.mons.clone();
+        let states = states::find(merged, &elections, &incidents, &stalls, When { from: begin, to: end });
         elections.drain(..usize::from(reign.is_some()));
         let name =
             |who: &MonitorRef| if let MonitorRef::Name(name) = who { Some(names.text(*name).to_owned()) } else { None };
@@ -320,11 +322,11 @@ impl Run {
             outages,
             changes,
             states,
-            votes: votes::find(&merged),
-            episodes: incidents::sum_up(&merged, &incidents),
+            votes,
+            episodes,
             incidents,
             release: release.map(|(_, release)| release),
-            monitors: merged.mons,
+            monitors,
             files,
             elections,
             clocks,

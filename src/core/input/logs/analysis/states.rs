@@ -1,37 +1,39 @@
-//! What each monitor was, over time.
+//! The state of each monitor over time.
 
-use crate::input::logs::analysis::incidents::Incident;
-use crate::input::logs::analysis::merge::{Merged, Mon};
-use crate::input::logs::analysis::stalls::Stall;
+use super::incidents::Incident;
+use super::merge::{Merged, Mon};
+use super::stalls::{self, Stall};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
-use crate::input::logs::run::{Election, Kind, State, Stretch, Sure};
+use crate::input::logs::run::{Election, Kind, State, Stretch, Sure, When};
 
+const UNKNOWN: (State, Sure) = (State::Unknown, Sure::Unknown);
+
+/// Consumes the events: they and the states are the largest allocations, and need not exist at the same time.
 pub(in crate::input) fn find(
-    merged: &Merged,
+    merged: Merged,
     elections: &[Election],
     incidents: &[Incident],
-    last_stall: Option<&Stall>,
-    from: Instant,
-    to: Instant,
+    stalls: &[Stall],
+    period: When,
 ) -> Vec<Vec<Stretch>> {
-    let electing: Vec<Vec<usize>> = elections.iter().map(|election| electing(merged, election)).collect();
-    let of = |(mon, about): (usize, &Mon)| {
-        let own = if about.log.is_some() { Sure::InLog } else { Sure::Concluded };
-        let elections = elections.iter().zip(electing.iter().map(|electing| electing.contains(&mon)));
-        let lost_at = last_stall.map_or(to, |stall| stall.from.min(to).max(from));
-        let mut states = by_elections(mon, own, elections, from, lost_at);
-        if let Some(stall) = last_stall {
-            let (state, is) = if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { Default::default() };
-            states.push(Stretch { from: states.last().map_or(from, |last| last.to), to, state, is });
+    let mut joined: Vec<Vec<usize>> = vec![Vec::new(); merged.mons.len()];
+    for (index, election) in elections.iter().enumerate() {
+        for mon in participants(&merged, election).into_iter().filter(|mon| *mon < merged.mons.len()) {
+            joined[mon].push(index);
         }
-        without_process(states, &down(mon, incidents, to))
+    }
+    drop(merged.acts);
+    let states = |(mon, (monitor, joined)): (usize, (&Mon, Vec<usize>))| {
+        let own = if monitor.log.is_some() { Sure::InLog } else { Sure::Concluded };
+        let roles = roles(mon, own, elections, &joined, stalls, period);
+        overlay_downtimes(roles, &downtimes(mon, incidents, period.to))
     };
-    merged.mons.iter().enumerate().map(of).collect()
+    merged.mons.iter().zip(joined).enumerate().map(states).collect()
 }
 
-/// Who took part in an election: those that called it, joined it, voted, or won it together.
-fn electing(merged: &Merged, election: &Election) -> Vec<usize> {
+/// The monitors that called an election, voted in it, or are in its quorum.
+fn participants(merged: &Merged, election: &Election) -> Vec<usize> {
     if election.is_reign() {
         return Vec::new();
     }
@@ -49,26 +51,26 @@ fn electing(merged: &Merged, election: &Election) -> Vec<usize> {
 }
 
 /// When a monitor had no process, in order.
-fn down(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, Instant)> {
-    let mut turns: Vec<(Instant, bool)> = Vec::new();
+fn downtimes(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, Instant)> {
+    let mut changes: Vec<(Instant, bool)> = Vec::new();
     for incident in incidents.iter().filter(|incident| incident.monitors.contains(&mon)) {
         match incident.kind {
             Kind::Stop | Kind::Shutdown | Kind::Crash | Kind::DiskFull | Kind::OutOfMemory => {
-                turns.push((incident.when.to, false))
+                changes.push((incident.when.to, false))
             }
-            Kind::Restart => turns.push((incident.when.from, true)),
+            Kind::Restart => changes.push((incident.when.from, true)),
             _ => {}
         }
     }
-    turns.sort_unstable();
+    changes.sort_unstable();
     let (mut down, mut since) = (Vec::new(), None);
-    for (at, runs) in turns {
+    for (at, is_running) in changes {
         match since {
-            Some(from) if runs => {
+            Some(from) if is_running => {
                 down.push((from, at));
                 since = None;
             }
-            None if !runs => since = Some(at),
+            None if !is_running => since = Some(at),
             _ => {}
         }
     }
@@ -76,8 +78,8 @@ fn down(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, Instan
     down
 }
 
-/// Puts the times without a process over whatever the elections say.
-fn without_process(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<Stretch> {
+/// A downtime overrides the state that the elections imply.
+fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<Stretch> {
     let mut found: Vec<Stretch> = Vec::new();
     let mut push = |stretch: Stretch| {
         if stretch.to <= stretch.from {
@@ -110,44 +112,54 @@ fn without_process(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<Str
     found
 }
 
-/// `elections`: each with whether the monitor took part.
-fn by_elections<'a>(
+/// `joined` has the indices of the elections that the monitor took part in. `own` is the certainty of a state that only
+/// its own log can confirm.
+fn roles(
     mon: usize,
     own: Sure,
-    elections: impl Iterator<Item = (&'a Election, bool)>,
-    from: Instant,
-    to: Instant,
+    elections: &[Election],
+    joined: &[usize],
+    stalls: &[Stall],
+    period: When,
 ) -> Vec<Stretch> {
     let mut states: Vec<Stretch> = Vec::new();
-    let (mut now, mut is, mut since) = (State::Unknown, Sure::Unknown, from);
-    let mut turn = |state: State, sure: Sure, at: Instant, states: &mut Vec<Stretch>| {
-        if (state, sure) != (now, is) {
-            if at > since {
-                states.push(Stretch { from: since, to: at, state: now, is });
-                since = at;
-            }
-            (now, is) = (state, sure);
+    let (mut current, mut since) = (UNKNOWN, period.from);
+    let mut change = |next: (State, Sure), at: Instant| {
+        if next != current && at > since {
+            states.push(Stretch { from: since, to: at, state: current.0, is: current.1 });
+            since = at;
         }
+        current = next;
     };
-    for (election, takes_part) in elections {
+    let during = |stall: &Stall| if stall.monitor == mon { (State::Outside, Sure::Concluded) } else { UNKNOWN };
+    for (index, election) in elections.iter().enumerate() {
+        if let Some(stall) = stalls::ended_by(stalls, election).filter(|it| it.is_cluster_wide || it.monitor == mon) {
+            change(during(stall), stall.from);
+        }
         let quorum = election.quorum.as_deref().unwrap_or_default();
+        let takes_part = joined.binary_search(&index).is_ok();
         if takes_part {
-            turn(State::Electing, own, election.at, &mut states);
+            change((State::Electing, own), election.at);
         }
         let reign = election.is_reign().then_some(election.at);
         let Some(won_at) = election.won_at.or(reign) else { continue };
         let own = if reign.is_some() { Sure::Concluded } else { own };
-        let (state, sure) = match election.won_by {
+        let role = match election.won_by {
             Some(winner) if winner == mon => (State::Leader, if reign.is_some() { own } else { Sure::InLog }),
             _ if quorum.contains(&mon) => (State::Peon, own),
-            _ if quorum.is_empty() => (State::Unknown, Sure::Unknown),
-            _ if takes_part => (State::Outside, own),
-            _ => (State::Unknown, Sure::Unknown),
+            _ if takes_part && !quorum.is_empty() => (State::Outside, own),
+            _ => UNKNOWN,
         };
-        turn(state, sure, won_at, &mut states);
+        change(role, won_at);
     }
-    if to > since {
-        states.push(Stretch { from: since, to, state: now, is });
+    if let Some(stall) = stalls.last().filter(|stall| stall.until.is_none()) {
+        change(during(stall), stall.from.min(period.to));
     }
+    states.extend((period.to > since).then_some(Stretch {
+        from: since,
+        to: period.to,
+        state: current.0,
+        is: current.1,
+    }));
     states
 }
