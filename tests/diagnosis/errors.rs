@@ -117,3 +117,8 @@ fn a_finding_quotes_the_row_of_its_own_pod() {
     let pods = "rook-ceph-mon-a-6f5c7-x2x4z 2/2 Running 0 5d\nrook-ceph-mon-b-6f5c8-x2x4y 0/2 Pending 0 5d\n";
     assert_report(&pasted(pods), &["mon.b is not running", "paste:2", "Pending"], &["2/2"]);
 }
+
+#[test]
+fn the_cluster_log_gives_a_lower_bound_for_an_outage() {
+    assert_report(&load("faults-20.2.4/past-outage/ceph.log.gz"), &["blocked for at least 5.1 s"], &[]);
+}

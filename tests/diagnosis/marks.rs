@@ -142,3 +142,10 @@ fn no_monitor_is_drawn_in_quorum_during_a_past_outage() {
     let names = names(&recording, Time(recording.end().0 - 230_000_000));
     assert!(names.contains("out of quorum") && !names.contains("peon") && !names.contains("leader"), "{names}");
 }
+
+#[test]
+fn a_monitor_whose_log_only_ends_is_not_drawn_as_down() {
+    let recording = recording("../logs/field/S14", ".log");
+    let names = names(&recording, Time(recording.end().0 - 15_000_000));
+    assert!(names.lines().any(|it| it.starts_with("mon.b") && it.contains("unknown")), "{names}");
+}

@@ -55,7 +55,7 @@ test("several logs are one case: findings with their lines, the stage and the ev
     await page.expectVerdict("mon.c leads");
     await stop.getByRole("button", { name: "Show me" }).press("Enter");
     await page.expectVerdict("Map updates blocked");
-    await page.expectMonitor("b", "down.*inferred");
+    await page.expectMonitor("b", "unknown");
 
     await page.monitor("b").press("Enter");
     await report.getByText("mon.b won the election in epoch 14 and formed a quorum with mon.d and mon.e.").waitFor();

@@ -23,8 +23,8 @@ phrases! {
         restarted.",
     LogsNotNormal = "This is not normal: a healthy cluster holds an election only when an operator starts or stops a \
         monitor, or changes the monmap.",
-    LogsMaybeNormal = "The logs do not show the cause. An election is expected if an operator started or stopped a \
-        monitor or changed the monmap; otherwise, it indicates a fault.",
+    LogsMaybeNormal = "The logs do not show the cause of at least one election. An election is expected if an operator \
+        started or stopped a monitor or changed the monmap; otherwise, it indicates a fault.",
     LogsFaults = "The logs also show a fault.",
     LogsStillOut = "The elections were caused by monitors starting or stopping, or by commands. However, in these \
         logs the last quorum does not include {mons}.",
@@ -118,4 +118,6 @@ phrases! {
     EventsOmitted = "Events not shown: {count}. `monscope run --log` prints all of them as JSON lines.",
     EventsWithheld = "The individual events in the logs are omitted, because they name monitors.",
     EventsDated = "{date}: {elections}",
+    LogsStopOrHang = "{mons} stopped or hung {when}. The logs contain no shutdown or crash message.",
+    LogsOutageAtLeast = "Map updates were blocked for at least {span} in total.",
 }

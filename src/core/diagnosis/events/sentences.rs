@@ -1,6 +1,6 @@
 //! Describes the elections and incidents in the logs. Only the verdict says whether there is a quorum now.
 
-use crate::input::logs::{Assessment, Episode, EpisodeDetail, Instant, Kind, Run, Sure, When};
+use crate::input::logs::{Assessment, Election, Episode, EpisodeDetail, Instant, Kind, Reason, Run, State, Sure, When};
 use crate::text::{Phrase, Said, Strings};
 
 const SECOND: i64 = 1_000_000;
@@ -13,6 +13,7 @@ pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
     };
     let latest = match episode.detail {
         None if episode.kind == Kind::Elections => elections(run).with("verdict", assessment(run)),
+        None if episode.kind == Kind::Stop && may_be_hung(run, episode) => bind(Strings::LogsStopOrHang),
         None => bind(phrase(episode)),
         Some(EpisodeDetail::Added) => bind(Phrase::LogsJoined),
         Some(EpisodeDetail::Removed) => bind(Phrase::LogsRemoved),
@@ -36,6 +37,12 @@ pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
     };
     let first = episode.when.from.in_zone(run.zone);
     repeated.with("latest", latest).with("count", u64::from(episode.occurrences)).with("first", first)
+}
+
+/// Only a later start proves that a monitor whose log ends had exited.
+fn may_be_hung(run: &Run, episode: &Episode) -> bool {
+    let mut last_states = episode.monitors.iter().filter_map(|monitor| run.states.get(*monitor)?.last());
+    last_states.any(|last| last.state == State::Down && last.from <= episode.latest.to)
 }
 
 fn phrase(&Episode { kind, count, certainty, .. }: &Episode) -> Phrase {
@@ -83,11 +90,22 @@ pub(super) fn elections(run: &Run) -> Said {
         0 if run.elections.iter().any(|election| election.won_at.is_none()) => Phrase::LogsOutageUnknown.into(),
         0 if !run.outages.is_empty() => Phrase::LogsOutage.with("span", Strings::LogsUnderOneSecond),
         0 => Phrase::LogsNoOutage.into(),
+        ms if may_omit_outage(run) => Strings::LogsOutageAtLeast.with("span", span(ms as i64 * 1_000)),
         ms => outage_sentence(run, ms as i64 * 1_000),
     });
     let text = election_interval(run).map_or(Phrase::LogsElections.into(), |it| Phrase::LogsRhythm.with("pause", it));
     let When { from, to } = run.period();
     text.with("count", count).with("span", span(to.since(from))).with("outage", outage)
+}
+
+/// The cluster log has no timeouts, so it does not show how long before an election the quorum was lost.
+fn may_omit_outage(run: &Run) -> bool {
+    let is_unexplained = |election: &Election| {
+        election.reason == Reason::Unknown && run.outages.binary_search_by_key(&election.at, |it| it.from).is_ok()
+    };
+    run.monitors.iter().all(|monitor| monitor.log.is_none())
+        && run.outages.first().is_some_and(|outage| Some(outage.from) >= run.from)
+        && run.elections.iter().any(is_unexplained)
 }
 
 fn assessment(run: &Run) -> Said {

@@ -1,7 +1,7 @@
 //! Ends a recording of logs with the state in the report, so that the last picture agrees with the text.
 
 use super::{Monitor, Origin, Period, Quorum, Recording, Status};
-use crate::diagnosis::Report;
+use crate::diagnosis::{Cause, Report};
 use crate::input::Evidence;
 use crate::input::observation::unnamed_rank;
 use crate::mon::Time;
@@ -24,12 +24,24 @@ impl Recording {
             (Some(mut timeline), Some(latest)) if timeline.has_duration() => {
                 timeline.has_status = evidence.has_status();
                 timeline.end_with(latest);
+                timeline.retract_unconfirmed_stops(report);
                 timeline
             }
             (timeline, latest) => latest.or(timeline)?,
         };
         report.findings.iter().for_each(|finding| recording.add_marks(finding, lang));
         Some(recording)
+    }
+
+    /// The timeline infers a stop from the end of a log, but a hung monitor stops logging too.
+    fn retract_unconfirmed_stops(&mut self, report: &Report) {
+        let uncertain = report.findings.iter().filter(|finding| matches!(finding.kind, Cause::Absent | Cause::Hung));
+        for name in uncertain.flat_map(|finding| &finding.monitors) {
+            let last = self.id_of(name).and_then(|id| self.monitors[id].periods.last_mut());
+            if let Some(period) = last.filter(|period| period.1 == Status::Down) {
+                *period = Period(period.0, Status::Unknown, Known::Unknown);
+            }
+        }
     }
 
     fn end_with(&mut self, mut latest: Self) {
