@@ -202,6 +202,7 @@ test("control characters in the input do not reach the terminal", async () => {
   // A state that Ceph does not have is not evidence, so neither command quotes it.
   for (const { stdout, stderr } of [run(["why"], answers), run(["run", "-", "--until", "1s"], answers)]) {
     assert.match(stdout, /mon\.c/);
+    assert.match(stderr, /unrecognized state/);
     assert.doesNotMatch(stdout + stderr, /HELLO|(?!\n)\p{Cc}|^forged/mu);
   }
   for (const { stdout, stderr } of [

@@ -159,11 +159,10 @@ impl Sink for Collector {
                     error = Some(refusal);
                 }
             }
-            let skipped = outputs.damage().map(|damage| file.status.file_line(damage.line.into()));
-            let skipped = skipped.filter(|_| !found.is_empty() || !observations.is_empty());
-            self.problems.extend(
-                skipped.map(|line| (index, DocError::new(Place::NOWHERE, Phrase::GivenLeftOut.with("line", line)))),
-            );
+            for (phrase, line) in outputs.omissions().filter(|_| !found.is_empty() || !observations.is_empty()) {
+                let warning = phrase.with("line", file.status.file_line(line));
+                self.problems.push((index, DocError::new(Place::NOWHERE, warning)));
+            }
             self.outputs.append(outputs);
             found.extend(observations.into_iter().map(|mut observation| {
                 observation.source.line = file.status.file_line(observation.source.line);

@@ -71,4 +71,5 @@ phrases! {
         to be current, and assumes its monmap epoch.",
     GivenProseLine = "Line {lines} was skipped because it does not look like part of the scenario.",
     GivenProseLines = "Lines {lines} were skipped because they do not look like part of the scenario.",
+    GivenUnknownState = "The `mon_status` output near line {line} has an unrecognized state, which was ignored.",
 }

@@ -111,4 +111,6 @@ phrases! {
     CaseShowScript = "Show the script",
     CaseExamples = "Examples from a test cluster",
     CaseDetails = "Details",
+    CaseSomeQuotes = "Evidence ({count} of {total})",
+    CaseSomeLines = "{event} The event log lists {count} of its {total} lines.",
 }

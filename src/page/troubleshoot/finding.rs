@@ -1,6 +1,7 @@
 //! One finding or event: what happened, how that is known, and what to do.
 
 use monscope_core::diagnosis::{Confidence, LearnMore, Quote, Severity};
+use monscope_core::internal::evidence_label;
 use monscope_core::lesson::LessonPath;
 use monscope_core::view::Known;
 use monscope_core::view::case::Entry;
@@ -63,7 +64,7 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
             if let Some(likely) = &entry.likely {
                 <p>{ with_code(&Phrase::CaseLikely.with("likely", likely).text(lang)) }</p>
             }
-            { quotes(&entry.evidence, lang) }
+            { quotes(entry, lang) }
             { steps(&entry.next) }
             { entry.learn_more.as_ref().and_then(|more| learn_more(more, lang)).unwrap_or_default() }
         </li>
@@ -88,8 +89,8 @@ fn learn_more(more: &LearnMore, lang: Lang) -> Option<Html> {
 }
 
 /// The summary previews the first line.
-fn quotes(quotes: &[Quote], lang: Lang) -> Html {
-    let Some(first) = quotes.first() else { return Html::default() };
+fn quotes(entry: &Entry, lang: Lang) -> Html {
+    let Some(first) = entry.evidence.first() else { return Html::default() };
     let quote = |quote: &Quote| {
         html! {
             <li><small>{ quote.location() }{ " " }{ quote.repetitions(lang) }</small><code>{ &quote.text }</code></li>
@@ -98,10 +99,10 @@ fn quotes(quotes: &[Quote], lang: Lang) -> Html {
     html! {
         <details class="quotes">
             <summary>
-                { Phrase::CaseQuotes.with("count", quotes.len() as u64).text(lang) }
+                { evidence_label(entry, lang) }
                 <code aria-hidden="true">{ &first.text }</code>
             </summary>
-            <ul>{ for quotes.iter().map(quote) }</ul>
+            <ul>{ for entry.evidence.iter().map(quote) }</ul>
         </details>
     }
 }

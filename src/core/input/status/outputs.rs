@@ -11,7 +11,7 @@ use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Observation, Source};
 use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{DocError, Place, Scenario};
-use crate::text::Phrase;
+use crate::text::{Phrase, Strings};
 
 /// The health checks of stretch mode have these words.
 const STRETCH_CHECKS: [&str; 2] = ["stretch mode buckets", "Stretch mode buckets"];
@@ -87,8 +87,7 @@ impl Outputs {
         all.extend(self.stretch_mode(0));
         let listings = ranges.into_iter().map(|(listing, range)| (listing, &all[range])).collect();
         let mut scenario = derive_scenario(&all, listings).ok_or_else(|| self.error(&all))?;
-        let skipped = self.damage.as_ref().map(|error| Phrase::GivenLeftOut.with("line", u64::from(error.line)));
-        scenario.import_remarks.extend(skipped);
+        scenario.import_remarks.extend(self.omissions().map(|(phrase, line)| phrase.with("line", line)));
         Ok(scenario)
     }
 
@@ -123,8 +122,14 @@ impl Outputs {
         self.list.is_empty() && self.damage.is_none()
     }
 
-    pub fn damage(&self) -> Option<&DocError> {
-        self.damage.as_ref()
+    /// A warning for each kind of output that was ignored, with the line of its first occurrence.
+    pub fn omissions(&self) -> impl Iterator<Item = (Phrase, u64)> {
+        let damage = self.damage.as_ref().map(|error| (Phrase::GivenLeftOut, error.line.into()));
+        let unknown_state = self.parsed().find(|(_, parsed)| {
+            parsed.views.iter().any(|view| !view.state.is_empty())
+                && !parsed.facts.iter().any(|it| matches!(it.fact, Fact::Answer(_)))
+        });
+        damage.into_iter().chain(unknown_state.map(|(output, _)| (Strings::GivenUnknownState, output.line.into())))
     }
 
     pub fn observations(&self, file: usize) -> Vec<Observation> {

@@ -46,6 +46,8 @@ pub struct Entry {
     /// Not in [`CaseReport`], where a private field would break struct literals in released programs.
     precedes_verdict: bool,
     pub evidence: Vec<Quote>,
+    /// Includes the lines that `evidence` omits.
+    line_count: usize,
     pub next: Vec<NextStep>,
     pub learn_more: Option<LearnMore>,
 }
@@ -100,6 +102,12 @@ pub fn findings_come_first(report: &CaseReport) -> bool {
     report.findings.first().is_some_and(|finding| finding.precedes_verdict)
 }
 
+/// `Evidence (3)`, or `Evidence (50 of 312)`.
+pub fn evidence_label(entry: &Entry, lang: Lang) -> String {
+    let phrase = if entry.line_count > entry.evidence.len() { Strings::CaseSomeQuotes } else { Phrase::CaseQuotes };
+    phrase.with("count", entry.evidence.len() as u64).with("total", entry.line_count as u64).text(lang)
+}
+
 /// `2026-11-23`, or `2026-11-23 to 2026-11-25`.
 fn dates(from: logs::Instant, to: Option<logs::Instant>, lang: Lang) -> String {
     let [from, to] = [from, to.unwrap_or(from)].map(logs::Instant::date);
@@ -121,6 +129,7 @@ impl Context<'_> {
             at_us: start.and_then(|start| self.time(start)),
             precedes_verdict: report.findings_come_first(),
             evidence: finding.evidence.clone(),
+            line_count: finding.evidence.len(),
             next: finding.next.clone(),
             learn_more: finding.learn_more.clone(),
         }
@@ -136,6 +145,7 @@ impl Context<'_> {
             at_us: self.time(event.start()),
             precedes_verdict: false,
             evidence: event.episode.lines.iter().map(|line| self.quote(*line)).collect(),
+            line_count: event.episode.line_count,
             next: event.steps(self.run, options),
             learn_more: None,
         }

@@ -2,7 +2,7 @@
 
 use crate::diagnosis::events::describe;
 use crate::input::logs::{Election, Instant, Kind, Line, Reason, Run, Sure, When};
-use crate::text::{Lang, Phrase};
+use crate::text::{Lang, Phrase, Strings};
 use crate::view::{Known, Proof};
 
 impl From<Sure> for Known {
@@ -202,7 +202,12 @@ fn say(run: &Run, what: What, lang: Lang) -> (String, Known, Vec<u32>) {
             let Some(episode) = run.episode(index) else {
                 return (String::new(), Known::Unknown, Vec::new());
             };
-            (describe(run, &episode).text(lang), episode.certainty.into(), episode.lines)
+            let mut text = describe(run, &episode);
+            if episode.line_count > MAX_PROOF_LINES {
+                let listed = Strings::CaseSomeLines.with("event", text).with("count", MAX_PROOF_LINES as u64);
+                text = listed.with("total", episode.line_count as u64);
+            }
+            (text.text(lang), episode.certainty.into(), episode.lines)
         }
     }
 }

@@ -23,7 +23,9 @@ pub(crate) struct Episode {
     /// From the first occurrence to the last.
     pub when: When,
     pub certainty: Sure,
+    /// At most [`MAX_LINES`] of the `line_count` lines of evidence.
     pub lines: Vec<u32>,
+    pub line_count: usize,
     pub occurrences: u32,
     /// The time between occurrences, if it is regular.
     pub interval_us: Option<i64>,
@@ -82,6 +84,7 @@ impl Episode {
             when: incident.when,
             certainty: incident.is,
             lines: incident.lines.iter().copied().take(MAX_LINES).collect(),
+            line_count: incident.lines.len(),
             occurrences: 1,
             interval_us: None,
             latest: incident.when,
@@ -96,6 +99,7 @@ impl Episode {
             when: When { from: incidents.first()?.when.from, to: incidents.iter().map(|it| it.when.to).max()? },
             certainty: incidents.iter().map(|incident| incident.is).max()?,
             lines: incidents.iter().rev().flat_map(|incident| &incident.lines).copied().take(MAX_LINES).collect(),
+            line_count: incidents.iter().map(|incident| incident.lines.len()).sum(),
             occurrences: incidents.len() as u32,
             interval_us: regular_interval(incidents.iter().map(|incident| incident.when.from)),
             ..Self::new(incidents.last()?)
@@ -115,6 +119,7 @@ impl Run {
         let mut episodes = vec![Episode {
             count: self.elections.len() as u32,
             lines: self.elections.iter().flat_map(|election| &election.lines).copied().take(MAX_LINES).collect(),
+            line_count: self.elections.iter().map(|election| election.lines.len()).sum(),
             ..Episode::new(&Incident::new(Kind::Elections, Vec::new(), self.period(), Sure::InLog))
         }];
         episodes.extend(groups.values().filter_map(|incidents| Episode::of_group(incidents)));
