@@ -82,3 +82,11 @@ fn evidence_from_two_clusters_gets_a_warning_and_no_simulation() {
     assert!(mixed.named.warnings.iter().any(|warning| warning.contains("from another cluster")));
     assert!(mixed.named.simulations.is_empty() && !mixed.anonymous.warnings.is_empty());
 }
+
+#[test]
+fn the_collection_script_gets_the_namespace_in_the_evidence() {
+    let case =
+        case(&pasted("$ kubectl -n storage exec deploy/rook-ceph-tools -- ceph -s\nmon: 3 daemons, quorum a,b,c"));
+    let namespaces = [&case.named, &case.anonymous].map(monscope_core::internal::rook_namespace);
+    assert_eq!(namespaces, ["storage", "NAMESPACE"].map(|it| Some(it.to_owned())));
+}

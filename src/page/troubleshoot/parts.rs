@@ -1,7 +1,7 @@
 //! Small pieces that the start screen and the report share.
 
 use monscope_core::diagnosis::{Install, Method, NextStep};
-use monscope_core::internal::{Strings, collection_script};
+use monscope_core::internal::{Strings, collection_script, rook_namespace};
 use monscope_core::view::wording::Phrase;
 use yew::prelude::*;
 
@@ -32,6 +32,7 @@ fn commands(commands: &[String]) -> Html {
 pub(super) fn collection(page: &PageHandle) -> Html {
     let (lang, mut install) = (page.lang, Install::default());
     install.method = page.case.method();
+    install.namespace = page.case.variant().and_then(rook_namespace);
     let script = collection_script(&install);
     let usage = if install.method == Method::Rook { Strings::CaseCollectOnce } else { Strings::CaseCollectOnHosts };
     html! {

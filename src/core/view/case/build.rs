@@ -189,7 +189,7 @@ impl Parts {
             keys: imported.iter().chain(&like_logs).map(cluster_key).collect(),
             simulations: of_status.chain(like_logs.iter().map(|it| Simulation::of_logs(it, lang))).collect(),
             assumptions: imported.iter().filter(|_| !is_anonymous).flat_map(|it| assumptions(it, lang)).collect(),
-            private: Private::default(),
+            private: Private { namespace: options.install.namespace, ..Private::default() },
         }
     }
 }

@@ -59,7 +59,6 @@ pub struct Variant {
     pub simulations: Vec<Simulation>,
     /// What the simulations assume.
     pub assumptions: Vec<String>,
-    /// Set only in the variant with names.
     private: private::Private,
 }
 
