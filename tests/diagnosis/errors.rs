@@ -122,3 +122,27 @@ fn a_finding_quotes_the_row_of_its_own_pod() {
 fn the_cluster_log_gives_a_lower_bound_for_an_outage() {
     assert_report(&load("faults-20.2.4/past-outage/ceph.log.gz"), &["blocked for at least 5.1 s"], &[]);
 }
+
+#[test]
+fn a_pasted_result_is_not_requested_again() {
+    let large = "[WRN] MON_DISK_BIG: mon a is using a lot of disk space\n";
+    let critical = "[ERR] MON_DISK_CRIT: mon a is very low on available space\n";
+    let failed = "Aug 07 10:02:16 a systemd[1]: ceph-mon@a.service: Start request repeated too quickly.\n";
+    let df = "Filesystem Size Used Avail Use% Mounted on\n/dev/sda1 20G 20G 0 100% /";
+    for (text, command, is_requested) in [
+        (format!("{large}$ ceph pg stat\n33 pgs: 33 active+clean; 1 GiB data"), "pg stat", false),
+        (format!("{large}$ ceph pg stat\n33 pgs: 1 peering, 32 active+clean; 1 GiB data"), "pg stat", true),
+        (format!("{large}\n    pgs:     33 active+clean\n\n  io:"), "pg stat", false),
+        (format!("{large}\n    pgs:     32 active+clean\n             1  peering"), "pg stat", true),
+        (format!("{critical}$ df -h /var/lib/ceph/mon/ceph-a\n{df}"), "df -h", false),
+        (format!("{critical}$ df -h /home\n{df}"), "df -h", true),
+        (format!("$ journalctl -u ceph-mon@a\n{failed}"), "journalctl -u", false),
+        (format!("$ journalctl -u ceph-mon@a | grep Start\n{failed}"), "journalctl -u", true),
+        (format!("{failed}$ journalctl -u ceph-mon@a"), "journalctl -u", true),
+    ] {
+        let report = report(&pasted(&text));
+        assert!(!report.findings[0].next.is_empty(), "{text}");
+        assert_eq!(commands(&report).concat().contains(command), is_requested, "{text}");
+    }
+    assert!(read(&pasted("$ journalctl -u ceph-mon@a\n33 pgs: 33 active+clean; 1 GiB data")).evidence.is_empty());
+}

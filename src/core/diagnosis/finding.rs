@@ -10,7 +10,7 @@ use super::report::Options;
 use super::rules::{Applies, Confidence, Detection, Match, Role, Scope, Severity, Step};
 use super::wording::{duration, names};
 use crate::input::logs::{Kind, When};
-use crate::input::observation::{Fact, Message, Observation, Period};
+use crate::input::observation::{Fact, Message, Observation, Period, StepResult};
 use crate::shell::{Command, Target};
 use crate::text::{Lang, Phrase, Said, Strings};
 
@@ -246,11 +246,19 @@ impl Writer<'_> {
             && !self.cluster.monitors.iter().any(|monitor| monitor.in_quorum == Some(true) && monitor.is_stopped());
         let address = |name: &str| self.cluster.address(name);
         let write = |step: &Step| {
+            let mut step = *step;
             let [mut monitors, mut peers] = [monitors, peers].map(<[&str]>::to_vec);
             let applies = match step.applies {
                 Applies::Always => true,
                 Applies::WithQuorum => has_quorum,
                 Applies::WithoutQuorum => !has_quorum,
+                Applies::ShortenedIfKnown(text) => {
+                    let is_known = |name: &&str| step.commands.iter().all(|command| self.has_result(*command, name));
+                    if !monitors.is_empty() && monitors.iter().all(is_known) {
+                        (step.text, step.commands) = (text, &[]);
+                    }
+                    true
+                }
                 Applies::UnlessKnown => {
                     let targets =
                         if monitors.is_empty() || step.scope == Scope::Peers { &mut peers } else { &mut monitors };
@@ -259,7 +267,7 @@ impl Writer<'_> {
                     !targets.is_empty() || is_general && !step.commands.iter().all(|it| self.has_result(*it, ""))
                 }
             };
-            applies.then(|| next_step(step, &monitors, &peers, self.cluster.fsid(), &address, self.options))
+            applies.then(|| next_step(&step, &monitors, &peers, self.cluster.fsid(), &address, self.options))
         };
         steps.iter().filter_map(write).collect()
     }
@@ -270,6 +278,13 @@ impl Writer<'_> {
             (Command::MonStatus, Fact::Answer(_)) | (Command::ServiceStatus, Fact::Process { .. }) => it.is_about(name),
             // A single line is a quotation from the log, not the log.
             (Command::ReadLog, Fact::Log) => it.is_about(name) && it.period.is_some_and(|period| period.micros() > 0),
+            (Command::DiskSpace, Fact::StepResult(StepResult::DiskSpace)) => it.is_about(name),
+            (Command::PlacementGroups, Fact::StepResult(StepResult::CleanPlacementGroups)) => true,
+            // The command may have been pasted without its output.
+            (Command::Journal, Fact::StepResult(StepResult::Journal)) if it.is_about(name) => {
+                let logged = self.cluster.all.iter().filter(|line| line.is_about(name) && line.period.is_some());
+                logged.map(|line| &line.source).any(|line| line.file == it.source.file && line.line > it.source.line)
+            }
             (Command::ConnectionScores, Fact::Ping { .. }) => true,
             (Command::HealthDetail, Fact::Message(Message::OtherCheck, Some(code))) => {
                 it.period.is_none() && it.source.text.starts_with(code)

@@ -39,6 +39,8 @@ pub(super) struct Collector {
     ranks: BTreeMap<String, u8>,
     /// Observations about the monitor that the name of a file or host may or may not stand for.
     tentative: Vec<Observation>,
+    /// These are not evidence by themselves, and introduce no monitor.
+    step_results: Vec<Observation>,
     /// The files whose monitor is known only from their name, in order, each with that name.
     guesses: Vec<(usize, String)>,
     /// Empty files that are named after a `ceph` command. `timeout` leaves one if there is no quorum.
@@ -141,7 +143,14 @@ impl Sink for Collector {
             install::detect(&text, &mut self.evidence.install);
             let (opened, outputs) = document::find(&text);
             let mut observations = outputs.observations(index);
-            observations.extend(detail::observe_output(&text, index));
+            for mut observation in detail::observe_output(&text, index) {
+                if matches!(observation.fact, Fact::StepResult(_)) {
+                    observation.source.line = file.status.file_line(observation.source.line);
+                    self.step_results.push(observation);
+                } else {
+                    observations.push(observation);
+                }
+            }
             match opened {
                 // What is left of the file is not the document that it was.
                 _ if file.status.is_thinned && outputs.is_empty() => error = Some(refusal(Strings::InputLongText)),
@@ -221,6 +230,7 @@ impl Collector {
             mut evidence,
             mut ranks,
             tentative,
+            mut step_results,
             guesses,
             empty_outputs,
             mut problems,
@@ -272,6 +282,9 @@ impl Collector {
             run.monitors.iter().enumerate().filter_map(|(index, it)| Some((timeline::name(&run, index), it.rank?)));
         ranks.extend(logged.filter(|(name, _)| unnamed_rank(name).is_none()));
         resolve_ranks(observations, &ranks);
+        let names: BTreeSet<&String> = observations.iter().flat_map(|it| &it.monitors).collect();
+        step_results.retain(|it| !names.is_empty() && it.monitors.iter().all(|name| names.contains(name)));
+        observations.append(&mut step_results);
 
         let mut explained: BTreeSet<usize> = observations.iter().map(|it| it.source.file).collect();
         explained.extend(problems.iter().map(|(file, _)| *file));

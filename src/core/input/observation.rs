@@ -114,6 +114,15 @@ pub(crate) enum Fact {
     Incident(Kind),
     /// A change of the quorum or the monmap that the timeline shows.
     Change(Change),
+    /// The input has the result of a step, so the report need not recommend it.
+    StepResult(StepResult),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum StepResult {
+    Journal,
+    DiskSpace,
+    CleanPlacementGroups,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

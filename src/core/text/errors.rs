@@ -133,4 +133,5 @@ phrases! {
     ClientSetupLikely = "The file is missing on that host, or the user cannot read it. This says nothing about the \
         monitors.",
     StepClientFiles = "Run the command as root on a host that has this cluster's `ceph.conf` and admin keyring:",
+    StoreLargeClean = "All placement groups are clean, so the store probably needs compaction.",
 }

@@ -142,4 +142,5 @@ phrases! {
         removed; first see the troubleshooting guide \"Restart, upgrade, add or remove a monitor\".",
     StepsUntested = "The commands for {tool} come from its documentation and source code, and have not been run by \
         monscope's developers. Check them before you run them.",
+    StepFreeSpace = "On {host}, free up space without deleting any files in `store.db`.",
 }

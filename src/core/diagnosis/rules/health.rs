@@ -10,7 +10,7 @@ use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, is_cleared};
 use crate::input::detail::Detail;
 use crate::input::logs::Kind;
-use crate::input::observation::{Fact, Message, Observation};
+use crate::input::observation::{Fact, Message, Observation, StepResult};
 use crate::shell::Command::{Compact, PlacementGroups};
 use crate::text::{Phrase, Strings};
 
@@ -32,8 +32,8 @@ pub(super) const RULES: &[Rule] = &[
     Rule::new(
         Cause::StoreLarge,
         Phrase::StoreLarge,
-        Detect::Monitor(|context, it| checked(context, it, Message::StoreLarge, "MON_DISK_BIG")),
-        &[step(Strings::StepPlacementGroups, &[PlacementGroups]), step(Phrase::StepCompact, &[Compact])],
+        Detect::Monitor(store_large),
+        &[step(Strings::StepPlacementGroups, &[PlacementGroups]).unless_known(), step(Phrase::StepCompact, &[Compact])],
     )
     .plural(Phrase::StoreLargePlural)
     .likely(Phrase::StoreLargeLikely)
@@ -75,6 +75,12 @@ fn checked<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, kind: Message, 
     // Prefer lines that give the amount, and status output to logs.
     evidence.sort_by_key(|check| (check.value().is_none(), check.period.is_some()));
     Detection::of(monitor, Observed, evidence)
+}
+
+fn store_large<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
+    let detection = checked(context, monitor, Message::StoreLarge, "MON_DISK_BIG")?;
+    let is_clean = context.cluster.all.iter().any(|it| it.fact == Fact::StepResult(StepResult::CleanPlacementGroups));
+    Some(if is_clean { detection.because(Strings::StoreLargeClean) } else { detection })
 }
 
 fn disk_critical<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {

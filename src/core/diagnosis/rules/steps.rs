@@ -30,6 +30,8 @@ pub(in crate::diagnosis) enum Applies {
     WithoutQuorum,
     /// Only for the monitors for which the input does not have the output yet.
     UnlessKnown,
+    /// If the input has the output for all monitors, only this instruction remains.
+    ShortenedIfKnown(Phrase),
 }
 
 pub(super) const fn step(text: Phrase, commands: &'static [Command]) -> Step {
@@ -100,7 +102,7 @@ impl Step {
 }
 
 pub(super) const SERVICE: Step = step(Phrase::StepAskAgain, &[ServiceStatus]).unless_known();
-pub(super) const JOURNAL: Step = step(Strings::StepJournal, &[Journal]);
+pub(super) const JOURNAL: Step = step(Strings::StepJournal, &[Journal]).unless_known();
 pub(super) const HOST_LOGS: Step = step(Strings::StepHostLogs, &[Journal, KernelLog]);
 pub(super) const TRIAGE: Step = step(Phrase::StepTriage, &[MonStatus]).unless_known();
 pub(super) const HEALTH_DETAIL: Step = step(Phrase::StepHealth, &[HealthDetail]).unless_known();
@@ -112,7 +114,8 @@ pub(super) const READ_LOG: Step = step(Phrase::StepReadLog, &[ReadLog]).unless_k
 pub(super) const ASK: Step = step(Phrase::StepAsk, &[MonStatus]).unless_known();
 pub(super) const ASK_PEERS: Step = step(Phrase::StepAskPeers, &[MonStatus]).on(Scope::Peers).unless_known();
 pub(super) const START: Step = step(Phrase::StepStart, &[Start]);
-pub(super) const DISK_SPACE: Step = step(Phrase::StepDiskSpace, &[DiskSpace]);
+pub(super) const DISK_SPACE: Step =
+    step(Phrase::StepDiskSpace, &[DiskSpace]).only(Applies::ShortenedIfKnown(Strings::StepFreeSpace));
 pub(super) const LOAD: Step = step(Phrase::StepLoad, &[DiskLatency, Memory]);
 pub(super) const MEMORY: Step = step(Phrase::StepMemory, &[Memory, KernelLog]);
 pub(super) const STORE: Step = step(Phrase::StepStore, &[ListStore, KernelLog]);

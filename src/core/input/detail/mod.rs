@@ -1,10 +1,10 @@
 //! Reads the values in Ceph's general error forms, so that a finding can state them.
 
 mod crash;
-mod disk_usage;
 mod health;
 mod health_output;
 mod slow_ops;
+mod step_results;
 mod system_error;
 
 use super::observation::{Fact, Message, Observation};
@@ -76,9 +76,9 @@ impl Detail {
     }
 }
 
-/// The health checks and the disk usage in command output.
+/// The health checks and the results of next steps in command output.
 pub(super) fn observe_output(text: &str, file: usize) -> Vec<Observation> {
-    [health_output::observe(text, file), disk_usage::observe(text, file)].concat()
+    [health_output::observe(text, file), step_results::observe(text, file)].concat()
 }
 
 /// A line that has a general error form.

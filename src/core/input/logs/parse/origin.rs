@@ -186,6 +186,10 @@ pub(super) fn of_heading(text: &str) -> Option<Origin<'_>> {
     is_title.then(|| of_mention(unit).or_else(|| Source::Host.into()))
 }
 
+pub(in crate::input) fn monitor_in_heading(line: &str) -> Option<&str> {
+    of_heading(line.trim())?.monitor
+}
+
 pub(in crate::input) fn is_heading(line: &[u8]) -> bool {
     of_heading(String::from_utf8_lossy(line).trim()).is_some()
 }

@@ -1,0 +1,63 @@
+//! Reads the output of commands that the report would otherwise recommend: `df`, `journalctl` and `ceph pg stat`.
+
+use std::collections::BTreeMap;
+
+use super::after;
+use crate::input::excerpt::excerpt;
+use crate::input::logs::parse::origin::monitor_in_heading;
+use crate::input::observation::{Fact, Message, Observation, Source, StepResult};
+
+/// `df` rounds up, so this is certainly within `mon_data_avail_crit`.
+const MIN_CRITICAL_PERCENT: u32 = 95;
+
+pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
+    let result = |kind, monitors, line| {
+        Observation::new(Fact::StepResult(kind), monitors, Source { file, line, ..Source::default() })
+    };
+    let (mut found, mut clean_at) = (Vec::new(), None);
+    for ((line, number), next) in text.lines().zip(1..).zip(text.lines().skip(1).chain([""])) {
+        found.extend(journal_monitor(line).map(|name| result(StepResult::Journal, vec![name.to_owned()], number)));
+        if let Some(states) = after(line, " pgs: ") {
+            clean_at = are_all_clean(states, next).then_some(number);
+        }
+    }
+    found.extend(clean_at.map(|line| result(StepResult::CleanPlacementGroups, Vec::new(), line)));
+    for (name, (used, source)) in disk_usage(text, file) {
+        found.push(result(StepResult::DiskSpace, vec![name.clone()], source.line));
+        // Without a quorum, Ceph cannot report a full disk.
+        if used >= MIN_CRITICAL_PERCENT {
+            found.push(Observation::new(Fact::Message(Message::DiskCritical, None), vec![name], source));
+        }
+    }
+    found
+}
+
+/// The monitor whose unfiltered journal a command prints.
+fn journal_monitor(line: &str) -> Option<&str> {
+    after(line, "journalctl ").filter(|arguments| !arguments.contains(['|', '>']))?;
+    monitor_in_heading(line)
+}
+
+/// `ceph pg stat` ends its list of states with a semicolon. `ceph status` prints each further state on the next line.
+fn are_all_clean(states: &str, next_line: &str) -> bool {
+    let is_clean = |list: &str| list.split(',').all(|state| state.trim_end().ends_with(" active+clean"));
+    match states.split_once(';') {
+        Some((list, _)) => is_clean(list),
+        None => is_clean(states) && next_line.trim_matches(['>', ' ', '\t']).is_empty(),
+    }
+}
+
+/// The percentage in use, from the last `df` of each monitor's data directory.
+fn disk_usage(text: &str, file: usize) -> BTreeMap<String, (u32, Source)> {
+    let rows = text.lines().zip(text.lines().skip(1)).zip(text.lines().zip(1..).skip(2));
+    let observe = |((command, header), (row, line)): ((&str, &str), (&str, u64))| {
+        let path = after(command, "df ").filter(|_| header.contains(" Avail"))?.split_whitespace().next_back()?;
+        let name =
+            ["/mon/ceph-", "/mon.", "/rook/mon-"].iter().find_map(|parent| after(path, parent))?.split('/').next()?;
+        let used: u32 = row.split_whitespace().find_map(|word| word.strip_suffix('%')?.parse().ok())?;
+        let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+        let source = Source { file, line, text: excerpt(row), summary: "df" };
+        is_name.then(|| (name.to_owned(), (used, source)))
+    };
+    rows.filter_map(observe).collect()
+}
