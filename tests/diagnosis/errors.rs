@@ -146,3 +146,12 @@ fn a_pasted_result_is_not_requested_again() {
     }
     assert!(read(&pasted("$ journalctl -u ceph-mon@a\n33 pgs: 33 active+clean; 1 GiB data")).evidence.is_empty());
 }
+
+#[test]
+fn an_unknown_health_check_is_quoted_and_prevents_an_all_clear() {
+    for check in ["2 monitors (a,b) share the same ip", "Dashboard debug mode is enabled"] {
+        let checks = format!("    health: HEALTH_WARN\n            1 osds down\n            {check}");
+        let status = format!("{checks}\n\n  services:\n    mon: 3 daemons, quorum a,b,c (age 4h)");
+        assert_report(&pasted(&status), &[check, "health detail"], &["healthy", "no current fault"]);
+    }
+}

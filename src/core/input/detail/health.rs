@@ -19,6 +19,18 @@ pub(crate) enum Topic {
 }
 
 const SITE_TYPES: [&str; 7] = ["datacenter", "zone", "region", "room", "row", "rack", "chassis"];
+const MONITOR_CHECKS: [&str; 10] = [
+    "mons down",
+    "out of quorum",
+    "skew",
+    "low on",
+    "disk space",
+    "too big",
+    "partition",
+    "msgr2",
+    "CRUSH location",
+    "slow ops",
+];
 /// The first row with a word of the check gives its topic. `None` is for checks that the message table reads.
 const KEYWORDS: [(Option<Topic>, &[&str]); 7] = [
     (Some(Topic::Authentication), &["insecure", "auth"]),
@@ -68,6 +80,12 @@ impl Check {
                 .map_or(code.map(|_| Topic::Unknown), |row| row.0)?,
         };
         Some(Self { code: code.map(str::to_owned), topic, count: leading_number(summary), slow_osds, host: None })
+    }
+
+    /// For a text that is certainly a check. `None` only if the message table reads it.
+    pub fn from_summary(summary: &str) -> Option<Self> {
+        let unknown = Self { code: None, topic: Topic::Unknown, count: None, slow_osds: Vec::new(), host: None };
+        Self::new(None, summary).or((!MONITOR_CHECKS.iter().any(|words| summary.contains(words))).then_some(unknown))
     }
 
     /// `Health check failed: 1 osds down (OSD_DOWN)`

@@ -23,6 +23,8 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     let mut section = Section::Outside;
     let mut previous = "";
     for (line, number) in text.lines().zip(1..) {
+        // The continuation of a wrapped line is not indented, and neither is prose.
+        let is_indented = line.trim_start_matches('>').starts_with("        ");
         let line = line.trim_start_matches(|c: char| c == '>' || c.is_whitespace()).trim_end();
         let mut checks: Vec<(&str, Check)> = Vec::new();
         let status = line.trim_start_matches("health").trim_start_matches([':', ' ']).strip_prefix("HEALTH_");
@@ -41,7 +43,7 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         } else if ends_list(line) {
             section = Section::Outside;
         } else if section == Section::Summaries && !line.starts_with("(muted") {
-            checks.extend(summary(line));
+            checks.extend(if is_indented { certain_summary(line) } else { summary(line) });
         } else {
             checks.extend(failed_host(line));
         }
@@ -64,6 +66,10 @@ fn summary(text: &str) -> Option<(&str, Check)> {
     Some((text, Check::new(None, text)?))
 }
 
+fn certain_summary(text: &str) -> Option<(&str, Check)> {
+    Some((text, Check::from_summary(text)?))
+}
+
 fn failed_host(text: &str) -> Option<(&str, Check)> {
     Some((text, Check::from_host_detail(text)?))
 }
@@ -79,7 +85,7 @@ fn json_messages<'a>(line: &'a str, previous: &'a str) -> impl Iterator<Item = (
         let message = line[start + key.len()..].split('"').nth(1)?;
         let before = if start == 0 { previous } else { &line[..start] };
         if before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"") {
-            summary(message)
+            certain_summary(message)
         } else {
             failed_host(message)
         }
