@@ -155,3 +155,23 @@ fn an_unknown_health_check_is_quoted_and_prevents_an_all_clear() {
         assert_report(&pasted(&status), &[check, "health detail"], &["healthy", "no current fault"]);
     }
 }
+
+#[test]
+fn an_old_log_does_not_describe_the_present() {
+    let logs = String::from_utf8_lossy(&load("cases-2/08-two-running-monitors-probe.txt")[0].1).into_owned();
+    let healthy = format!("{logs}$ ceph -s\n    health: HEALTH_OK\n\n  services:\n    mon: 3 daemons, quorum a,b,c");
+    assert_report(&pasted(&healthy), &["Quorum: 3 of 3"], &["has 11040 slow"]);
+    let apart = logs.replacen("debug 2025-09-03", "debug 2025-07-03", 3);
+    assert_report(
+        &pasted(&apart),
+        &["error: mon.b could not form a quorum with mon.a", "was probing"],
+        &["mon.b are running"],
+    );
+}
+
+#[test]
+fn monitors_that_left_before_an_outage_have_a_finding() {
+    let mut logs = load("faults-20.2.4/two-killed-and-cut");
+    logs.retain(|(name, _)| name.starts_with("ceph-mon"));
+    assert_eq!(faults_in(&report(&logs)), ["no_leader a,b,c", "absent d,e"]);
+}

@@ -11,6 +11,8 @@ use crate::input::observation::{Fact, Message, Monmap, Observation, unnamed_rank
 
 /// Damaged input can name any number of monitors.
 const MAX_MONITORS: usize = 64;
+/// Logs that were collected together can end hours apart, for example if their time zones differ.
+const MAX_LOG_AGE_US: i64 = 24 * 3_600 * 1_000_000;
 
 pub(super) struct Cluster<'a> {
     pub all: &'a [Observation],
@@ -112,6 +114,12 @@ impl<'a> Cluster<'a> {
     /// The lines of status output that give the overall health, such as `HEALTH_WARN`.
     pub fn health_lines(&self) -> impl Iterator<Item = &'a Observation> {
         self.all.iter().filter(|it| matches!(it.fact, Fact::Quorum(_)) && it.source.summary == "HEALTH_")
+    }
+
+    pub fn has_outdated_log(&self, monitor: &Monitor<'_>) -> bool {
+        let is_outdated =
+            |own| self.monitors.iter().filter_map(Monitor::log_end).any(|end| end.since(own) > MAX_LOG_AGE_US);
+        monitor.log_end().is_some_and(is_outdated)
     }
 
     /// Whether a logged message is among the last of the logs. A line without a timestamp always is.

@@ -56,7 +56,7 @@ fn current_logged_state(monitor: &Monitor<'_>, cluster: &Cluster<'_>) -> Option<
     let is_current = lag <= MAX_LOG_LAG_US
         && !cluster.all.iter().any(|it| it.is_status() || it.fact == Fact::NoAnswer)
         && monitor.in_quorum.is_none_or(|is_in| is_in == state.in_quorum());
-    (is_current || monitor.outside_state().is_some()).then_some(state)
+    (is_current || monitor.outside_state().is_some() && !cluster.has_outdated_log(monitor)).then_some(state)
 }
 
 /// Whether the finding's text says that its monitors are running.

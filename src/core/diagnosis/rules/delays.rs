@@ -1,6 +1,7 @@
 //! Slow operations and stalls.
 
 use super::Confidence::{Inferred, Observed};
+use super::health::is_failing;
 use super::history::incidents;
 use super::steps::{LOAD, OK_TO_STOP, Step, step};
 use super::{Context, Detect, Detection, Rule, clocks};
@@ -47,7 +48,7 @@ fn slow<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detectio
     let seconds = |it: &Observation| it.value()?.parse::<f64>().ok().filter(|seconds| *seconds >= MIN_STALL_SECS);
     let stall = monitor.messages(&[Message::Stalled]).into_iter().find_map(|it| Some((it, seconds(it)?)));
     let mut slow_ops = monitor.messages(&[Message::SlowOps]);
-    slow_ops.retain(|line| is_ongoing(cluster, monitor, line));
+    slow_ops.retain(|line| is_ongoing(cluster, monitor, line) && is_failing(cluster, line, "SLOW_OPS"));
     let commits = incidents(monitor, &[Kind::SlowStore]);
     match stall {
         Some((stall, seconds)) => {

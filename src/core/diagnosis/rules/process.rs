@@ -4,10 +4,10 @@ use super::Confidence::{Inferred, Observed, Possible};
 use super::Severity::Warning;
 use super::steps::{ASK, ASK_PEERS, JOURNAL, LOAD, OK_TO_STOP, PORTS, READ_LOG, SERVICE, START, Scope, TRIAGE, step};
 use super::{Context, Detect, Detection, Rule};
-use crate::diagnosis::Cause;
 use crate::diagnosis::cluster::Cluster;
 use crate::diagnosis::monitor::{Monitor, latest};
 use crate::diagnosis::wording::names;
+use crate::diagnosis::{Cause, QuorumState};
 use crate::input::detail::Detail;
 use crate::input::logs::Kind;
 use crate::input::observation::{Fact, Message, Observation};
@@ -128,7 +128,8 @@ fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
         // It may have exited with an error that is not in the table.
         let has_failed =
             |seen: &Observation| it.messages(&[Message::Unrecognized]).iter().any(|error| !seen.is_after(error));
-        it.outside_state().or(probing.filter(|(seen, _)| !has_failed(seen)))
+        let state = it.outside_state().or(probing.filter(|(seen, _)| !has_failed(seen)));
+        state.filter(|_| it.answer().is_some() || !cluster.has_outdated_log(it))
     };
     let open = || cluster.monitors.iter().filter(|it| !context.is_explained(it.name));
     let running: Vec<&Monitor<'a>> = open().filter(|it| state(it).is_some()).collect();
@@ -169,7 +170,8 @@ fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
 
 pub(super) fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
-    if monitor.in_quorum != Some(false)
+    let loss = unreported_loss(context, monitor);
+    if monitor.in_quorum != Some(false) && loss.is_none()
         || monitor.outside_state().is_some()
         || cluster.is_member(monitor.name) == Some(false)
     {
@@ -184,9 +186,9 @@ pub(super) fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
     let marks = monitor.messages(&[Message::OutOfQuorum]);
     // Without a monmap, a monitor that the logs named earlier may have been removed since.
     let is_counted = cluster.quorum().is_none_or(|quorum| quorum.size.is_none_or(|size| size > quorum.members.len()));
-    let detection =
-        Detection::of(monitor, Possible, quorum.into_iter().chain(marks).collect()).filter(|_| is_counted)?;
-    let last_seen = monitor.logged_state().filter(|(seen, _)| seen.period.is_some());
+    let detection = Detection::of(monitor, Possible, quorum.into_iter().chain(marks).chain(loss).collect())
+        .filter(|_| is_counted)?;
+    let last_seen = monitor.logged_state().filter(|(seen, _)| seen.period.is_some() && loss.is_none());
     Some(match last_seen {
         Some((seen, state)) => Detection { last_seen: seen.at(), ..detection }
             .because(Phrase::AbsentLastSeen)
@@ -194,6 +196,16 @@ pub(super) fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
             .citing([seen]),
         None => detection,
     })
+}
+
+/// Without a quorum that lists its members, only the timeline shows that a monitor has left.
+fn unreported_loss<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<&'a Observation> {
+    let loss = monitor.find(|fact| matches!(fact, Fact::Incident(Kind::Stop | Kind::Lost)))?;
+    let is_reported = context.found.iter().any(|(_, it)| it.peers.contains(&monitor.name));
+    let has_returned =
+        monitor.state().map(|(seen, _)| seen).into_iter().chain(monitor.last_joined).any(|it| !loss.is_after(it));
+    let is_unknown = monitor.in_quorum.is_none() && context.cluster.verdict.state == QuorumState::Lost;
+    (is_unknown && !is_reported && !has_returned).then_some(loss)
 }
 
 fn unresponsive<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
