@@ -175,3 +175,27 @@ fn monitors_that_left_before_an_outage_have_a_finding() {
     logs.retain(|(name, _)| name.starts_with("ceph-mon"));
     assert_eq!(faults_in(&report(&logs)), ["no_leader a,b,c", "absent d,e"]);
 }
+
+#[test]
+fn a_crash_in_shared_code_belongs_to_the_program_that_it_names() {
+    let crash = String::from_utf8_lossy(&load("cases-2/03-assertion-duplicate-address.txt")[0].1).into_owned();
+    for (program, faults) in [("ceph-mon", "crashed"), ("rbd", "client_error"), ("ceph-osd", "")] {
+        let files = pasted(&crash.replace("thread_name:ceph-mon", &format!("thread_name:{program}")));
+        assert_eq!(faults_in(&report(&files)).concat(), faults);
+    }
+}
+
+#[test]
+fn failures_outside_the_log_are_read() {
+    for (text, faults) in [
+        ("/start.sh: line 9:    41 Segmentation fault      (core dumped) ceph-mon -i b -f", "crashed b"),
+        ("could not run ceph-mon: signal: bus error (core dumped)", "crashed"),
+        ("/start.sh: line 9:    41 Segmentation fault      (core dumped) ceph-osd -i 3 -f", ""),
+        ("ceph-mon: error parsing the seed: end of buffer", "unrecognized"),
+        ("{\n\"assert_msg\": \"a.cc: 1: FAILED ceph_assert(ok)\",\n\"entity_name\": \"mon.b\",\n}", "crashed b"),
+    ] {
+        assert_eq!(faults_in(&report(&pasted(text))).concat(), faults, "{text}");
+    }
+    let denied = read(&pasted("admin_socket: exception getting command descriptions: [Errno 13] Permission denied"));
+    assert!(denied.problems[0].1.to_string().contains("sudo"), "{:?}", denied.problems);
+}

@@ -46,7 +46,7 @@ phrases! {
         does not count toward the quorum.",
     DiskFull = "{mons} cannot run because its disk is full",
     DiskFullLikely = "A monitor needs more than 5% free space on the file system that holds its store.",
-    StoreLocked = "{mons} cannot start because another process has locked its store",
+    StoreLocked = "the store of {mons} could not be opened, because another process has locked it",
     StoreForbidden = "{mons} cannot open its store: permission denied",
     StoreForbiddenLikely = "The files belong to another user, SELinux is denying access, or the file system does not \
         support Unix permissions.",

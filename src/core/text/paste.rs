@@ -72,4 +72,5 @@ phrases! {
     GivenProseLine = "Line {lines} was skipped because it does not look like part of the scenario.",
     GivenProseLines = "Lines {lines} were skipped because they do not look like part of the scenario.",
     GivenUnknownState = "The `mon_status` output near line {line} has an unrecognized state, which was ignored.",
+    GivenSocketDenied = "permission to use the admin socket was denied, so the command needs root or `sudo`",
 }

@@ -44,8 +44,12 @@ impl Crash {
         }
         let logged = after(line, "Caught signal (");
         let of_unit = after(line, "signal=").or_else(|| after(after(line, "status=")?, "/"));
+        // A shell or a Go program reports how its child process ended.
+        let of_parent = line.split_once("(core dumped)").map(|(before, _)| before.trim_end().to_ascii_lowercase());
         let is_named = |(long, short): &&(&str, &str)| {
-            logged.is_some_and(|it| it.starts_with(long)) || of_unit.is_some_and(|it| it.starts_with(&short[3..]))
+            logged.is_some_and(|it| it.starts_with(long))
+                || of_unit.is_some_and(|it| it.starts_with(&short[3..]))
+                || of_parent.as_ref().is_some_and(|it| it.ends_with(&long.to_ascii_lowercase()))
         };
         SIGNALS.iter().find(is_named).map(|(_, short)| Self::Signal(short)).or_else(|| Self::parse_context(line))
     }

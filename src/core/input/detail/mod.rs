@@ -103,6 +103,9 @@ pub(super) fn classify(line: &str, is_error: bool) -> Option<GeneralForm> {
             None => failure_status(line).and(form(Message::Exited, false)),
         };
     }
+    if line.contains("(core dumped)") && line.contains("ceph-mon") && Crash::parse(line).is_some() {
+        return form(Message::Crashed, true);
+    }
     let error = (is_error || line.contains('/')).then(|| SystemError::parse(line)).flatten();
     if let Some(message) = error.as_ref().and_then(SystemError::store_fault) {
         return form(message, true);

@@ -20,6 +20,7 @@ const KINDS: &[(&[&str], Phrase, Phrase)] = &[
         Phrase::GivenNoAnswer,
         Phrase::GivenEach,
     ),
+    (&["command descriptions: [Errno 13]"], Strings::GivenSocketDenied, Phrase::GivenEach),
     (&["admin_socket: "], Phrase::GivenNoSocket, Phrase::GivenEach),
     (&["not yet in quorum", "not reached quorum"], Phrase::GivenNotYet, Phrase::GivenEach),
     (&["corosync_votequorum", "Votequorum information"], Phrase::GivenCorosync, Phrase::GivenInstead),
@@ -45,8 +46,14 @@ const KINDS: &[(&[&str], Phrase, Phrase)] = &[
 ];
 
 /// The kinds of output that error messages are a part of.
-const KINDS_WITH_ERRORS: [Phrase; 5] =
-    [Phrase::GivenNoAnswer, Phrase::GivenNoSocket, Phrase::GivenNotYet, Phrase::GivenProcess, Phrase::GivenLog];
+const KINDS_WITH_ERRORS: [Phrase; 6] = [
+    Phrase::GivenNoAnswer,
+    Strings::GivenSocketDenied,
+    Phrase::GivenNoSocket,
+    Phrase::GivenNotYet,
+    Phrase::GivenProcess,
+    Phrase::GivenLog,
+];
 
 const ERROR_WORDS: [&str; 10] =
     ["error", "failed", "fatal", "cannot", "unable", "denied", "aborted", "terminate", "exception", "traceback"];

@@ -192,9 +192,17 @@ impl Blocks {
     /// A crash report names its daemon only after its first lines.
     pub fn identify_crash(&mut self, source: Source) {
         self.current.has_monitor_crash |= source == Source::Monitor;
-        if source == Source::OtherDaemon && !self.current.has_monitor_crash {
-            let is_crash = |it: &Observation| it.is(Message::Crashed) || it.is(Message::CrashDetail);
-            self.current.pending.retain(|it| !(it.is_about(ANY_DAEMON) && is_crash(it)));
+        if !matches!(source, Source::OtherDaemon | Source::Client) || self.current.has_monitor_crash {
+            return;
+        }
+        for mut observation in self.current.pending.drain() {
+            let is_crash = observation.is(Message::Crashed) || observation.is(Message::CrashDetail);
+            if !is_crash || observation.is_about(UNNAMED) && self.writer().is_some() {
+                self.current.pending.add(observation);
+            } else if source == Source::Client && observation.is(Message::Crashed) {
+                (observation.fact, observation.monitors) = (Fact::Message(Message::ClientError, None), Vec::new());
+                self.attributed.add(observation);
+            }
         }
     }
 

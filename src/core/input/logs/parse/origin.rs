@@ -113,6 +113,9 @@ pub(super) fn of_content(text: &str, is_native: bool) -> Origin<'_> {
         if is_native { Source::OtherDaemon } else { Source::Host }.into()
     } else if text.starts_with("ceph-mon: ") {
         of_mention(text)
+    } else if let Some(name) = text.strip_prefix("\"entity_name\": \"mon.") {
+        // `ceph crash info`
+        Origin { source: Source::Monitor, monitor: mentions::exact(name.trim_end_matches(['"', ',']).as_bytes()) }
     } else if let Some((_, process)) = text.strip_prefix("ceph version ").and_then(|it| it.split_once(", process ")) {
         of_label(process)
     } else {
@@ -141,6 +144,8 @@ pub(super) fn of_crash(text: &str) -> Source {
         Source::Monitor
     } else if contains_any(text, &OTHER) {
         Source::OtherDaemon
+    } else if text.split_once("thread_name:").is_some_and(|(_, program)| CLIENTS.contains(&program)) {
+        Source::Client
     } else {
         Source::Unknown
     }

@@ -311,9 +311,10 @@ impl FileParser {
         let is_error = match entry.and_then(|entry| entry.level) {
             Some(level) => level == -1,
             None => {
-                is_monitor_process
-                    && record.body.is_none()
-                    && SystemError::parse(&text).is_some_and(|it| it.operation.is_some())
+                ["ceph-mon: error ", "ceph-mon: unable ", "ceph-mon: failed "].iter().any(|it| text.starts_with(it))
+                    || is_monitor_process
+                        && record.body.is_none()
+                        && SystemError::parse(&text).is_some_and(|it| it.operation.is_some())
             }
         };
         let mut matches = matches::find_messages(&text, entry.is_some(), is_error);
@@ -381,9 +382,11 @@ impl FileParser {
             origin = origin::of_mention(text.split(':').next().unwrap_or(text));
             self.enter(origin.or_else(|| Source::Client.into()).source, found);
         }
-        // Clients share the code of the monmap with monitors.
+        // All programs share the code of the monmap, so it suggests a monitor only until the program is named.
         let crash = if self.blocks.source() == Source::Client { Source::Unknown } else { origin::of_crash(text) };
-        self.blocks.identify_crash(crash);
+        if !text.contains("src/mon/MonMap") {
+            self.blocks.identify_crash(crash);
+        }
         origin = origin.or_else(|| crash.into());
         match origin.source {
             Source::Monitor => self.enter(Source::Monitor, found),
@@ -392,6 +395,7 @@ impl FileParser {
             Source::Client if record.is_native() && self.blocks.source() == Source::OtherDaemon => {
                 return Source::OtherDaemon.into();
             }
+            Source::Client if crash == Source::Client => self.enter(crash, found),
             Source::Client => self.client_thread = thread().map(<[u8]>::to_vec),
             _ => {}
         }

@@ -69,10 +69,6 @@ impl Tally {
         }
     }
 
-    pub fn retain(&mut self, is_kept: impl Fn(&Observation) -> bool) {
-        self.0.retain(|_, observation| is_kept(observation));
-    }
-
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
