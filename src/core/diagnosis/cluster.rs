@@ -76,6 +76,13 @@ impl<'a> Cluster<'a> {
         self.monmap.filter(|_| !name.is_empty() && unnamed_rank(name).is_none()).map(|it| it.member(name).is_some())
     }
 
+    /// False if the monmap comes only from monitors that are out of quorum, and so may have missed a change.
+    pub fn is_monmap_current(&self) -> bool {
+        let epoch = self.monmap.map(|monmap| monmap.epoch);
+        let mut sources = self.all.iter().filter(|it| it.monmap().is_some_and(|monmap| Some(monmap.epoch) == epoch));
+        sources.any(|it| !matches!(&it.fact, Fact::Answer(answer) if !answer.state.in_quorum()))
+    }
+
     pub fn address(&self, name: &str) -> Option<&'a str> {
         let ours =
             |monmap: &&Monmap| self.monmap.is_some_and(|ours| ours.epoch.is_none() || ours.epoch == monmap.epoch);

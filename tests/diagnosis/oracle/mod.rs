@@ -151,8 +151,8 @@ fn nothing_false_is_stated_and_causes_are_named() {
 }
 
 #[test]
-fn a_monitor_is_not_absent_from_a_quorum_that_predates_it() {
+fn an_older_monmap_says_nothing_about_an_added_monitor() {
     let mut results = Results::default();
-    [53_320, 56_128].into_iter().for_each(|seed| results.run(seed, false));
+    [53_320, 56_128, 78_237].into_iter().for_each(|seed| results.run(seed, false));
     assert!(results.statements.0.values().all(|(_, failures)| failures.is_empty()));
 }

@@ -78,7 +78,7 @@ fn stopped<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detec
         // The same error appears on the wrong host, or with the wrong name.
         let is_alive = monitor.answer().is_some() || monitor.stuck_state().is_some();
         let detection = Detection::of(monitor, Possible, missing).filter(|_| !is_alive)?;
-        let title = if context.cluster.is_member(monitor.name) == Some(false) {
+        let title = if context.cluster.is_member(monitor.name) == Some(false) && context.cluster.is_monmap_current() {
             Phrase::NoSocketNoMember
         } else {
             Phrase::NoSocket
