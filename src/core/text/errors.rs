@@ -134,4 +134,6 @@ phrases! {
         monitors.",
     StepClientFiles = "Run the command as root on a host that has this cluster's `ceph.conf` and admin keyring:",
     StoreLargeClean = "All placement groups are clean, so the store probably needs compaction.",
+    StepClientMonHost = "Check that `mon_host` in the client's `ceph.conf` lists each monitor's address exactly \
+        once.",
 }

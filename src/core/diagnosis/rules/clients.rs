@@ -2,7 +2,7 @@
 
 use super::Confidence::Observed;
 use super::crashes::DUPLICATE_ADDRESS;
-use super::steps::{MON_HOST, Step, step};
+use super::steps::{Step, step};
 use super::{Context, Detect, Detection, Role, Rule, Severity};
 use crate::diagnosis::Cause;
 use crate::input::detail::Detail;
@@ -11,6 +11,7 @@ use crate::shell::Command::{ClusterStatus, MonStatus};
 use crate::text::{Phrase, Strings};
 
 const ASK_EACH: Step = step(Phrase::StepAskEach, &[MonStatus]).unless_known();
+const MON_HOST: Step = step(Strings::StepClientMonHost, &[]);
 const RETRY: Step = step(Strings::StepClientFiles, &[ClusterStatus]);
 
 pub(super) const RULES: &[Rule] = &[
