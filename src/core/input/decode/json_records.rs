@@ -22,6 +22,11 @@ struct ClusterRecord {
 /// Passes the converted lines to the sink. Returns false, and passes nothing, if `line` has no log records.
 #[inline]
 pub(super) fn convert(line: &[u8], sink: &mut impl Sink) -> bool {
+    matches!(line, [b'{' | b'[', ..]) && convert_records(line, sink)
+}
+
+#[cold]
+fn convert_records(line: &[u8], sink: &mut impl Sink) -> bool {
     let text = match line {
         [b'{', ..] => journal_record(line),
         [b'[', b'{', ..] => cluster_records(line),

@@ -20,7 +20,8 @@ struct Searcher {
 static SEARCHER: LazyLock<Searcher> = LazyLock::new(|| {
     let rows: Vec<_> = ROWS.iter().filter_map(|row| Some((row.keywords(), row.message?))).collect();
     let mut builder = AhoCorasick::builder();
-    builder.match_kind(MatchKind::LeftmostLongest).kind(Some(AhoCorasickKind::DFA));
+    // A DFA for this many patterns takes megabytes.
+    builder.match_kind(MatchKind::LeftmostLongest).kind(Some(AhoCorasickKind::ContiguousNFA));
     let automaton = builder.build(rows.iter().map(|row| row.0)).expect("the table is within the automaton's limits");
     Searcher { automaton, rows }
 });
