@@ -22,8 +22,8 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
     let mut found: Vec<(Source, Check)> = Vec::new();
     let mut section = Section::Outside;
     let mut previous = "";
-    for (line, number) in text.lines().zip(1..) {
-        // The continuation of a wrapped line is not indented, and neither is prose.
+    let mut lines = text.lines().zip(1..);
+    while let Some((line, number)) = lines.next() {
         let is_indented = line.trim_start_matches('>').starts_with("        ");
         let line = line.trim_start_matches(|c: char| c == '>' || c.is_whitespace()).trim_end();
         let mut checks: Vec<(&str, Check)> = Vec::new();
@@ -43,7 +43,10 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         } else if ends_list(line) {
             section = Section::Outside;
         } else if section == Section::Summaries && !line.starts_with("(muted") {
-            checks.extend(if is_indented { certain_summary(line) } else { summary(line) });
+            // Only if the output continues with another check or section is this line neither cut off nor wrapped.
+            let next = lines.clone().map(|(next, _)| next.trim_start_matches('>')).find(|next| !next.trim().is_empty());
+            let is_whole = is_indented && next.is_some_and(|next| next.starts_with("  "));
+            checks.extend(if is_whole { certain_summary(line) } else { summary(line) });
         } else {
             checks.extend(failed_host(line));
         }
@@ -82,7 +85,7 @@ fn ends_list(line: &str) -> bool {
 /// A check's summary and each of its details are objects with a `message`.
 fn json_messages<'a>(line: &'a str, previous: &'a str) -> impl Iterator<Item = (&'a str, Check)> {
     line.match_indices("\"message\"").filter_map(move |(start, key)| {
-        let message = line[start + key.len()..].split('"').nth(1)?;
+        let message = line[start + key.len()..].split_once('"')?.1.split_once('"')?.0;
         let before = if start == 0 { previous } else { &line[..start] };
         if before.trim_end_matches([':', ' ', '{']).ends_with("\"summary\"") {
             certain_summary(message)
