@@ -8,9 +8,11 @@ pub use crate::editor::assist::{Completion, TextEdit, highlight, time_at_caret};
 pub use crate::editor::expectations::ExpectationCheck;
 pub use crate::editor::problems::EditorProblem;
 pub use crate::editor::{Draft, playable, rounded_now};
-pub use crate::experiment::compare::comparison_warnings;
+pub use crate::experiment::compare::{compared_real_run, comparison_warnings};
 pub use crate::experiment::opening::opening_time;
 pub use crate::experiment::question::{FaultQuestion, FaultTopic, own_fault};
+pub use crate::experiment::real_run::{RealEvent, RealRun, RealState, stable_hash};
+pub use crate::experiment::simulation::Simulation;
 pub use crate::experiment::sweep::{
     cut_off_runs, lower_bounds, marked_quantiles, omits_second_run, result_warnings, sweep_warnings,
 };
@@ -21,10 +23,10 @@ pub use crate::figure::links::{PlayTarget, ProseLink, badge_hues};
 pub use crate::figure::spec::{FigureSpec, FigureView};
 pub use crate::input::anonymize::name_mapping;
 pub use crate::input::document::{Document, open_document};
-pub use crate::input::logs::is_log;
+pub use crate::input::logs::{LoggedRole, is_log, logged_roles};
 pub use crate::input::masked_copy::MAX_SAVED_BYTES;
 pub use crate::input::reader::{Reading, finish_reading, is_file_refused};
-pub use crate::input::source_errors::{SourceError, source_errors};
+pub use crate::input::source_errors::{SourceError, source_errors, syntax_tree};
 pub use crate::input::status::FILE_MAX;
 pub use crate::input::warnings::{file_warnings, log_warnings};
 pub use crate::lesson::outline::{LearnEntry, ListedLesson};
@@ -33,6 +35,7 @@ pub use crate::lesson::steps::postpone_first_step;
 pub use crate::player::lead_in::LeadIn;
 pub use crate::player::phases::clock::PhaseClock;
 pub use crate::player::phases::{Focus, Phase, PhaseKind, Phases};
+pub use crate::scenario::format::print::named_action_words;
 pub use crate::scenario::format::text::outline::TokenRole;
 pub use crate::scenario::format::usage::{action_usages, condition_usages};
 pub use crate::scenario::links::snippets::{figure_attributes, figure_snippet};
@@ -47,6 +50,8 @@ pub use crate::view::draw::xml::escape_xml;
 pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
 pub use crate::view::phase_sentence::Claim;
+pub use crate::view::real_comparison::real_difference;
+pub use crate::view::recording::of_real_run::real_recording;
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,
 };

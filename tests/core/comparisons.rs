@@ -1,10 +1,12 @@
 //! `expect` lines apply to the first run of a comparison. These tests check what the notes say about the second run.
 
-use monscope_core::experiment::{Outcome, first_difference};
-use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::experiment::{Comparison, Outcome, first_difference};
+use monscope_core::internal::{RealRun, compared_real_run, comparison_warnings, real_difference, real_recording};
+use monscope_core::mon::{MonId, Rank, Span, State, Time};
 use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{GALLERY, find};
-use monscope_core::scenario::{Scenario, read};
+use monscope_core::scenario::{Action, Scenario, read};
+use monscope_core::text::Lang;
 
 fn story(slug: &str) -> Scenario {
     find(slug).expect("a story").scenario()
@@ -50,7 +52,7 @@ fn assert_second_run(first: &Scenario, claims: &[&str]) {
 fn every_story_with_a_comparison_is_checked_here() {
     let comparing = GALLERY.iter().filter(|entry| !entry.scenario().compare.is_empty());
     let slugs: Vec<&str> = comparing.map(|entry| entry.slug).collect();
-    assert_eq!(slugs, ["three-vs-four", "exit-vs-kill", "classic-vs-connectivity"]);
+    assert_eq!(slugs, ["three-vs-four", "simulated-and-real", "exit-vs-kill", "classic-vs-connectivity"]);
 }
 
 #[test]
@@ -141,4 +143,53 @@ fn in_lesson_11_the_classic_strategy_has_an_election_storm() {
             ],
         );
     }
+}
+
+fn real_run(player: &Player) -> (RealRun, Vec<String>) {
+    let comparison = Comparison::of(player).expect("a comparison");
+    let warnings = comparison_warnings(&comparison).iter().map(|warning| warning.text(Lang::En));
+    (compared_real_run(&comparison).expect("a real run").clone(), warnings.collect())
+}
+
+#[test]
+fn the_notes_are_true_of_the_real_run() {
+    let mut player = Player::new(story("simulated-and-real"));
+    let (real, warnings) = real_run(&player);
+    assert_eq!((real.version.as_str(), warnings.len()), ("20.2.4", 0));
+    let recording = real_recording(&real, player.scenario());
+    let scene = |ms| recording.scene(Time::from_ms(ms));
+    assert_eq!((scene(5_000).leader, scene(11_000).leader), (None, Some(MonId(0))));
+    assert_eq!(scene(5_000).monitors[0].acked_me, [Rank(0), Rank(2)]);
+    let states: Vec<_> = scene(12_100).monitors.iter().filter_map(|mon| mon.state).collect();
+    assert_eq!(states, [State::Down, State::Peon, State::Peon]);
+    assert_eq!(scene(22_500).monitors[1].acked_me, [Rank(1), Rank(2)]);
+    assert_eq!((scene(20_000).monitors[1].state, scene(24_100).leader), (Some(State::Peon), None));
+    let Outcome { leader, elections, blocked, .. } = real.outcome(seconds(28));
+    assert_eq!((leader, elections, blocked), (Some(MonId(1)), 1, Span::from_ms(13_079)));
+    player.advance_to(seconds(35));
+    assert!(scene(35_000).monitors[1].epoch > Some(player.world().monitor(MonId(1)).elector.epoch()));
+
+    player.apply(Action::Kill(vec![MonId(1)])).expect("a valid action");
+    assert!(real_run(&player).1[0].contains("only to the simulation"));
+}
+
+#[test]
+fn a_damaged_recording_is_reported_and_nothing_is_drawn_for_it() {
+    for (recording, warning) in [
+        ("", "not in a format"),
+        ("v2 20.2.4 0 1000", "not in a format"),
+        ("v1 20.2.4 0 1000; 5 3 start", "Event 1 "),
+        ("v1 20.2.4 0 1000; 5 0 start; 4 1 start", "Event 2 "),
+        ("v1 20.2.4 0 1000; 5 0 victory 2 0 200", "Event 1 "),
+        ("v1 20.2.4 0 1000; 5 0 start; 6 0 lead", "Event 2 "),
+    ] {
+        let player = Player::new(read(&format!("monitors 3\ncompare real \"{recording}\"")).expect("a scenario"));
+        let (real, warnings) = real_run(&player);
+        assert!(warnings[0].contains(warning), "{recording}: {warnings:?}");
+        assert_eq!(real_difference(&player, &real, Lang::En).sentence, "The real run cannot be shown.");
+        let scene = real_recording(&real, player.scenario()).scene(Time::ZERO);
+        assert!(scene.monitors.iter().all(|mon| mon.state.is_none()));
+    }
+    let error = read("monitors 3\ncompare real \"\"\ncompare monitors 4").expect_err("two second runs");
+    assert!(error.to_string().contains("combined only with `compare until`"), "{error}");
 }

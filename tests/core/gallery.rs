@@ -248,7 +248,7 @@ fn notes_are_plain_words_or_commands_and_tell_of_all_that_is_done() {
         for note in scenario.notes {
             // Only a command stands between backticks.
             let mut commands = note.text.split('`').skip(1).step_by(2);
-            let known = |words: &str| words.starts_with("quorum ") || words.starts_with("ceph ");
+            let known = |words: &str| ["quorum ", "ceph ", "monscope "].iter().any(|start| words.starts_with(start));
             assert!(commands.all(known) && note.text.matches('`').count() % 2 == 0, "{}: {}", entry.slug, note.text);
         }
     }

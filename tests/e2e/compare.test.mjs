@@ -246,6 +246,40 @@ for (const width of [800, 360]) {
     }));
 }
 
+test("a real run is shown beside its simulation, on the same clock", () =>
+  withPage({}, async (page) => {
+    const real = "Real Ceph 20.2.4";
+    await page.open("?scenario=simulated-and-real&t=24500&autoplay=0");
+    await page.expectVisible(monitor(page, "Simulated", "b.*leader"));
+    await page.expectVisible(monitor(page, real, "b.*candidate.*observed"));
+    await page.expectVisible(monitor(page, real, "a.*down.*inferred"));
+
+    const { width, height } = await timeline(page, real).boundingBox();
+    await timeline(page, real).click({ position: { x: width * 0.75, y: height / 3 } });
+    await page.expectVerdict(/the real monitors have blocked map updates 1\.1 s longer/);
+    await expectRow(page, real, "mon.b", "1");
+    const positions = ["Simulated", real].map((run) => timeline(page, run).getAttribute("aria-valuenow"));
+    assert.equal(...(await Promise.all(positions)));
+
+    await monitor(page, real, "b.*leader").click();
+    await page.expectVisible(page.region.getByText("The real run is a recording."));
+    await monitor(page, "Simulated", "b").click();
+    await page.region.getByRole("menuitem", { name: /^Kill/ }).first().click();
+    await page.expectVisible(page.region.getByText("The changes apply only to the simulation."));
+    await expectRow(page, "Simulated", "none");
+    await expectRow(page, real, "mon.b", "1");
+    page.assertNoComplaints();
+  }));
+
+test("playback pauses at the end of a real run", () =>
+  withPage({}, async (page) => {
+    await page.open("?scenario=simulated-and-real&t=39000&autoplay=0");
+    await page.button("Play").click();
+    await page.until(async () => (await page.now()) === 40_000, "the recording has ended");
+    await page.expectVisible(page.button("Play"));
+    await expectRow(page, "Real Ceph 20.2.4", "mon.b", "1");
+  }));
+
 test("a comparison is shown in Chinese", () =>
   withPage({}, async (page) => {
     await page.page.goto(`${page.origin}/docs/monscope/?scenario=three-vs-four&t=32000&autoplay=0&lang=zh`);

@@ -355,7 +355,9 @@ export type Change =
   /** Removes the action that the first run has at this time. */
   | ({ without_ms: number } & Action)
   /** Ends the comparison. */
-  | { until_ms: number };
+  | { until_ms: number }
+  /** A recording of real monitors, as `monscope lab --out` writes it. */
+  | { real: string };
 
 /** A scenario: the JSON form of the text that people write. */
 export interface Scenario {

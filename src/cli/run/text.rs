@@ -5,7 +5,7 @@ use std::convert::Infallible;
 
 use clap::builder::styling::Style;
 use monscope_core::experiment::Comparison;
-use monscope_core::internal::{Strings, blocked_text, comparison_warnings};
+use monscope_core::internal::{Strings, blocked_text, compared_real_run, comparison_warnings, real_difference};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 use monscope_core::scenario::Origin;
@@ -97,11 +97,15 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
 /// have reached. Returns the warnings about the comparison.
 fn write_comparison(report: &mut Report, first: &Player, lang: Lang) -> Vec<String> {
     let Some(comparison) = Comparison::of(first) else { return Vec::new() };
-    let end = first.scenario().compare_until().map_or(first.now(), |until| until.min(first.now()));
+    let end = if comparison.includes(first.now()) { first.now() } else { comparison.end() };
     let second = simulation::replay(comparison.second().clone(), end, lang);
     let earlier =
         (second.now() < first.now()).then(|| simulation::replay(first.scenario().clone(), second.now(), lang));
-    let Difference { sentence, rows } = Difference::of(earlier.as_ref().unwrap_or(first), &second, lang);
+    let first = earlier.as_ref().unwrap_or(first);
+    let Difference { sentence, rows } = match compared_real_run(&comparison) {
+        Some(real) => real_difference(first, real, lang),
+        None => Difference::of(first, &second, lang),
+    };
     report.newline();
     if earlier.is_some() {
         report.line(PLAIN, Strings::CompareCliEnd.with("at", second.now().to_string()).text(lang));

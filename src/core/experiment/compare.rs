@@ -1,11 +1,12 @@
 //! Two runs that differ in the `compare` lines of a scenario.
 
+use super::real_run::RealRun;
 use super::simulation::Simulation;
 use super::{Outcome, warnings};
 use crate::mon::{MonId, Span, Time};
 use crate::player::Player;
-use crate::scenario::{Action, By, Scenario, Scripted};
-use crate::text::{Phrase, Said};
+use crate::scenario::{Action, By, Change, Scenario, Scripted};
+use crate::text::{Phrase, Said, Strings};
 
 /// Shorter differences are ignored. Random latencies alone make two elections end at slightly different times.
 const MIN_DIFFERENCE: Span = Span::from_secs(1);
@@ -19,6 +20,10 @@ pub struct Comparison {
     /// The player's scenario, with all its actions so far.
     first: Scenario,
     second: Scenario,
+    /// The recording that takes the place of `second`. It is empty if it cannot be read.
+    real: Option<RealRun>,
+    /// The time after which the runs are no longer compared.
+    until: Option<Time>,
     end: Time,
     first_difference: Option<Time>,
     warnings: Vec<Said>,
@@ -32,10 +37,18 @@ impl Comparison {
         }
         let first = Some(player.document()).filter(|first| !first.compare.is_empty())?;
         let second = first.second_run().ok()?;
-        let end = first.compare_until().unwrap_or_else(|| first.default_end());
-        let plain = first.plain();
-        let warnings = warnings::about_changes(&plain, &first.compare, &[&plain, &second]);
-        Some(Self { first_difference: first_difference(&first, &second, end), first, second, end, warnings })
+        let (plain, real) = (first.plain(), read_real_run(&first));
+        let warnings = match &real {
+            None => warnings::about_changes(&plain, &first.compare, &[&plain, &second]),
+            Some(Ok(real)) if real.scenario == RealRun::fingerprint(&first) => Vec::new(),
+            Some(Ok(_)) => vec![Strings::RealOutdated.into()],
+            Some(Err(error)) => vec![error.clone()],
+        };
+        let until = real.iter().flatten().map(|real| real.end).chain(first.compare_until()).min();
+        let end = until.unwrap_or_else(|| first.default_end());
+        let real = real.map(Result::unwrap_or_default);
+        let first_difference = real.is_none().then(|| first_difference(&first, &second, end)).flatten();
+        Some(Self { first, second, real, until, end, first_difference, warnings })
     }
 
     /// Whether the player still has the script that this comparison was made from.
@@ -49,7 +62,7 @@ impl Comparison {
 
     /// Whether the runs are compared at this time.
     pub fn includes(&self, at: Time) -> bool {
-        self.first.compare_until().is_none_or(|until| at <= until)
+        self.until.is_none_or(|until| at <= until)
     }
 
     /// The end of the period that the timelines show, and that was searched for a difference.
@@ -59,7 +72,7 @@ impl Comparison {
 
     /// Doubles that period until it includes `at`, so that the timelines rarely change their scale.
     pub fn extend_to(&mut self, at: Time) {
-        if at <= self.end || self.first.compare_until().is_some() {
+        if at <= self.end || self.until.is_some() {
             return;
         }
         while self.end < at {
@@ -108,6 +121,19 @@ impl Comparison {
 /// Warnings about the compared settings, for example that one of them has no effect.
 pub fn comparison_warnings(comparison: &Comparison) -> &[Said] {
     &comparison.warnings
+}
+
+/// The recording that a scenario is compared with, if its second run is a real one.
+pub const fn compared_real_run(comparison: &Comparison) -> Option<&RealRun> {
+    comparison.real.as_ref()
+}
+
+/// Reads the scenario's `compare real` line, if it has one.
+fn read_real_run(scenario: &Scenario) -> Option<Result<RealRun, Said>> {
+    scenario.compare.iter().find_map(|change| match change {
+        Change::Real(text) => Some(RealRun::parse(text, scenario.monitors.len())),
+        _ => None,
+    })
 }
 
 /// The first time, up to `until`, from which the runs differ for a second: one is blocked and the other is not, or both

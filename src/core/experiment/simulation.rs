@@ -7,7 +7,7 @@ use crate::scenario::{Action, BadAction, Scenario, Scripted};
 use crate::sim::{Cluster, Trace, World};
 
 #[derive(Clone, Debug)]
-pub(super) struct Simulation {
+pub struct Simulation {
     pub world: World,
     /// The actions that are still to be performed, the next one last.
     pending: Vec<Scripted>,

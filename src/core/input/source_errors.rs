@@ -4,6 +4,7 @@ use super::decode::{encoding, signs, strip_colours};
 use super::document::without_keys;
 use super::status::prose;
 use crate::scenario::recovery::recover;
+use crate::scenario::syntax::{Value, json};
 use crate::scenario::{self, DocError};
 
 pub struct SourceError {
@@ -32,4 +33,11 @@ pub fn source_errors(bytes: &[u8], first: DocError) -> Vec<SourceError> {
         None => with_line(error, &statements),
     };
     recover(&statements).errors.into_iter().map(quote).collect()
+}
+
+/// The syntax tree of a valid scenario file, which has the line number of each value.
+pub fn syntax_tree(bytes: &[u8]) -> Option<Value> {
+    let text = encoding::decode(bytes).ok()?;
+    let among_prose = || recover(&prose::statements_in(&strip_colours(&signs::plain(&text)))?.0).tree;
+    scenario::format::text::parse(&text).or_else(|_| json::parse(&text)).ok().or_else(among_prose)
 }

@@ -23,6 +23,8 @@ pub enum Change {
     Without(Time, Action),
     /// Ends the comparison, so that a lesson can continue with one run. The variant has no later actions.
     Until(Time),
+    /// Replaces the second run with this recording of real monitors, which `monscope lab` made.
+    Real(String),
 }
 
 impl Change {
@@ -43,7 +45,7 @@ impl Change {
             Self::Option(index, _) => Self::Option(*index, OPTIONS[*index].get(&scenario.options)),
             Self::Latency(..) => Self::Latency(scenario.network.latency.0, scenario.network.latency.1),
             Self::Loss(_) => Self::Loss(scenario.network.loss),
-            Self::With(..) | Self::Without(..) | Self::Until(_) => return None,
+            Self::With(..) | Self::Without(..) | Self::Until(_) | Self::Real(_) => return None,
         })
     }
 }
@@ -195,6 +197,7 @@ impl Scenario {
                 let index = self.script.partition_point(|scripted| scripted.at <= *at);
                 self.script.insert(index, Scripted { at: *at, action: action.clone(), by: By::Author });
             }
+            Change::Real(_) => {}
             Change::Until(until) => {
                 (self.script, self.every) = (self.timeline(), Vec::new());
                 self.script.retain(|scripted| scripted.at <= *until);

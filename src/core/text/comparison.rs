@@ -53,4 +53,17 @@ phrases! {
     CompareUnknown = "unknown",
     CompareCliSecondRun = "second run (“{run}”): {warning}",
     CompareCliEnd = "The comparison ends at {at} s.",
+    RealSimulated = "Simulated",
+    RealLabel = "Real Ceph {version}",
+    RealUnreadable = "The real run cannot be shown.",
+    RealBlockedLonger = "So far, the real monitors have blocked map updates {span} longer than the simulated ones.",
+    RealBlockedShorter = "So far, the simulated monitors have blocked map updates {span} longer than the real ones.",
+    RealOutdated = "The scenario has changed since the real run was recorded. The changes apply only to \
+        the simulation.",
+    RealUnknownFormat = "The `compare real` line is not in a format that this version of monscope can read.",
+    RealInvalidEvent = "Event {n} of the `compare real` line is invalid, or names a monitor that the scenario \
+        does not have.",
+    RealReadOnly = "The real run is a recording. You can inspect and change only the simulated monitors.",
+    RealQuoted = "a recording in double quotes",
+    RealCombined = "`compare real` can be combined only with `compare until`",
 }

@@ -4,18 +4,23 @@ use super::comparison_bounds::stopped_at;
 use super::verdict::{Telling, action};
 use super::wording::{Lang, Phrase};
 use crate::experiment::Outcome;
+use crate::experiment::real_run::RealRun;
 use crate::mon::{MonId, Span};
 use crate::player::Player;
 use crate::scenario::{Change, Scenario};
 use crate::text::Strings;
 
 /// The sentence ignores smaller differences in the time blocked, which random latencies can cause.
-const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
+pub(super) const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
 
 /// The names of the two runs of a comparison: `classic` and `connectivity`.
 pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     let (mut first, mut second) = (Vec::new(), Vec::new());
     for change in &scenario.compare {
+        if let Change::Real(recording) = change {
+            let version = RealRun::version_in(recording).unwrap_or_default();
+            return [lang.owned(Strings::RealSimulated), Strings::RealLabel.with("version", version).text(lang)];
+        }
         if let Some(counterpart) = change.counterpart(scenario) {
             first.push(label(scenario, &counterpart, lang));
             second.push(label(scenario, change, lang));
@@ -86,24 +91,28 @@ impl Difference {
     }
 }
 
-fn row(player: &Player, label: String, lang: Lang) -> Row {
+pub(super) fn row(player: &Player, label: String, lang: Lang) -> Row {
     let Outcome { leader, elections, blocked, .. } = Outcome::of(player.world());
     if let Some(stop) = stopped_at(player) {
         // The clock has moved on, but nothing was simulated.
         let unsimulated = if leader.is_none() { player.now().since(stop).min(blocked) } else { Span::ZERO };
         return Row { label, leader: lang.owned(Strings::CompareUnknown), elections, blocked: blocked - unsimulated };
     }
-    let leader = match leader {
-        Some(mon) => Phrase::Mon.with("mon", &player.scenario().monitors[mon.index()].name).text(lang),
-        None => lang.owned(Phrase::CompareNoLeader),
-    };
+    let leader = leader_name(player.scenario(), leader, lang);
     // Until the first quorum forms, the time blocked is that of the initial election.
     let is_starting = player.world().startup().is_none() && blocked < Span::from_secs(1);
     Row { label, leader, elections, blocked: if is_starting { Span::ZERO } else { blocked } }
 }
 
+pub(super) fn leader_name(scenario: &Scenario, leader: Option<MonId>, lang: Lang) -> String {
+    match leader {
+        Some(mon) => Phrase::Mon.with("mon", &scenario.monitors[mon.index()].name).text(lang),
+        None => lang.owned(Phrase::CompareNoLeader),
+    }
+}
+
 /// States the most important difference.
-fn sentence([first, second]: &[Row; 2], lang: Lang) -> String {
+pub(super) fn sentence([first, second]: &[Row; 2], lang: Lang) -> String {
     let ordered = |is_first_more: bool| if is_first_more { (first, second) } else { (second, first) };
     let (longer, shorter) = ordered(first.blocked > second.blocked);
     let (more, fewer) = ordered(first.elections > second.elections);

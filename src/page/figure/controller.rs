@@ -55,7 +55,7 @@ fn script_version(run: &RunHandle) -> (u32, u32, usize) {
 
 impl Controller {
     pub fn new(spec: FigureSpec, lang: Lang) -> Rc<Self> {
-        let run = RunHandle::new(spec.scenario.clone());
+        let run = RunHandle::single(spec.scenario.clone());
         let controller = Rc::new_cyclic(|this: &Weak<Self>| Self {
             this: this.clone(),
             clip: RefCell::new((script_version(&run), Rc::new(run.with_player(|player| Clip::new(&spec, player))))),

@@ -179,7 +179,7 @@ fn inspected_run(page: &PageHandle, quiet: bool) -> Html {
     let Some(second) = page.second() else {
         return Html::default();
     };
-    if quiet {
+    if quiet || second.run.is_recorded() {
         let text = Phrase::CompareInspectedIs.with("run", page.run_label().unwrap_or_default()).text(page.lang);
         return html! { <p class="inspected-run">{ text }</p> };
     }

@@ -1,6 +1,8 @@
 //! What the stage adds for two runs side by side: their difference, and a heading for each.
 
-use monscope_core::internal::{Strings, blocked_text, comparison_warnings, stopped_at};
+use monscope_core::internal::{
+    Strings, blocked_text, compared_real_run, comparison_warnings, real_difference, stopped_at,
+};
 use monscope_core::mon::Span;
 use monscope_core::view::comparison::{Difference, Row};
 use monscope_core::view::wording::Phrase;
@@ -40,8 +42,10 @@ pub fn use_room_for_two(root: &NodeRef, page: &PageHandle) {
 /// The sentence and the table. They take the place of the verdict.
 pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
     let lang = first.lang;
-    let Difference { sentence, rows } =
-        first.run.with_player(|one| second.run.with_player(|other| Difference::of(one, other, lang)));
+    let Difference { sentence, rows } = first.run.with_player(|one| {
+        let real = first.run.comparison(|it| Some(real_difference(one, compared_real_run(it)?, lang))).flatten();
+        real.unwrap_or_else(|| second.run.with_player(|other| Difference::of(one, other, lang)))
+    });
     let heads = [Phrase::CompareRun, Phrase::CompareLeader, Phrase::CompareElections, Phrase::CompareBlockedTime];
     let warnings = first.run.comparison(|comparison| comparison_warnings(comparison).to_vec()).unwrap_or_default();
     let row = |row: Row| {

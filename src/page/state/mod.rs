@@ -53,9 +53,10 @@ impl PageHandle {
         Some(Self::new(&run, &self.ui))
     }
 
-    /// The page of the run that the panels and menus describe.
+    /// The page of the run that the panels and menus describe. They need a simulation.
     pub fn inspected(&self) -> Self {
-        self.second().filter(|_| self.inspects_second).unwrap_or_else(|| Self::new(&self.run.first(), &self.ui))
+        let second = self.second().filter(|second| self.inspects_second && !second.run.is_recorded());
+        second.unwrap_or_else(|| Self::new(&self.run.first(), &self.ui))
     }
 
     /// The selected monitor, if this run has it. It may have been selected in the other run of a comparison.

@@ -429,7 +429,7 @@ impl Board {
         let strip = self.strip(source);
         let heights = strip.heights();
         let x = strip.x(now).min(width + 20.0).max(-20.0);
-        let fades_future = source.end() > now && !self.facts.is_recorded();
+        let fades_future = source.end() > now && !run.first().is_recorded();
         let section = run.section().map(|(from, to)| {
             let x = strip.x(from).max(-4.0);
             (x, (strip.x(to).min(width + 4.0) - x).max(1.0))

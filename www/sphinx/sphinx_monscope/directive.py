@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 COMMON = ("class", "name", "image", "picture")
 
 #: Listed here because a figures-only folder lacks the text of the built-in scenarios.
-BUILT_IN_COMPARISONS = ("classic-vs-connectivity", "exit-vs-kill", "three-vs-four")
+BUILT_IN_COMPARISONS = ("classic-vs-connectivity", "exit-vs-kill", "simulated-and-real", "three-vs-four")
 
 #: An error of the CLI: its line in the scenario, and its message with any advice.
 CLI_ERROR = re.compile(r"^error: (?:standard input: line (\d+)(?:, column \d+)?: )?(.*(?:\nhelp: .*)*)", re.MULTILINE)

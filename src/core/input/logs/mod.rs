@@ -23,6 +23,7 @@ pub use is_log::is_log;
 pub use like_this::like_this;
 pub use parse::instant::Instant;
 pub use parse::kept::Line;
+pub use parse::roles::{LoggedRole, logged_roles};
 pub(super) use reader::LogReader;
 pub use reader::{Assumed, Window};
 pub use run::{Election, File, Finding, Kind, Outage, Reason, Run, State, Stretch, Sure, Trouble, When};

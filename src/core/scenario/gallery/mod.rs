@@ -112,7 +112,10 @@ gallery! {
             "A fourth monitor does not help in a second failure.",
         "paused-leader" at 50_000 then "commit-lost-leader" "leader-dies":
             "The leader hangs for 3 s, and later for 30 s.",
-        "commit-lost-leader" at 20_300 then "even-split" "sync": "The peons have accepted an uncommitted update.",
+        "commit-lost-leader" at 20_300 then "simulated-and-real" "sync":
+            "The peons have accepted an uncommitted update.",
+        "simulated-and-real" at 28_000 then "even-split" "leader-dies":
+            "A leader failure on real Ceph, beside its simulation.",
         "sync" at 100_500 then "quorum-exit-enter" "latecomer":
             "A monitor that missed too many commits must synchronize.",
         "clock-skew" at 16_000 then "two-victories" "paused-leader": "How a wrong clock affects a peon's lease.",

@@ -64,7 +64,10 @@ const TOPICS: &[(&str, &[&str])] = &[
         "election_strategy 选举策略",
         &["broken-link-connectivity", "classic-vs-connectivity", "disallowed-leader", "strategy-mismatch"],
     ),
-    ("compare comparisons versus 对比 比较", &["three-vs-four", "exit-vs-kill", "classic-vs-connectivity"]),
+    (
+        "compare comparisons versus 对比 比较",
+        &["three-vs-four", "simulated-and-real", "exit-vs-kill", "classic-vs-connectivity"],
+    ),
 ];
 
 impl Entry {
@@ -157,7 +160,10 @@ mod tests {
         );
         assert_finds(&["MTU", "jumbo frames"], &["wrong-mtu"]);
         assert_finds(&["clock", "clock skew", "NTP", "MON_CLOCK_SKEW", "时钟"], &["clock-skew"]);
-        assert_finds(&["comparison", "对比"], &["three-vs-four", "exit-vs-kill", "classic-vs-connectivity"]);
+        assert_finds(
+            &["comparison", "对比"],
+            &["three-vs-four", "simulated-and-real", "exit-vs-kill", "classic-vs-connectivity"],
+        );
         assert_finds(&["Paxos"], &["commit-lost-leader", "sync", "wrong-mtu"]);
     }
 

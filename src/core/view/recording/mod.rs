@@ -7,6 +7,7 @@ pub(crate) mod events;
 mod latest;
 mod marks;
 mod of_logs;
+pub(crate) mod of_real_run;
 mod of_report;
 mod replay;
 mod scene;
@@ -20,6 +21,7 @@ use serde::{Deserialize, Serialize};
 
 use super::source::{Known, Proof, Told, around};
 use super::timeline::WallClock;
+use crate::experiment::real_run::RealRun;
 use crate::input::logs::Instant;
 use crate::mon::{MonId, State, Time};
 
@@ -49,6 +51,9 @@ pub struct Recording {
     /// Whether `latest` takes status output into account.
     has_status: bool,
     marks: Vec<marks::TimedMark>,
+    /// A run of the lab, which also has each monitor's own epoch, vote and leader. The worker never sends one.
+    #[serde(skip)]
+    real: Option<RealRun>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -33,6 +33,9 @@ impl Monitor {
 impl Recording {
     pub fn scene(&self, now: Time) -> Scene {
         let mut scene = self.latest_at(now).unwrap_or(self).unmarked_scene(now);
+        if let Some(real) = &self.real {
+            super::of_real_run::add_details(&mut scene, &real.state_at(now));
+        }
         scene.focus.findings = self.marks_at(now);
         for mark in scene.focus.findings.iter().filter(|mark| mark.is_active) {
             if let MarkSymbol::Link(peer) = mark.symbol
@@ -183,6 +186,7 @@ impl Recording {
             .chain(self.outages.iter().flat_map(|&(from, to)| [Some(from), to]).flatten())
             .chain(self.events.iter().map(|event| event.at))
             .chain(marks.filter(|at| *at <= self.end_us))
+            .chain(self.real.iter().flat_map(|real| &real.events).map(|(at, ..)| at.0))
             .chain(self.latest_from())
             .collect();
         changes.sort_unstable();

@@ -1,7 +1,7 @@
 //! What only the timeline of a recording has: hatched and unknown periods, numbered elections, restarts, and the time
 //! of day.
 
-use super::{Strip, WallClock};
+use super::{Strip, Style, WallClock};
 use crate::mon::{MonId, State, Time};
 use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
@@ -46,7 +46,10 @@ impl Strip<'_> {
             out.push(Shape::new(Form::Lines, Pen::line("fault", 2.0), stops));
             out.push(Shape::new(Form::Circles, Pen::fill("ink").edged("panel", 1.0), starts));
         }
-        self.time_of_day(annotations.clock, out);
+        // Beside a simulation, the axis is in seconds.
+        if !matches!(self.style, Style::Aligned { .. }) {
+            self.time_of_day(annotations.clock, out);
+        }
         out.retain(|shape| !shape.at.is_empty());
     }
 

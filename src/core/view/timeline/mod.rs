@@ -101,9 +101,9 @@ impl Heights {
         let (head, foot) = match style {
             _ if room.bare => (2.0, 2.0),
             _ if scale.phases.is_some() => PHASE_MARGINS,
+            Style::Aligned { has_axis } => (2.0, if has_axis { AXIS + 2.0 } else { 2.0 }),
             _ if facts.is_recorded() => RECORDED_MARGINS,
             Style::Full => (HEAD, foot(room.height)),
-            Style::Aligned { has_axis } => (2.0, if has_axis { AXIS + 2.0 } else { 2.0 }),
             _ if room.height < TWO_LINES_FROM => (COMPACT_HEAD, COMPACT_FOOT.0),
             _ => (COMPACT_HEAD, COMPACT_FOOT.1),
         };

@@ -85,7 +85,7 @@ fn current(page: &PageHandle) -> Html {
     html! {
         <section>
             <h3>{ page.lang.say(Phrase::CompareCurrent) }</h3>
-            <div class="actions">{ button(page) }{ button(&second) }</div>
+            <div class="actions">{ button(page) }{ (!second.run.is_recorded()).then(|| button(&second)) }</div>
         </section>
     }
 }

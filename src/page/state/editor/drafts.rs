@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use js_sys::JSON;
+use monscope_core::internal::stable_hash;
 use monscope_core::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use web_sys::{Storage, window};
@@ -27,7 +28,7 @@ pub struct SavedDraft {
 
 impl SavedDraft {
     fn marker(&self) -> String {
-        format!("{VERSION} {}", hash(&self.text))
+        format!("{VERSION} {}", stable_hash(&self.text))
     }
 
     pub(super) fn is_from_this_tab(&self) -> bool {
@@ -85,12 +86,7 @@ impl Drafts {
 }
 
 pub(super) fn fingerprint(run: &Scenario) -> u32 {
-    hash(&run.to_text())
-}
-
-/// FNV-1a. The standard library's hashes may change between releases.
-fn hash(text: &str) -> u32 {
-    text.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
+    stable_hash(&run.to_text())
 }
 
 fn storage(is_private: bool) -> Option<Storage> {

@@ -2,12 +2,13 @@
 //!
 //! It has its own [`RunHandle`], so the stage, timeline and panels can show it like any run. It shares the first run's
 //! playback and follows its time. Actions and playback commands are forwarded to the first run, from whose script the
-//! second is derived.
+//! second is derived. If the second run is a real one, its recording is shown in front of its player.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use monscope_core::experiment::Comparison;
+use monscope_core::internal::{compared_real_run, real_recording};
 use monscope_core::mon::Time;
 use monscope_core::player::Player;
 
@@ -69,6 +70,11 @@ impl Inner {
         second.borrow().as_ref().filter(|second| second.comparison.includes(now)).map(|second| second.run.clone())
     }
 
+    /// Where the real run beside this one ends, if that lies ahead. Playback pauses there, while both are shown.
+    pub(super) fn real_run_end(&self) -> Option<Time> {
+        Some(self.second()?.recording()?.end()).filter(|end| self.player.borrow().now() < *end)
+    }
+
     /// Calls `visit` for this run and for the second.
     pub(super) fn each_run(&self, visit: impl Fn(&Self)) {
         visit(self);
@@ -97,6 +103,8 @@ impl Inner {
                 }
                 None => RunHandle::with_role(new, self.playback.clone(), Role::Second(self.this.clone())),
             };
+            let recording = compared_real_run(&comparison).map(|real| real_recording(real, player.scenario()));
+            run.0.set_recording(recording.map(Rc::new));
             Second { run, comparison, loads, followed: None }
         });
     }
@@ -118,6 +126,7 @@ impl Inner {
         let (first, mut second) = (self.player.borrow(), second.borrow_mut());
         let now = first.now();
         let Some(second) = second.as_mut().filter(|it| it.comparison.includes(now)) else { return true };
+        second.run.0.replay.borrow_mut().iter_mut().for_each(|replay| replay.seek(now));
         if second.followed.replace((first.version(), now)) == Some((first.version(), now)) {
             return true;
         }

@@ -24,7 +24,7 @@ use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::scenario::{Action, BadAction, DocError, Overlay, Scenario};
 use monscope_core::sim::EventId;
 use monscope_core::view::still::Window;
-use monscope_core::view::{Replay, Scene};
+use monscope_core::view::{Recording, Scene, Source};
 
 use crate::page::browser::prefers_less_motion;
 use comparison::Role;
@@ -66,11 +66,14 @@ pub struct Revision {
 struct Inner {
     this: Weak<Self>,
     role: Role,
+    comparison_updater: Cell<fn(&Self)>,
     player: RefCell<Player>,
     /// Derived on first use.
     phases: RefCell<Option<Phases>>,
     /// The recording that is shown instead of the player.
-    replay: RefCell<Option<Replay>>,
+    recording: RefCell<Option<Rc<Recording>>>,
+    /// Plays that recording. As a trait object, its code is left out of the figure's wasm.
+    replay: RefCell<Option<Box<dyn Source>>>,
     playback: Rc<Playback>,
     /// Set by `autoplay=0`.
     is_autoplay_disabled: Cell<bool>,
@@ -107,18 +110,26 @@ impl Drop for Held {
 impl RunHandle {
     /// Creates a run that is paused at the start of the scenario.
     pub fn new(scenario: Scenario) -> Self {
-        let run = Self::with_role(new_player(scenario), Rc::default(), Role::First(Box::default()));
+        let run = Self::single(scenario);
+        run.0.comparison_updater.set(Inner::update_comparison);
         run.0.update_comparison();
         run
+    }
+
+    /// Like [`Self::new`], but never has a second run. This leaves comparisons out of the figure's wasm.
+    pub fn single(scenario: Scenario) -> Self {
+        Self::with_role(new_player(scenario), Rc::default(), Role::First(Box::default()))
     }
 
     fn with_role(player: Player, playback: Rc<Playback>, role: Role) -> Self {
         Self(Rc::new_cyclic(|this| Inner {
             this: this.clone(),
             role,
+            comparison_updater: Cell::new(|_| {}),
             section: Cell::new(authored_section(player.scenario())),
             player: RefCell::new(player),
             phases: RefCell::new(None),
+            recording: RefCell::new(None),
             replay: RefCell::new(None),
             replay_section: Cell::new(None),
             playback,
@@ -392,15 +403,19 @@ impl Inner {
     /// Updates everything at once, regardless of the refresh schedule.
     fn after_command(&self) {
         if let Some(first) = self.first() {
-            let now = self.player.borrow().now();
-            return first.follow_second(now);
+            return first.follow_second(self.with_source(|source| source.now()));
         }
-        self.update_comparison();
+        self.comparison_updater.get()(self);
         self.align_second();
         self.update_revision(|revision| revision.commands += 1);
         self.each_run(Self::update_log);
         self.each_run(Self::update_explained);
         self.redraw(true);
+    }
+
+    /// Changes with every event of this run or the second.
+    fn version(&self) -> u64 {
+        self.with_source(|source| source.version()).wrapping_add(self.second().map_or(0, |second| second.0.version()))
     }
 
     fn update_log(&self) {
@@ -411,7 +426,7 @@ impl Inner {
     /// Shows a new event in the cluster view at once. The panels are more expensive and follow on their own schedule.
     fn redraw_cluster(&self) {
         self.each_run(|run| drop(run.scene.take()));
-        self.drawn_version.set(self.with_source(|source| source.version()));
+        self.drawn_version.set(self.version());
         self.notify(Pace::Frame);
         self.notify(Pace::Picture);
     }
@@ -419,7 +434,7 @@ impl Inner {
     /// Redraws the cluster and the countdowns, and optionally the text around them.
     fn redraw(&self, with_text: bool) {
         self.each_run(|run| drop(run.scene.take()));
-        self.drawn_version.set(self.with_source(|source| source.version()));
+        self.drawn_version.set(self.version());
         self.update_revision(|revision| revision.redraws += 1);
         if !self.is_recorded() {
             self.sync_story();
@@ -482,7 +497,8 @@ impl Driven for Inner {
             Some(stop) => (Some(stop), self.prepare_stop(stop)),
             None => {
                 let note = self.next_story_stop();
-                (note, note.is_some() && self.player.borrow().step_told() > Some(0))
+                let end = self.real_run_end().filter(|_| note.is_none()).inspect(|end| _ = self.prepare_stop(*end));
+                (note.or(end), note.is_some() && self.player.borrow().step_told() > Some(0))
             }
         };
         let has_moved = {
@@ -510,7 +526,7 @@ impl Driven for Inner {
             // This frame stays on screen for a while, so all text must match it.
             return self.after_command();
         }
-        let has_new_event = self.with_source(|source| source.version()) != self.drawn_version.get();
+        let has_new_event = self.version() != self.drawn_version.get();
         match self.playback.schedule.due(frame.now_ms) {
             Due::Countdowns { text } => self.redraw(text),
             Due::Log => {

@@ -32,7 +32,7 @@ pub(super) struct BackgroundSeek {
 impl RunHandle {
     /// Seeks in the source that is shown.
     pub fn go_to(&self, at: Time) {
-        if !self.is_recorded() {
+        if !self.first().is_recorded() {
             return self.first().go_to_moment(at, None);
         }
         self.0.with_source_mut(|source| source.seek(at));

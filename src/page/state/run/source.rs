@@ -18,7 +18,7 @@ impl RunHandle {
         let inner = &self.0;
         inner.playback.playing.set(false);
         inner.replay_section.take();
-        *inner.replay.borrow_mut() = recording.map(Replay::new);
+        inner.set_recording(recording);
         inner.update_revision(|revision| revision.sources += 1);
         inner.scene.take();
         inner.after_seek();
@@ -26,7 +26,7 @@ impl RunHandle {
     }
 
     pub fn recording(&self) -> Option<Rc<Recording>> {
-        self.0.replay.borrow().as_ref().map(|replay| replay.recording().clone())
+        self.0.recording.borrow().clone()
     }
 
     pub fn is_recorded(&self) -> bool {
@@ -53,13 +53,18 @@ impl RunHandle {
 }
 
 impl Inner {
+    pub(super) fn set_recording(&self, recording: Option<Rc<Recording>>) {
+        self.replay.replace(recording.clone().map(|recording| Box::new(Replay::new(recording)) as Box<dyn Source>));
+        self.recording.replace(recording);
+    }
+
     pub(super) fn is_recorded(&self) -> bool {
         self.replay.borrow().is_some()
     }
 
     pub(super) fn with_source<T>(&self, read: impl FnOnce(&dyn Source) -> T) -> T {
         match &*self.replay.borrow() {
-            Some(replay) => read(replay),
+            Some(replay) => read(replay.as_ref()),
             None => read(&*self.player.borrow()),
         }
     }
@@ -68,7 +73,7 @@ impl Inner {
         if self.is_recorded()
             && let Some(replay) = &mut *self.replay.borrow_mut()
         {
-            return change(replay);
+            return change(replay.as_mut());
         }
         change(&mut *self.player.borrow_mut())
     }

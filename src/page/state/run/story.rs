@@ -34,7 +34,7 @@ impl StoryHandle<'_> {
 
     /// Whether a question waits for its answer. The page then hides everything that could give it away.
     pub fn question_open(&self) -> bool {
-        !self.run.is_recorded() && self.run.first().0.question_open()
+        !self.run.first().is_recorded() && self.run.first().0.question_open()
     }
 
     /// Whether any question is still unanswered.

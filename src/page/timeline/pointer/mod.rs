@@ -161,7 +161,7 @@ impl Hands {
         let ms = |at: Time| decimal(at.0 / 1_000);
         set(&self.lanes, "aria-valuemax", &ms(source.end()));
         set(&self.lanes, "aria-valuenow", &ms(source.now()));
-        let position = match self.run.is_recorded() {
+        let position = match self.run.first().is_recorded() {
             true => Phrase::RecordedPosition.with("clock", source.clock_text(lang)),
             false => Phrase::StripNow.with("at", thousandths(source.now().0)),
         };

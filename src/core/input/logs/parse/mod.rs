@@ -23,6 +23,7 @@ pub(in crate::input) mod origin;
 pub(super) mod parser;
 mod pattern;
 mod recorder;
+pub(super) mod roles;
 pub(in crate::input) mod stamp;
 mod states;
 mod table;

@@ -8,7 +8,7 @@ use crate::scenario::format::read::{self, Mons};
 use crate::scenario::format::text::{ACTION, Line, OPTION, TIME, VALUE, WORD};
 use crate::scenario::syntax::{DocError, Field, Node, Number, Value};
 use crate::scenario::{Change, Scenario, limits};
-use crate::text::Phrase;
+use crate::text::{Phrase, Strings};
 
 const NAMED_OPTION: Form = Form::Fields {
     names: &["option"],
@@ -27,6 +27,7 @@ const ROWS: &[(&str, Syntax)] = &[
     ("at", Syntax { form: "{at_ms} {action}", terms: &[("at_ms", TIME), ("action", ACTION)] }),
     ("without", Syntax { form: "{without_ms} {action}", terms: &[("without_ms", TIME), ("action", ACTION)] }),
     ("until", Syntax { form: "{until_ms}", terms: &[("until_ms", TIME)] }),
+    ("real", Syntax { form: "{real}", terms: &[("real", Form::Quoted(Strings::RealQuoted))] }),
 ];
 
 pub fn names() -> Vec<&'static str> {
@@ -64,6 +65,7 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
         "edition" => Change::Edition(Edition::ALL[value.word(Phrase::DocEdition, &Edition::NAMES)?]),
         "monitors" => Change::Monitors(value.whole(Phrase::DocMonitorCount, 1, limits::MONS_MAX)? as usize),
         "until_ms" => Change::Until(read::time(node, "until_ms")?),
+        "real" => Change::Real(value.text()?.to_owned()),
         "loss" => Change::Loss(read::share(&value)?),
         "latency_ms" => read::range(&value).map(|(shortest, longest)| Change::Latency(shortest, longest))?,
         _ => {
@@ -81,7 +83,11 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Change, DocError> {
 
 /// Checks that the change makes sense for `scenario`, whose `compare` holds the changes before this one.
 pub fn check(node: &Node<'_>, change: &Change, scenario: &Scenario) -> Result<(), DocError> {
+    let changes = || scenario.compare.iter().chain([change]).filter(|it| !matches!(it, Change::Until(_)));
     match change {
+        _ if changes().count() > 1 && changes().any(|it| matches!(it, Change::Real(_))) => {
+            Err(node.error(Strings::RealCombined))
+        }
         Change::Strategy(_) if !scenario.compare.contains(&Change::Edition(Edition::Modern)) => {
             read::needs_modern(node, scenario.edition)
         }
@@ -104,6 +110,7 @@ pub fn fields(change: &Change, names: &Names<'_>) -> Vec<Field> {
         Change::Latency(shortest, longest) => Field::new("latency_ms", Value::from_iter([*shortest, *longest])),
         Change::Loss(share) => Field::new("loss", Number::millionths(share.0.into())),
         Change::Until(until) => Field::new("until_ms", *until),
+        Change::Real(recording) => Field::new("real", recording.as_str()),
         Change::With(at, action) => return timed("at_ms", *at, action),
         Change::Without(at, action) => return timed("without_ms", *at, action),
     };

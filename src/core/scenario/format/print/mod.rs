@@ -61,6 +61,11 @@ impl Scenario {
     }
 }
 
+/// Like [`Scenario::action_words`], but refers to monitors by name.
+pub fn named_action_words(scenario: &Scenario, action: &Action) -> String {
+    actions::say(&actions::fields(action, &Names::by_name(scenario))).unwrap_or_default()
+}
+
 /// How a scenario's monitors are named in print: by starting rank where they have the names they get without being
 /// named, else by name. One without a seat always goes by its name.
 pub struct Names<'a> {

@@ -1,0 +1,95 @@
+//! The text of a `compare real` line. `docs/lab.md` describes it.
+//!
+//! The scenario parser does not look inside it, which keeps this code out of the figure's wasm.
+
+use std::fmt;
+
+use super::{RealEvent, RealRun};
+use crate::mon::{MonId, State, Time};
+use crate::text::{Said, Strings};
+
+const FORMAT: &str = "v1";
+const MAX_VERSION_BYTES: usize = 64;
+
+const SIMPLE_EVENTS: [(&str, RealEvent); 6] = [
+    ("start", RealEvent::Start),
+    ("stop", RealEvent::Stop),
+    ("pause", RealEvent::Pause),
+    ("resume", RealEvent::Resume),
+    ("exit", RealEvent::QuorumExit),
+    ("enter", RealEvent::QuorumEnter),
+];
+
+impl fmt::Display for RealRun {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{FORMAT} {} {:08x} {}", self.version, self.scenario, self.end.0 / 1_000)?;
+        for (at, mon, event) in &self.events {
+            let (word, epoch, monitors) = match event {
+                RealEvent::Role { state, epoch, supports } => (state.name(), Some(*epoch), supports.as_slice()),
+                RealEvent::Victory { epoch, quorum } => ("victory", Some(*epoch), quorum.as_slice()),
+                RealEvent::Cut(peer) => ("cut", None, std::slice::from_ref(peer)),
+                RealEvent::Heal(peer) => ("heal", None, std::slice::from_ref(peer)),
+                _ => (SIMPLE_EVENTS.iter().find(|(_, known)| known == event).ok_or(fmt::Error)?.0, None, &[][..]),
+            };
+            write!(f, "; {} {} {word}", at.0 / 1_000, mon.0)?;
+            epoch.into_iter().chain(monitors.iter().map(|mon| mon.0.into())).try_for_each(|it| write!(f, " {it}"))?;
+        }
+        Ok(())
+    }
+}
+
+impl RealRun {
+    /// Reads only the version, without the events.
+    pub(crate) fn version_in(text: &str) -> Option<String> {
+        parse_header(&entries(text).next()?).map(|run| run.version)
+    }
+
+    /// Reads the recording of a cluster with this many monitors.
+    pub fn parse(text: &str, monitors: usize) -> Result<Self, Said> {
+        let mut entries = entries(text);
+        let mut run = entries.next().and_then(|words| parse_header(&words)).ok_or(Strings::RealUnknownFormat)?;
+        for (number, words) in (1_u64..).zip(entries) {
+            let valid_times = run.events.last().map_or(Time::ZERO, |(at, ..)| *at)..=run.end;
+            let event = parse_event(&words, monitors).filter(|(at, ..)| valid_times.contains(at));
+            run.events.push(event.ok_or_else(|| Strings::RealInvalidEvent.with("n", number))?);
+        }
+        Ok(run)
+    }
+}
+
+fn entries(text: &str) -> impl Iterator<Item = Vec<&str>> {
+    text.split(';').map(|entry| entry.split_whitespace().collect())
+}
+
+fn parse_time(millis: &str) -> Option<Time> {
+    millis.parse::<u32>().ok().map(|millis| Time::from_ms(millis.into()))
+}
+
+fn parse_header(words: &[&str]) -> Option<RealRun> {
+    let [FORMAT, version, scenario, end] = *words else { return None };
+    Some(RealRun {
+        version: (version.len() <= MAX_VERSION_BYTES).then(|| version.to_owned())?,
+        scenario: u32::from_str_radix(scenario, 16).ok()?,
+        end: parse_time(end).filter(|end| *end > Time::ZERO)?,
+        events: Vec::new(),
+    })
+}
+
+fn parse_event(words: &[&str], monitors: usize) -> Option<(Time, MonId, RealEvent)> {
+    let [at, subject, word, values @ ..] = words else { return None };
+    let mon = |id: &&str| id.parse().ok().map(MonId).filter(|mon| mon.index() < monitors);
+    let list = |ids: &[&str]| ids.iter().map(mon).collect::<Option<Vec<MonId>>>();
+    let event = match (*word, values) {
+        (_, []) => SIMPLE_EVENTS.into_iter().find(|(name, _)| name == word)?.1,
+        ("cut", [peer]) => RealEvent::Cut(mon(peer)?),
+        ("heal", [peer]) => RealEvent::Heal(mon(peer)?),
+        ("victory", [epoch, quorum @ ..]) => RealEvent::Victory { epoch: epoch.parse().ok()?, quorum: list(quorum)? },
+        (_, [epoch] | [epoch, _]) => RealEvent::Role {
+            state: State::ALL.into_iter().find(|state| state.name() == *word)?,
+            epoch: epoch.parse().ok()?,
+            supports: list(&values[1..])?.pop(),
+        },
+        _ => return None,
+    };
+    Some((parse_time(at)?, mon(subject)?, event))
+}

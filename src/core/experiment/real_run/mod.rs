@@ -1,0 +1,108 @@
+//! A run of real monitors, as `monscope lab` records it: what they logged, and the faults that were applied.
+
+mod format;
+mod state;
+
+pub use state::RealState;
+
+use super::Outcome;
+use crate::mon::{MonId, Span, State, Time};
+use crate::scenario::Scenario;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RealRun {
+    /// Ceph's version, such as `20.2.4`.
+    pub version: String,
+    /// The [`fingerprint`](Self::fingerprint) of the scenario that was run.
+    pub scenario: u32,
+    pub end: Time,
+    /// In order of time.
+    pub events: Vec<(Time, MonId, RealEvent)>,
+}
+
+/// `Role` and `Victory` come from the monitor's log. The others were done to it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RealEvent {
+    /// `epoch` is 0 if it is unknown. `supports` is the monitor that it votes for or follows.
+    Role {
+        state: State,
+        epoch: u32,
+        supports: Option<MonId>,
+    },
+    /// The quorum is in order of rank.
+    Victory {
+        epoch: u32,
+        quorum: Vec<MonId>,
+    },
+    Start,
+    Stop,
+    Pause,
+    Resume,
+    QuorumExit,
+    QuorumEnter,
+    Cut(MonId),
+    Heal(MonId),
+}
+
+impl RealRun {
+    /// A hash of the cluster and its actions, which does not depend on notes, the seed or the network.
+    pub fn fingerprint(scenario: &Scenario) -> u32 {
+        let (script, options, strategy) = (scenario.plain().timeline(), scenario.options, scenario.strategy);
+        stable_hash(&Scenario { script, options, strategy, ..Scenario::of(scenario.monitors.len()) }.to_text())
+    }
+
+    /// Calls `visit` with each event up to `until` and the state after it. Returns the last state.
+    pub fn replay(&self, until: Time, mut visit: impl FnMut(Time, &RealEvent, &RealState)) -> RealState {
+        let mut state = RealState::default();
+        for (at, mon, event) in self.events.iter().take_while(|(at, ..)| *at <= until) {
+            state.apply(*mon, event);
+            visit(*at, event, &state);
+        }
+        state
+    }
+
+    pub fn state_at(&self, at: Time) -> RealState {
+        self.replay(at, |_, _, _| {})
+    }
+
+    /// The start and end of each period in which `holds` is true. The last one may have no end.
+    pub fn periods(&self, holds: impl Fn(Time, &RealState) -> bool) -> Vec<(Time, Option<Time>)> {
+        let mut periods = Vec::new();
+        let mut check = |at: Time, state: &RealState| match (periods.last_mut(), holds(at, state)) {
+            (Some((_, end @ None)), false) => *end = Some(at),
+            (None | Some((_, Some(_))), true) => periods.push((at, None)),
+            _ => {}
+        };
+        check(Time::ZERO, &RealState::default());
+        self.replay(self.end, |at, _, state| check(at, state));
+        periods
+    }
+
+    /// Measures what [`Outcome::of`] does. Startup lasts until a fault follows the first quorum, or a quorum shrinks.
+    pub fn outcome(&self, now: Time) -> Outcome {
+        let (mut startup, mut is_final) = (None::<(Time, u32, Vec<MonId>)>, false);
+        let state = self.replay(now, |at, event, state| {
+            is_final |= startup.is_some() && !matches!(event, RealEvent::Role { .. } | RealEvent::Victory { .. });
+            let Some(quorum) = state.serving().map(|leader| state.quorum_of(leader)) else { return };
+            is_final |= startup.iter().flat_map(|(.., first)| first).any(|mon| !quorum.contains(mon));
+            if !is_final {
+                startup = Some((at, state.victories, quorum.to_vec()));
+            }
+        });
+        let (start, victories) = startup.map_or((Time::ZERO, state.victories), |(at, count, _)| (at, count));
+        let outages = self.periods(|_, state| state.serving().is_none());
+        let outages = outages.iter().filter(|(from, _)| (start..=now).contains(from));
+        let lengths = outages.map(|(from, to)| to.unwrap_or(now).min(now).since(*from));
+        Outcome {
+            leader: state.serving(),
+            elections: state.victories - victories,
+            blocked: lengths.clone().fold(Span::ZERO, |sum, length| sum + length),
+            longest_blocked: lengths.max().unwrap_or_default(),
+        }
+    }
+}
+
+/// FNV-1a, for hashes that are stored. The standard library's may change between releases.
+pub fn stable_hash(text: &str) -> u32 {
+    text.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
+}

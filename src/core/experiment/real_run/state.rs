@@ -1,0 +1,84 @@
+//! The state of a real cluster at one instant. Its terms are defined as in the simulator's `World`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::RealEvent;
+use crate::mon::{MonId, State};
+
+#[derive(Clone, Copy, Debug)]
+pub struct RealMonitor {
+    /// A new process counts as down until it has logged a state.
+    pub state: State,
+    pub epoch: u32,
+    pub supports: Option<MonId>,
+    pub is_paused: bool,
+    pub has_exited_quorum: bool,
+}
+
+const DOWN: RealMonitor =
+    RealMonitor { state: State::Down, epoch: 0, supports: None, is_paused: false, has_exited_quorum: false };
+
+#[derive(Clone, Debug, Default)]
+pub struct RealState {
+    monitors: BTreeMap<MonId, RealMonitor>,
+    /// The quorum of each monitor's last victory.
+    quorums: BTreeMap<MonId, Vec<MonId>>,
+    /// Both directions of each link that is cut.
+    pub cuts: BTreeSet<(MonId, MonId)>,
+    /// The monitors that have been in a quorum.
+    pub joined: BTreeSet<MonId>,
+    pub victories: u32,
+}
+
+impl RealState {
+    pub(super) fn apply(&mut self, mon: MonId, event: &RealEvent) {
+        let monitor = self.monitors.entry(mon).or_insert(DOWN);
+        match *event {
+            RealEvent::Role { state, epoch, supports } => *monitor = RealMonitor { state, epoch, supports, ..*monitor },
+            RealEvent::Victory { ref quorum, .. } => {
+                self.quorums.insert(mon, quorum.clone());
+                self.joined.extend(quorum);
+                self.victories += 1;
+            }
+            RealEvent::Start | RealEvent::Stop => *monitor = DOWN,
+            RealEvent::Pause | RealEvent::Resume => monitor.is_paused = *event == RealEvent::Pause,
+            RealEvent::QuorumExit => monitor.has_exited_quorum = true,
+            RealEvent::QuorumEnter => monitor.has_exited_quorum = false,
+            RealEvent::Cut(peer) => self.cuts.extend([(mon, peer), (peer, mon)]),
+            RealEvent::Heal(peer) => self.cuts.retain(|link| ![(mon, peer), (peer, mon)].contains(link)),
+        }
+    }
+
+    pub fn monitor(&self, mon: MonId) -> RealMonitor {
+        self.monitors.get(&mon).copied().unwrap_or(DOWN)
+    }
+
+    pub fn is_running(&self, mon: MonId) -> bool {
+        self.monitor(mon).state != State::Down && !self.monitor(mon).is_paused
+    }
+
+    pub fn quorum_of(&self, leader: MonId) -> &[MonId] {
+        self.quorums.get(&leader).map_or(&[], Vec::as_slice)
+    }
+
+    /// The monitors in the state `leader`.
+    pub fn leaders(&self) -> impl Iterator<Item = MonId> {
+        self.monitors.iter().filter(|(_, monitor)| monitor.state == State::Leader).map(|(mon, _)| *mon)
+    }
+
+    /// The leader whose whole quorum follows it.
+    pub fn leader(&self) -> Option<MonId> {
+        self.leaders().find(|leader| {
+            let (epoch, quorum) = (self.monitor(*leader).epoch, self.quorum_of(*leader));
+            let follows = |it: RealMonitor| it.state.in_quorum() && it.supports == Some(*leader) && it.epoch == epoch;
+            !quorum.is_empty() && quorum.iter().all(|mon| follows(self.monitor(*mon)))
+        })
+    }
+
+    /// That leader, if its whole quorum is running and reachable, so that maps can be updated.
+    pub fn serving(&self) -> Option<MonId> {
+        self.leader().filter(|leader| {
+            self.quorum_of(*leader).iter().all(|mon| self.is_running(*mon) && !self.cuts.contains(&(*leader, *mon)))
+        })
+    }
+}

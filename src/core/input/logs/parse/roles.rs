@@ -1,0 +1,58 @@
+//! Every change of one monitor's state, epoch and vote, from its own log at `debug_mon = 10`.
+//!
+//! The timeline infers states from elections, because most logs have no more. This infers nothing, so it can show two
+//! leaders at once.
+
+use super::event::EventKind;
+use super::instant::Instant;
+use super::names::number;
+use super::{header, mentions, pattern};
+use crate::input::logs::analysis::victories::round_of;
+use crate::mon::{Rank, State};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LoggedRole {
+    pub state: State,
+    /// 0 until the process has logged its election epoch.
+    pub epoch: u32,
+    /// The monitor that it votes for or follows. A candidate and a leader support themselves.
+    pub supports: Option<Rank>,
+}
+
+const NOT_STARTED: LoggedRole = LoggedRole { state: State::Down, epoch: 0, supports: None };
+
+pub fn logged_roles(log: &[u8]) -> Vec<(Instant, LoggedRole)> {
+    let (mut changes, mut role, mut own_rank) = (Vec::new(), NOT_STARTED, None);
+    // A crash report repeats earlier lines, indented.
+    let lines = log.split(|byte| *byte == b'\n').filter(|line| line.first().is_some_and(u8::is_ascii_digit));
+    for (at, body) in lines.filter_map(header::parse).filter_map(|entry| Some((entry.stamp.at, entry.body?))) {
+        let previous = role;
+        if let Some(prefix) = mentions::prefix(body.prefix) {
+            role.state = prefix.state.unwrap_or(role.state);
+            own_rank = prefix.rank.map(Rank);
+        }
+        // A new epoch ends the quorum, but the election's own lines do not have the state.
+        if number(body.epoch) > role.epoch && role.state.in_quorum() {
+            role.state = State::Electing;
+        }
+        if number(body.epoch) > role.epoch || role.state == State::Probing {
+            (role.epoch, role.supports) = (role.epoch.max(number(body.epoch)), None);
+        }
+        if let Some(event) = pattern::find_event(&body) {
+            let epoch = number(event.captures.number);
+            let peer = u8::try_from(number(event.captures.from)).ok().map(Rank);
+            role = match (event.spec.kind, round_of(event.spec.kind, epoch)) {
+                (_, Some(epoch)) => LoggedRole { state: State::Electing, epoch, supports: own_rank },
+                (EventKind::Defers, _) => LoggedRole { supports: peer, ..role },
+                (EventKind::WinsEpoch, _) => LoggedRole { state: State::Leader, epoch, supports: own_rank },
+                (EventKind::Follows, _) => LoggedRole { state: State::Peon, epoch, supports: peer },
+                (EventKind::Starts, _) => NOT_STARTED,
+                _ => role,
+            };
+        }
+        if role != previous && role.state != State::Down {
+            changes.push((at, role));
+        }
+    }
+    changes
+}

@@ -1,0 +1,79 @@
+//! Builds a recording from a run of the lab. It has no messages or timers, because the logs do not show them.
+
+use super::{Monitor, Period, Recording, Status};
+use crate::experiment::real_run::{RealEvent, RealRun, RealState};
+use crate::mon::{MonId, Rank, State};
+use crate::scenario::Scenario;
+use crate::view::{Known, Scene};
+
+pub fn real_recording(real: &RealRun, scenario: &Scenario) -> Recording {
+    let monitor = |mon: MonId| {
+        let rank = scenario.rank_of(mon).map(|rank| rank.0);
+        // A log does not show that its process is down.
+        let periods = real.events.first().map(|_| Period(0, Status::Down, Known::Concluded)).into_iter().collect();
+        Monitor { rank, is_rank_known: rank.is_some(), periods, ..Monitor::default() }
+    };
+    let mut monitors: Vec<Monitor> = (0..scenario.monitors.len() as u8).map(MonId).map(monitor).collect();
+    for (at, mon, event) in &real.events {
+        let monitor = &mut monitors[mon.index()];
+        let period = match event {
+            RealEvent::Role { state, .. } => Period(at.0, status(*state), Known::InLog),
+            RealEvent::Stop => {
+                monitor.stops.push(at.0);
+                Period(at.0, Status::Down, Known::Concluded)
+            }
+            _ => continue,
+        };
+        if monitor.periods.last().is_none_or(|last| last.1 != period.1) {
+            monitor.periods.push(period);
+        }
+    }
+    let outages = real.periods(|_, state| !real.events.is_empty() && state.serving().is_none());
+    Recording {
+        end_us: real.end.0,
+        names: scenario.monitors.iter().map(|mon| mon.name.clone()).collect(),
+        monitors,
+        outages: outages.into_iter().map(|(from, to)| (from.0, to.map(|to| to.0))).collect(),
+        real: Some(real.clone()),
+        ..Recording::default()
+    }
+}
+
+const fn status(state: State) -> Status {
+    match state {
+        State::Leader => Status::Leader,
+        State::Peon => Status::Peon,
+        State::Electing => Status::Electing,
+        State::Probing => Status::Probing,
+        State::Synchronizing => Status::Synchronizing,
+        State::Down => Status::Down,
+    }
+}
+
+/// Completes a scene that has only the monitors' states.
+pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
+    let ranks = scene.monitors.iter().map(|mon| mon.rank.or(state.joined.get(&mon.id).map(|id| Rank(id.0))));
+    let ranks: Vec<Option<Rank>> = ranks.collect();
+    let rank = |mon: MonId| ranks[mon.index()];
+    // An even epoch means that the monitor has not joined the new election yet.
+    let vote = |mon: MonId| {
+        let it = state.monitor(mon);
+        let is_voting = it.state == State::Electing && !it.has_exited_quorum && !it.epoch.is_multiple_of(2);
+        it.supports.filter(|_| is_voting).map(|candidate| (candidate, it.epoch))
+    };
+    for mon in &mut scene.monitors {
+        let logged = state.monitor(mon.id);
+        let leader = logged.supports.filter(|_| logged.state.in_quorum());
+        mon.rank = rank(mon.id);
+        mon.epoch = Some(logged.epoch).filter(|epoch| *epoch > 0);
+        mon.leader = leader.and_then(rank);
+        mon.quorum = leader.iter().flat_map(|leader| state.quorum_of(*leader)).copied().filter_map(rank).collect();
+        mon.electing_me = vote(mon.id).is_some_and(|(candidate, _)| candidate == mon.id);
+        mon.leader_acked = vote(mon.id).filter(|_| !mon.electing_me).and_then(|(candidate, _)| rank(candidate));
+        let voters = (0..ranks.len() as u8).map(MonId).filter(|voter| mon.electing_me && vote(*voter) == vote(mon.id));
+        mon.acked_me = voters.filter_map(rank).collect();
+        (mon.paused, mon.participating) = (logged.is_paused, !logged.has_exited_quorum);
+    }
+    scene.leader = state.serving();
+    scene.cuts = state.cuts.iter().copied().collect();
+}
