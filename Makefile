@@ -121,10 +121,10 @@ test-page-long: tests/e2e/node_modules/.complete ## run the remaining end-to-end
 test-browsers: tests/e2e/node_modules/.complete ## test the page in Chromium, Firefox and WebKit; needs `make build`
 	$(env) cd tests/e2e && node --test --test-reporter=spec browsers/*.test.mjs
 
-test-ceph: ## test the diagnosis and the troubleshooting guides on real Ceph monitors; needs root or sudo
+test-ceph: ## test the lab, diagnosis and guides on real monitors (SUITE=forky: the lab on that Ceph); needs sudo
 	@.ci/setup ceph
 	$(env) cargo build --locked -p monscope --no-default-features
-	tests/ceph/run
+	$(if $(SUITE),ceph=$$(tests/ceph/fetch "$(SUITE)") && LAB_CEPH="$$ceph" tests/ceph/run test_lab.py,tests/ceph/run)
 
 branches: ## list each branch of the specification and the tests that cover it
 	$(env) cargo run --locked --quiet --example branches

@@ -10,7 +10,7 @@ use clap::{ArgGroup, Parser, Subcommand, ValueHint};
 use monscope_core::text::Lang;
 
 use crate::error::{Error, Result};
-use crate::{find, input, output, picture, run, site, sweep, values, why};
+use crate::{find, input, lab, output, picture, run, site, sweep, values, why};
 
 const STYLES: Styles = Styles::styled().header(output::GOOD).usage(output::GOOD).literal(output::LITERAL);
 
@@ -61,6 +61,8 @@ pub(crate) enum Command {
     Sweep(sweep::Args),
     /// Search for faults that make a condition true
     Find(find::Args),
+    /// Run a scenario on real Ceph monitors, and compare them with the simulation
+    Lab(lab::Args),
     /// Draw a scenario as an SVG image, an animation or slides
     Picture(picture::Args),
     /// List the built-in scenarios
@@ -158,9 +160,9 @@ fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Res
         arg.get_long().is_some_and(|long| option == format!("--{long}"))
             || arg.get_short().is_some_and(|short| option == format!("-{short}"))
     };
-    // `why` has an `--until` too, but takes no scenario.
+    // `why` has an `--until` too, but takes no scenario, and `lab` needs Ceph.
     let owners = command.get_subcommands().filter(|it| it.get_arguments().any(is_option));
-    match owners.min_by_key(|it| it.get_name() == "why") {
+    match owners.min_by_key(|it| matches!(it.get_name(), "why" | "lab")) {
         Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the web UI"))
             .help(format!("it is an option of `monscope {}`", owner.get_name()))),
         None => Ok(()),

@@ -1,6 +1,6 @@
 //! Errors that end a command.
 
-use std::fmt::Display;
+use std::fmt::{self, Display};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -49,6 +49,12 @@ impl Error {
         self
     }
 
+    /// Shows another program's output below the message.
+    pub fn quoting<'a>(mut self, lines: impl Iterator<Item = &'a str>) -> Self {
+        self.messages[0].1.extend(lines.map(|line| format!("  {}", line.trim())));
+        self
+    }
+
     /// Suggests the closest candidate, if it is close enough for `typed` to be a typo.
     pub fn suggest<'a>(self, typed: &Path, candidates: impl Iterator<Item = &'a str>) -> Self {
         let typed = typed.to_string_lossy().to_lowercase();
@@ -66,6 +72,14 @@ impl Error {
         }
         self.help.iter().for_each(output::help);
         ExitCode::from(Self::STATUS)
+    }
+}
+
+/// The messages and their quotations on one line, without the advice.
+impl Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let lines = self.messages.iter().flat_map(|(message, quoted)| [message].into_iter().chain(quoted));
+        f.write_str(&lines.map(|line| line.trim()).collect::<Vec<_>>().join("; "))
     }
 }
 

@@ -50,11 +50,18 @@ pub(crate) fn prompt(path: &Path, expected: &str) -> bool {
 
 /// Loads a scenario, and warns about anything in it that its author may not intend.
 pub(crate) fn load_scenario(path: &Path, lang: Lang) -> Result<Scenario> {
-    load_with_evidence(path, lang).map(|(scenario, _)| scenario)
+    load_document(path, lang).map(|(document, _)| document.scenario)
 }
 
 /// Also returns what the file says about a real cluster, which is more than a scenario can record.
 pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, Evidence)> {
+    let (document, bytes) = load_document(path, lang)?;
+    let evidence = document.evidence(&label(path), &bytes);
+    Ok((document.scenario, evidence))
+}
+
+/// Also returns the contents of the file.
+pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8>)> {
     if is_missing(path) {
         return Err(Error::new(format!("no file or built-in scenario named `{}`", path.display()))
             .suggest(path, built_in_names())
@@ -63,9 +70,8 @@ pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, E
     prompt(path, "a scenario");
     let bytes = read(path, lang)?;
     let opened = parse(&bytes, &label(path), lang)?;
-    let evidence = opened.evidence(&label(path), &bytes);
     warn_about(&opened.scenario, &label(path), lang);
-    Ok((opened.scenario, evidence))
+    Ok((opened, bytes))
 }
 
 pub(crate) fn warn_about(scenario: &Scenario, label: &str, lang: Lang) {

@@ -1,11 +1,15 @@
 //! The `monscope` command line. The executable supplies the page as a [`Site`] and calls [`main`].
 
+#![cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "some helpers are used only by `lab`"))]
+
 mod args;
 mod completions;
 mod error;
 mod evidence;
 mod find;
 mod input;
+#[cfg_attr(not(target_os = "linux"), path = "lab/unsupported.rs")]
+mod lab;
 mod list;
 mod output;
 mod picture;
@@ -58,7 +62,13 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
     }
     let is_translated = matches!(
         subcommand,
-        Command::Why(_) | Command::Run(_) | Command::Sweep(_) | Command::Find(_) | Command::Picture(_) | Command::List
+        Command::Why(_)
+            | Command::Run(_)
+            | Command::Sweep(_)
+            | Command::Find(_)
+            | Command::Picture(_)
+            | Command::List
+            | Command::Lab(lab::Args { open: true, .. })
     );
     if cli.global.lang.is_some() && !is_translated {
         output::warn("`--lang` has no effect on this command");
@@ -69,6 +79,7 @@ fn dispatch(cli: Cli, site: Site) -> Result<ExitCode> {
         Command::Run(args) => return run::execute(&args, lang),
         Command::Sweep(args) => return sweep::execute(&args, lang),
         Command::Find(args) => return find::execute(&args, lang),
+        Command::Lab(args) => return lab::execute(&args, site, cli.global.lang),
         Command::Picture(args) => return picture::execute(&args, lang),
         Command::List => list::execute(lang)?,
         Command::Embed { folder, figures, sphinx: false } => site::embed::execute(&folder, site, figures)?,

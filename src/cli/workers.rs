@@ -21,7 +21,16 @@ const MIN_BATCH_DURATION: Duration = Duration::from_millis(100);
 
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
-#[derive(clap::Args)]
+pub(crate) fn is_interrupted() -> bool {
+    IS_INTERRUPTED.load(Ordering::Relaxed)
+}
+
+/// Makes the next Ctrl-C end the process, and returns whether it has already been pressed.
+pub(crate) fn end_interruptible_work() -> bool {
+    IS_INTERRUPTED.swap(true, Ordering::Relaxed)
+}
+
+#[derive(Default, clap::Args)]
 pub(crate) struct Jobs {
     /// Number of threads; it does not affect the results [default: one per CPU]
     #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=MAX_JOBS))]
@@ -38,7 +47,7 @@ impl Workers {
             Error::new(format!("cannot start {threads} threads: {error}")).help("use a lower value for `--jobs`")
         })?;
         let handled = ctrlc::set_handler(|| {
-            if IS_INTERRUPTED.swap(true, Ordering::Relaxed) {
+            if end_interruptible_work() {
                 process::exit(INTERRUPTED_STATUS.into());
             }
         });
@@ -52,7 +61,7 @@ impl Workers {
     pub fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
         let (sender, receiver) = mpsc::channel();
         self.0.spawn(move || drop(sender.send(work())));
-        while !IS_INTERRUPTED.load(Ordering::Relaxed) {
+        while !is_interrupted() {
             match receiver.recv_timeout(POLL_INTERVAL) {
                 Err(RecvTimeoutError::Timeout) => {}
                 received => return received.ok(),

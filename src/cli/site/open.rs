@@ -9,7 +9,7 @@ use monscope_core::internal::{finish_reading, is_log};
 use monscope_core::text::Lang;
 
 use super::routes::{Routes, UserFile};
-use super::{Site, server};
+use super::{Files, Site, server};
 use crate::error::{Error, Result};
 use crate::{args, input, output};
 
@@ -33,7 +33,8 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     if let Some(first) = args.inputs.first() {
         args::require_known(first)?;
     }
-    let site = site.files()?;
+    // Fail before waiting for standard input.
+    site.files()?;
     let mut query = Vec::new();
     let files = match args.inputs.iter().find_map(|path| input::built_in(path)) {
         Some(entry) if args.inputs.len() > 1 => {
@@ -45,24 +46,55 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
         }
         None => load(&args.inputs, lang.unwrap_or_default())?,
     };
-    query.extend(lang.map(|lang| format!("lang={}", lang.tag())));
-    let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
-    let token = random_token()?;
-    // Browsers leave the fragment out of Referer headers.
-    let fragment = if files.is_empty() { String::new() } else { format!("#open={token}") };
+    Server::bind(site, args.port, args.no_browser)?.serve(query, files, lang, output::print_line)
+}
 
-    let listener = listen(args.port)?;
-    let failed = |error| Error::new(format!("cannot start the server: {error}"));
-    let url = format!("http://{}/{query}{fragment}", listener.local_addr().map_err(failed)?);
-    output::print_line(format!("Serving monscope at {url} (press Ctrl-C to stop)"))?;
-    if !args.no_browser
-        && let Err(error) = open::that_detached(&url)
-    {
-        output::warn(format!("cannot open a browser: {error}"));
-        output::help("open the URL above in your browser");
+/// A server that has its port, but does not respond yet.
+pub(crate) struct Server {
+    site: Files,
+    listener: TcpListener,
+    no_browser: bool,
+}
+
+impl Server {
+    pub fn bind(site: Site, port: Option<u16>, no_browser: bool) -> Result<Self> {
+        Ok(Self { site: site.files()?, listener: listen(port)?, no_browser })
     }
-    let Err(error) = server::serve(listener, Routes { site, token, files });
-    Err(failed(error))
+
+    /// Shows a result as a story. The URL goes to standard error, because standard output can be JSON.
+    pub fn show_scenario(self, name: &str, text: String, lang: Option<Lang>) -> Result<ExitCode> {
+        let file = UserFile { path: name.into(), buffered: Some(text.into()) };
+        self.serve(vec!["notes=wait".to_owned()], vec![file], lang, |message| {
+            output::detail(message);
+            Ok(())
+        })
+    }
+
+    fn serve(
+        self,
+        mut query: Vec<String>,
+        files: Vec<UserFile>,
+        lang: Option<Lang>,
+        announce: fn(String) -> Result<()>,
+    ) -> Result<ExitCode> {
+        query.extend(lang.map(|lang| format!("lang={}", lang.tag())));
+        let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
+        let token = random_token()?;
+        // Browsers leave the fragment out of Referer headers.
+        let fragment = if files.is_empty() { String::new() } else { format!("#open={token}") };
+
+        let failed = |error| Error::new(format!("cannot start the server: {error}"));
+        let url = format!("http://{}/{query}{fragment}", self.listener.local_addr().map_err(failed)?);
+        announce(format!("Serving monscope at {url} (press Ctrl-C to stop)"))?;
+        if !self.no_browser
+            && let Err(error) = open::that_detached(&url)
+        {
+            output::warn(format!("cannot open a browser: {error}"));
+            output::help("open the URL above in your browser");
+        }
+        let Err(error) = server::serve(self.listener, Routes { site: self.site, token, files });
+        Err(failed(error))
+    }
 }
 
 /// Checks the inputs as the page will, so that mistakes are reported in the terminal.
@@ -110,9 +142,10 @@ fn buffer_pipe(path: &Path, lang: Lang) -> Result<Option<Vec<u8>>> {
     input::file_size(path).is_none().then(|| input::read(path, lang)).transpose()
 }
 
-fn random_token() -> Result<String> {
+/// 32 hexadecimal digits.
+pub(crate) fn random_token() -> Result<String> {
     let mut bytes = [0; 16];
-    getrandom::fill(&mut bytes).map_err(|error| Error::new(format!("cannot generate a random URL: {error}")))?;
+    getrandom::fill(&mut bytes).map_err(|error| Error::new(format!("cannot generate random numbers: {error}")))?;
     Ok(format!("{:032x}", u128::from_le_bytes(bytes)))
 }
 

@@ -7,6 +7,8 @@ mod evidence;
 mod experiments;
 mod experiments_manual;
 mod figures;
+#[cfg(target_os = "linux")]
+mod lab;
 mod page;
 mod picture;
 mod primer;

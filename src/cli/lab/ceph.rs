@@ -1,0 +1,126 @@
+//! Ceph's programs, its configuration file and its admin socket.
+
+use std::io::{self, Read, Write};
+use std::os::fd::AsRawFd;
+use std::os::unix::net::UnixStream;
+use std::path::{self, Path, PathBuf};
+use std::process::Command;
+use std::time::Duration;
+use std::{env, fs};
+
+use monscope_core::mon::release::options::{OPTIONS, OptionInfo, Unit};
+use monscope_core::mon::{MonId, Options, RankSet};
+
+use super::plan::Plan;
+use super::relay::Endpoint;
+use crate::error::{Error, Result};
+
+const ADMIN_TIMEOUT: Duration = Duration::from_secs(10);
+const MAX_REPLY_BYTES: u32 = 4_096;
+
+/// Every path is relative to the lab's folder. None of these settings affects elections.
+const FIXED_SETTINGS: &str = "\
+run_dir = .
+crash_dir = .
+keyring = keyring
+mon_data = $name.store
+log_file = ceph-$name.log
+log_coarse_timestamps = false
+mon_cluster_log_to_file = false
+debug_mon = 10
+debug_rocksdb = 1
+mon_data_avail_warn = 1
+mon_data_avail_crit = 0
+auth_allow_insecure_global_id_reclaim = false
+osd_erasure_code_plugins = \"\"
+ms_bind_before_connect = true
+ms_bind_msgr1 = false
+";
+
+pub(super) struct Ceph {
+    pub mon: PathBuf,
+    pub monmaptool: PathBuf,
+}
+
+impl Ceph {
+    pub fn find(folder: Option<&Path>) -> Result<Self> {
+        let (folders, place) = match folder {
+            Some(folder) => (vec![folder.to_owned(), folder.join("bin")], format!("`{}`", folder.display())),
+            None => (env::var_os("PATH").iter().flat_map(env::split_paths).collect(), "PATH".to_owned()),
+        };
+        let find = |name: &str| {
+            let found = folders.iter().filter_map(|it| path::absolute(it.join(name)).ok()).find(|it| it.is_file());
+            found.ok_or_else(|| {
+                Error::new(format!("cannot find `{name}` in {place}"))
+                    .help("install the packages ceph-mon and ceph-base; on Debian: `apt install ceph-mon ceph-base`")
+                    .help("for your own build, pass the folder that has `ceph-mon` and `monmaptool` with `--ceph`")
+            })
+        };
+        Ok(Self { mon: find("ceph-mon")?, monmaptool: find("monmaptool")? })
+    }
+}
+
+/// A command that reads only the configuration in `folder`.
+pub(super) fn command(program: &Path, folder: &Path) -> Command {
+    let mut command = Command::new(program);
+    command.current_dir(folder).arg("--conf").arg("ceph.conf");
+    // `CEPH_LIB` only tells a development build where its plugins are.
+    for (name, _) in
+        env::vars_os().filter(|(name, _)| name.to_string_lossy().starts_with("CEPH_") && name != "CEPH_LIB")
+    {
+        command.env_remove(name);
+    }
+    command
+}
+
+/// The options that differ from the defaults, as Ceph writes them. The names come from the simulator's table.
+pub(super) fn settings(plan: &Plan, options: Options) -> Vec<(&'static str, String)> {
+    let options = Options { mon_election_default_strategy: plan.scenario.strategy as u64, ..options };
+    let setting = |option: &OptionInfo| {
+        let value = option.get(&options);
+        let text = match option.unit {
+            Unit::Seconds | Unit::Margin => (value as f64 / 1e6).to_string(),
+            Unit::Factor => (value as f64 / 1e3).to_string(),
+            Unit::Count | Unit::Strategy => value.to_string(),
+            Unit::Flag => (value != 0).to_string(),
+            Unit::Names => Vec::from_iter(RankSet(value).iter().map(|bit| plan.name(MonId(bit.0)))).join(","),
+        };
+        (value != option.get(&Options::default())).then_some((option.name, text))
+    };
+    OPTIONS.iter().filter_map(setting).collect()
+}
+
+pub(super) fn config(plan: &Plan, options: Options, fsid: &str, endpoints: &[Endpoint]) -> String {
+    let mut text = format!("[global]\nfsid = {fsid}\n{FIXED_SETTINGS}");
+    for (name, value) in settings(plan, options) {
+        text += &format!("{name} = {value}\n");
+    }
+    for Endpoint { mon, public, private } in endpoints {
+        text += &format!("[mon.{}]\nadmin_socket = {}.asok\n", plan.name(*mon), mon.0);
+        text += &format!("public_addr = v2:{public}\npublic_bind_addr = v2:{private}\n");
+    }
+    text
+}
+
+/// Formats 32 random hexadecimal digits as a UUID.
+pub(super) fn fsid(random: &str) -> String {
+    [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &random[part]).join("-")
+}
+
+/// With cephx, other users of this machine cannot send commands to the monitors.
+pub(super) fn keyring(random: &str) -> String {
+    // In base64: the header of a 16-byte AES key, and then the key.
+    format!("[mon.]\nkey = AQAAAAAAAAAAABAA{}A==\ncaps mon = \"allow *\"\n", &random[..21])
+}
+
+pub(super) fn admin_command(folder: &Path, mon: MonId, prefix: &'static str) -> io::Result<()> {
+    // The folder's own path can be too long for the address of a socket.
+    let folder = fs::File::open(folder)?;
+    let mut socket = UnixStream::connect(format!("/proc/self/fd/{}/{}.asok", folder.as_raw_fd(), mon.0))?;
+    socket.set_read_timeout(Some(ADMIN_TIMEOUT))?;
+    socket.write_all(format!("{{\"prefix\":\"{prefix}\"}}\0").as_bytes())?;
+    let (mut length, mut reply) = ([0; 4], String::new());
+    socket.read_exact(&mut length)?;
+    socket.take(u32::from_be_bytes(length).min(MAX_REPLY_BYTES).into()).read_to_string(&mut reply)?;
+    if reply.starts_with("ERROR") { Err(io::Error::other(reply)) } else { Ok(()) }
+}

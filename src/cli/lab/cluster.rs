@@ -1,0 +1,253 @@
+//! The real monitors: their folder, their processes, and the actions on them.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::os::unix::fs::symlink;
+use std::path::{self, Path};
+use std::time::Duration;
+use std::{io, thread};
+
+use monscope_core::internal::{RealEvent, RealRun};
+use monscope_core::mon::{MonId, Options, Span, Time};
+use monscope_core::scenario::Action;
+
+use super::ceph::{self, Ceph};
+use super::logs::{self, Clock};
+use super::plan::Plan;
+use super::process::{Folder, Process};
+use super::relay::Relay;
+use crate::error::{Error, Result};
+use crate::site::open::random_token;
+use crate::{output, workers};
+
+const POLL_INTERVAL: Span = Span::from_ms(50);
+pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(60);
+const QUOTED_LINES: usize = 4;
+const MAX_VERSION_CHARS: usize = 64;
+
+/// The fields are dropped in order, so the monitors stop before their folder is removed.
+pub(super) struct Cluster<'a> {
+    processes: BTreeMap<MonId, Process>,
+    relay: Relay,
+    folder: Folder,
+    ceph: &'a Ceph,
+    plan: &'a Plan,
+    fsid: String,
+    /// What has been done to the monitors, without what they logged.
+    applied: RealRun,
+    pub clock: Clock,
+    pub warnings: Vec<String>,
+}
+
+fn cannot(what: &str) -> impl Fn(io::Error) -> Error {
+    move |error| Error::new(format!("cannot {what}: {error}"))
+}
+
+impl<'a> Cluster<'a> {
+    /// Creates the monmap and the monitors' stores.
+    pub fn create(ceph: &'a Ceph, plan: &'a Plan) -> Result<Self> {
+        let mut cluster = Self {
+            processes: BTreeMap::new(),
+            relay: Relay::start(&plan.scenario.by_rank()).map_err(cannot("listen on the loopback interface"))?,
+            folder: Folder::create().map_err(cannot("create a temporary folder"))?,
+            ceph,
+            plan,
+            fsid: ceph::fsid(&random_token()?),
+            applied: RealRun::default(),
+            clock: Clock::start(),
+            warnings: Vec::new(),
+        };
+        output::write_file(&cluster.folder.path().join("keyring"), ceph::keyring(&random_token()?))?;
+        cluster.reset(plan.scenario.options, None)?;
+        cluster.applied.version = cluster.read_version()?;
+        cluster.check_settings()?;
+        let mut args = ["monmap", "--create", "--fsid", &cluster.fsid].map(str::to_owned).to_vec();
+        for endpoint in &cluster.relay.endpoints[..plan.scenario.seats()] {
+            args.extend(["--addv".to_owned(), plan.name(endpoint.mon).to_owned(), format!("[v2:{}]", endpoint.public)]);
+        }
+        cluster.run_tool(&ceph.monmaptool, &Vec::from_iter(args.iter().map(String::as_str)))?;
+        for mon in &plan.scenario.monitors {
+            cluster.run_tool(&ceph.mon, &["-i", &mon.name, "--mkfs", "--monmap", "monmap", "--keyring", "keyring"])?;
+        }
+        Ok(cluster)
+    }
+
+    fn read_version(&mut self) -> Result<String> {
+        let printed = self.run_tool(&self.ceph.mon, &["--version"])?;
+        let (_, rest) = printed.split_once("ceph version ").unwrap_or_default();
+        let version = rest.chars().take_while(|c| c.is_ascii_alphanumeric() || ".-+~_".contains(*c));
+        Some(String::from_iter(version.take(MAX_VERSION_CHARS)))
+            .filter(|version| !version.is_empty())
+            .ok_or_else(|| Error::new(format!("`{} --version` printed no Ceph version", self.ceph.mon.display())))
+    }
+
+    /// Ceph silently keeps the default if it does not know an option, or does not accept its value.
+    fn check_settings(&mut self) -> Result<()> {
+        for (name, value) in ceph::settings(self.plan, self.plan.scenario.options) {
+            let refused = format!("Ceph {} does not accept `option {name} {value}`", self.applied.version);
+            let printed = self.run_tool(&self.ceph.mon, &["--show-config-value", name]);
+            let printed = printed.map_err(|error| Error::new(&refused).help(error.to_string()))?;
+            let used = printed.lines().last().unwrap_or_default();
+            if used != value && !used.parse::<f64>().is_ok_and(|used| value.parse() == Ok(used)) {
+                return Err(Error::new(format!("{refused}; it would use {used}")));
+            }
+        }
+        Ok(())
+    }
+
+    /// Stops all monitors, and restarts the clock and the logs. The logs are written directly to `out`, so that they
+    /// are kept however the run ends.
+    pub fn reset(&mut self, options: Options, out: Option<&Path>) -> Result<()> {
+        self.processes.clear();
+        self.applied.events.clear();
+        let config = ceph::config(self.plan, options, &self.fsid, &self.relay.endpoints);
+        output::write_file(&self.folder.path().join("ceph.conf"), config)?;
+        for name in self.plan.scenario.monitors.iter().map(|mon| logs::file_name(&mon.name)) {
+            let log = self.folder.path().join(&name);
+            output::write_file(&log, "")?;
+            if let Some(kept) = out.map(|folder| folder.join(&name)) {
+                let created = File::create_new(&kept).and_then(|_| fs::remove_file(&log));
+                created.and_then(|()| symlink(path::absolute(&kept)?, &log)).map_err(|it| Error::write(&kept, it))?;
+            }
+        }
+        self.clock = Clock::start();
+        Ok(())
+    }
+
+    /// Starts one of Ceph's programs, with its output in the file `{label}.out`.
+    fn spawn(&self, program: &Path, args: &[&str], label: &str) -> Result<Process> {
+        let spawned = File::create(self.folder.path().join(format!("{label}.out"))).and_then(|file| {
+            Process::spawn(ceph::command(program, self.folder.path()).args(args).stdout(file.try_clone()?).stderr(file))
+        });
+        spawned.map_err(cannot(&format!("start `{}`", program.display())))
+    }
+
+    fn output(&self, label: &str) -> String {
+        let bytes = fs::read(self.folder.path().join(format!("{label}.out"))).unwrap_or_default();
+        String::from_utf8_lossy(&bytes).into_owned()
+    }
+
+    /// Quotes the start of the output, which is where a crash report names the cause.
+    fn failure(&self, message: String, label: &str) -> Error {
+        Error::new(message).quoting(self.output(label).lines().take(QUOTED_LINES))
+    }
+
+    fn run_tool(&mut self, program: &Path, args: &[&str]) -> Result<String> {
+        let (mut process, mut status) = (self.spawn(program, args, "tool")?, None);
+        self.wait(self.clock.now() + STARTUP_TIMEOUT, |_| {
+            status = process.exit_status().map_err(cannot("wait for a child process"))?;
+            Ok(status.is_some())
+        })?;
+        let reason = match status {
+            Some(status) if status.success() => return Ok(self.output("tool")),
+            Some(status) => status.to_string(),
+            None => "timed out".to_owned(),
+        };
+        Err(self.failure(format!("`{} {}` failed ({reason})", program.display(), args.join(" ")), "tool"))
+    }
+
+    /// Returns whether `is_done` became true by the deadline. Fails after Ctrl-C, or if a monitor exits.
+    pub fn wait(&mut self, deadline: Time, mut is_done: impl FnMut(&Self) -> Result<bool>) -> Result<bool> {
+        while !workers::is_interrupted() {
+            let exited = self.processes.iter_mut().find_map(|(mon, it)| Some((*mon, it.exit_status().ok()??)));
+            if let Some((mon, status)) = exited {
+                self.kill(mon);
+                let name = format!("mon.{}", self.plan.name(mon));
+                return Err(self.failure(format!("{name} exited unexpectedly ({status})"), &name));
+            }
+            let (is_done, remaining) = (is_done(self)?, deadline.since(self.clock.now()));
+            if is_done || remaining == Span::ZERO {
+                return Ok(is_done);
+            }
+            thread::sleep(Duration::from_micros(remaining.min(POLL_INTERVAL).0));
+        }
+        Err(Error::new("interrupted"))
+    }
+
+    /// The run so far. Unlike `mon_status`, reading the logs does not make the monitors commit anything.
+    pub fn observe(&self) -> Result<RealRun> {
+        let applied = RealRun { end: self.clock.now(), ..self.applied.clone() };
+        let read = |name: &str| fs::read(self.folder.path().join(logs::file_name(name)));
+        let logs: io::Result<Vec<_>> = self.plan.scenario.monitors.iter().map(|mon| read(&mon.name)).collect();
+        logs::merge(applied, self.plan, &logs.map_err(cannot("read a monitor's log"))?, self.clock.origin)
+    }
+
+    /// As in the simulator, an action that does not apply to the monitor's state changes nothing.
+    pub fn apply(&mut self, action: &Action) -> Result<()> {
+        let all = self.plan.scenario.by_rank();
+        match action {
+            Action::Boot(mons) => mons.iter().try_for_each(|mon| self.start(*mon))?,
+            Action::Kill(mons) => mons.iter().for_each(|mon| self.kill(*mon)),
+            Action::Restart(mons) => {
+                mons.iter().for_each(|mon| self.kill(*mon));
+                mons.iter().try_for_each(|mon| self.start(*mon))?;
+            }
+            Action::Pause(mons) => mons.iter().try_for_each(|mon| self.set_paused(*mon, true))?,
+            Action::Resume(mons) => mons.iter().try_for_each(|mon| self.set_paused(*mon, false))?,
+            Action::QuorumExit(mon) => self.send(*mon, "quorum exit", RealEvent::QuorumExit)?,
+            Action::QuorumEnter(mon) => self.send(*mon, "quorum enter", RealEvent::QuorumEnter)?,
+            Action::Cut { from, to, .. } => self.set_links(&[*from], &[*to], true),
+            Action::Partition { groups, .. } => {
+                (1..groups.len()).for_each(|index| self.set_links(&groups[..index].concat(), &groups[index], true));
+            }
+            Action::Heal(Some(link)) => self.set_links(&[link.from], &[link.to], false),
+            Action::Heal(None) => self.set_links(&all, &all, false),
+            _ => return Err(Error::new(format!("cannot apply `{}`", self.plan.scenario.action_words(action)))),
+        }
+        Ok(())
+    }
+
+    fn record(&mut self, mon: MonId, event: RealEvent) {
+        self.applied.events.push((self.clock.now(), mon, event));
+    }
+
+    fn start(&mut self, mon: MonId) -> Result<()> {
+        if !self.processes.contains_key(&mon) {
+            self.record(mon, RealEvent::Start);
+            let name = self.plan.name(mon);
+            self.processes.insert(mon, self.spawn(&self.ceph.mon, &["-i", name, "-f"], &format!("mon.{name}"))?);
+        }
+        Ok(())
+    }
+
+    fn kill(&mut self, mon: MonId) {
+        if let Some(process) = self.processes.remove(&mon) {
+            drop(process);
+            self.record(mon, RealEvent::Stop);
+        }
+    }
+
+    /// Returns whether the monitor is running. A simulated one starts instantly, so this waits for a real one.
+    fn wait_for_start(&mut self, mon: MonId) -> Result<bool> {
+        let has_started = |cluster: &Self| Ok(cluster.observe()?.state_at(cluster.clock.now()).is_running(mon));
+        Ok(self.processes.get(&mon).is_some_and(|process| !process.is_paused)
+            && self.wait(self.clock.now() + STARTUP_TIMEOUT, has_started)?)
+    }
+
+    fn set_paused(&mut self, mon: MonId, is_paused: bool) -> Result<()> {
+        self.wait_for_start(mon)?;
+        if let Some(process) = self.processes.get_mut(&mon).filter(|process| process.is_paused != is_paused) {
+            process.set_paused(is_paused).map_err(cannot("signal a monitor"))?;
+            self.record(mon, if is_paused { RealEvent::Pause } else { RealEvent::Resume });
+        }
+        Ok(())
+    }
+
+    fn send(&mut self, mon: MonId, command: &'static str, event: RealEvent) -> Result<()> {
+        let what = format!("send `{command}` to mon.{}", self.plan.name(mon));
+        if !self.wait_for_start(mon)? {
+            self.warnings.push(format!("did not {what}, because it was down or paused"));
+            return Ok(());
+        }
+        self.record(mon, event);
+        ceph::admin_command(self.folder.path(), mon, command).map_err(cannot(&what))
+    }
+
+    fn set_links(&mut self, side: &[MonId], other_side: &[MonId], is_cut: bool) {
+        for (&mon, &peer) in side.iter().flat_map(|mon| other_side.iter().map(move |peer| (mon, peer))) {
+            if self.relay.set_cut(mon, peer, is_cut) {
+                self.record(mon, if is_cut { RealEvent::Cut(peer) } else { RealEvent::Heal(peer) });
+            }
+        }
+    }
+}

@@ -1,0 +1,185 @@
+//! Compares the victories after each step with those of many simulated runs.
+//!
+//! The simulations get the real times of the faults and of each process start, but nothing about the elections.
+
+use std::collections::BTreeMap;
+
+use monscope_core::internal::{RealEvent, RealRun, Simulation};
+use monscope_core::mon::{MonId, Span, State, Time};
+use monscope_core::scenario::{Action, By, HealLink, How, Scripted, Session};
+use monscope_core::sim::{Chance, Purpose};
+use rayon::prelude::*;
+
+use super::plan::{LOOPBACK_LATENCY, Plan, full_quorum};
+use super::runner::{SETTLE_TIME, Trial, quorum_timeout};
+
+pub(super) const RUNS: u64 = 1_000;
+/// Allows for disk writes and scheduling, which take no time in the simulator.
+pub(super) const TOLERANCE: Span = Span::from_ms(500);
+/// On a busy host, a message waits for the receiver's disk writes.
+const MAX_LATENCY: Span = Span::from_ms(20);
+/// A real monitor accepts connections shortly before it logs its first state.
+const MAX_BOOT_LEAD: Span = Span::from_ms(50);
+/// Real monitors commit log entries on their own, and each commit renews the leases.
+const MAX_COMMIT_GAP: Span = Span::from_secs(20);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Victory {
+    pub at: Time,
+    pub epoch: u32,
+    pub leader: MonId,
+    /// In order of rank.
+    pub quorum: Vec<MonId>,
+}
+
+/// The leader and quorum of the last victory. `None` if there was no victory.
+pub(super) type Outcome = Option<(MonId, Vec<MonId>)>;
+
+/// The victories from one step to the next, over any number of runs.
+#[derive(Debug, Default)]
+pub(super) struct Summary {
+    pub outcomes: BTreeMap<Outcome, u64>,
+    /// The shortest and the longest delay to the first victory, and to the last.
+    pub delays: Option<[(Span, Span); 2]>,
+}
+
+impl Summary {
+    fn add(&mut self, start: Time, victories: &[Victory]) {
+        *self.outcomes.entry(victories.last().map(|last| (last.leader, last.quorum.clone()))).or_default() += 1;
+        if let Some((first, last)) = victories.first().zip(victories.last()) {
+            let delays = [first, last].map(|victory| victory.at.since(start));
+            for (range, delay) in self.delays.get_or_insert(delays.map(|it| (it, it))).iter_mut().zip(delays) {
+                *range = (range.0.min(delay), range.1.max(delay));
+            }
+        }
+    }
+}
+
+#[derive(Debug)]
+pub(super) struct StepComparison {
+    pub real: Summary,
+    pub simulated: Summary,
+}
+
+impl StepComparison {
+    /// The number of simulated runs that had the real leader and quorum.
+    pub fn matching_runs(&self) -> u64 {
+        self.real.outcomes.keys().filter_map(|outcome| self.simulated.outcomes.get(outcome)).sum()
+    }
+
+    pub fn agrees(&self) -> bool {
+        let mut delays = self.real.delays.iter().flatten().zip(self.simulated.delays.iter().flatten());
+        self.matching_runs() > 0
+            && delays.all(|(&(real, _), &(min, max))| min <= real + TOLERANCE && real <= max + TOLERANCE)
+    }
+}
+
+pub(super) fn real_victories(real: &RealRun) -> Vec<Victory> {
+    let victories = real.events.iter().cloned().filter_map(|(at, leader, event)| match event {
+        RealEvent::Victory { epoch, quorum } => Some(Victory { at, epoch, leader, quorum }),
+        _ => None,
+    });
+    victories.collect()
+}
+
+pub(super) fn compare(plan: &Plan, trial: &Trial) -> Vec<StepComparison> {
+    let simulated: Vec<_> = (0..RUNS).into_par_iter().map(|seed| simulate(plan, trial, seed)).collect();
+    let real = [(real_victories(&trial.real), Span::ZERO)];
+    let summarize = |runs: &[(Vec<Victory>, Span)], step: usize| {
+        let mut summary = Summary::default();
+        for (victories, offset) in runs {
+            let start =
+                |step: usize| Some(trial.steps.get(step)?.started + if step > 0 { *offset } else { Span::ZERO });
+            let index = |step| victories.partition_point(|victory| start(step).is_none_or(|start| victory.at < start));
+            summary.add(start(step).unwrap_or_default(), &victories[index(step)..index(step + 1)]);
+        }
+        summary
+    };
+    let compare = |step| StepComparison { real: summarize(&real, step), simulated: summarize(&simulated, step) };
+    (0..trial.steps.len()).map(compare).collect()
+}
+
+/// What was done to the real monitors. A monitor boots when its process has finished loading.
+fn applied_script(real: &RealRun, random: &mut Chance) -> Vec<Scripted> {
+    let mut loading = BTreeMap::new();
+    let script = real.events.iter().filter_map(|&(mut at, mon, ref event)| {
+        let action = match *event {
+            RealEvent::Start => {
+                loading.insert(mon, at);
+                return None;
+            }
+            RealEvent::Role { .. } => {
+                let max_lead = MAX_BOOT_LEAD.min(at.since(loading.remove(&mon)?));
+                at.0 -= random.span(Span::ZERO, max_lead).0;
+                Action::Boot(vec![mon])
+            }
+            RealEvent::Victory { .. } => return None,
+            RealEvent::Stop => Action::Kill(vec![mon]),
+            RealEvent::Pause => Action::Pause(vec![mon]),
+            RealEvent::Resume => Action::Resume(vec![mon]),
+            RealEvent::QuorumExit => Action::QuorumExit(mon),
+            RealEvent::QuorumEnter => Action::QuorumEnter(mon),
+            RealEvent::Cut(to) => Action::Cut { from: mon, to, both: true, how: How::Drop },
+            RealEvent::Heal(to) => Action::Heal(Some(HealLink { from: mon, to, both: true })),
+        };
+        Some(Scripted { at, action, by: By::Author })
+    });
+    let mut script = Vec::from_iter(script);
+    script.sort_by_key(|scripted| scripted.at);
+    script
+}
+
+/// Returns the victories of one run, and how much later than in the real run its second step came.
+fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
+    // No monitor has this id, so the stream differs from that of every link.
+    let mut random = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
+    let mut cluster = plan.scenario.cluster();
+    cluster.seed = seed;
+    cluster.network.latency.1 = random.span(LOOPBACK_LATENCY.1, MAX_LATENCY);
+    // The relay heals a link as `lossless` does, but monitors reconnect as in `messenger`.
+    cluster.network.session = if seed.is_multiple_of(2) { Session::Lossless } else { Session::Messenger };
+
+    let script = applied_script(&trial.real, &mut random);
+    let second_step = trial.steps.get(1).map_or(trial.real.end, |step| step.started);
+    let (initial, later) = script.split_at(script.partition_point(|it| it.at < second_step));
+    let (mut run, mut victories) = (Simulation::new(&cluster, initial.to_vec()), Vec::new());
+    let mut now = second_step;
+    record(&mut run, now, &mut victories);
+    if !plan.first_quorum.is_empty() {
+        while full_quorum(&run.world).is_none() && now < Time::ZERO + quorum_timeout(plan) {
+            now += SETTLE_TIME;
+            record(&mut run, now, &mut victories);
+        }
+        // A fault can come at any point between two lease renewals.
+        now += random.span(Span::ZERO, cluster.options.mon_lease);
+    }
+    let offset = now.since(second_step);
+    let end = trial.real.end + offset;
+    let mut script: Vec<_> = later.iter().map(|it| Scripted { at: it.at + offset, ..it.clone() }).collect();
+    let has_commits = random.below(2) == 0;
+    while has_commits && now < end {
+        now += random.span(Span::ZERO, MAX_COMMIT_GAP);
+        script.push(Scripted { at: now, action: Action::Commit { count: 1, mon: None }, by: By::Author });
+    }
+    script.sort_by_key(|scripted| scripted.at);
+    record(&mut run.with_script(script), end, &mut victories);
+    (victories, offset)
+}
+
+/// Advances a simulation, and appends its victories.
+pub(super) fn record(run: &mut Simulation, until: Time, victories: &mut Vec<Victory>) {
+    let mut count = run.world.victories();
+    while run.step_by(until) {
+        let world = &run.world;
+        if std::mem::replace(&mut count, world.victories()) == count {
+            continue;
+        }
+        for mon in world.monitors().iter().filter(|mon| mon.state == State::Leader) {
+            let epoch = mon.elector.epoch();
+            if victories.iter().rfind(|it| it.leader == mon.id).is_none_or(|last| last.epoch != epoch) {
+                let quorum = mon.quorum.iter().filter_map(|rank| world.owner(mon.monmap.addr(rank)?)).collect();
+                victories.push(Victory { at: world.now(), epoch, leader: mon.id, quorum });
+            }
+        }
+    }
+}

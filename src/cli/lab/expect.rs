@@ -1,0 +1,113 @@
+//! Checks a scenario's expectations against the real run.
+
+use monscope_core::internal::{RealEvent, RealState};
+use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::scenario::{Condition, Expect, When};
+
+use super::plan::Plan;
+use super::runner::Trial;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Status {
+    Met,
+    NotMet,
+    /// The run ended first.
+    NotDue,
+    /// The logs cannot decide it.
+    Undecidable,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Check {
+    pub status: Status,
+    /// The period in which the conditions held that decides the status, or else the nearest one.
+    pub held: Option<(Time, Time)>,
+}
+
+pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> Check {
+    let (real, context) = (&trial.real, Context { plan, trial });
+    if expect.what.iter().any(|it| context.holds(it, Time::ZERO, &RealState::default()).is_none()) {
+        return Check { status: Status::Undecidable, held: None };
+    }
+    let due = context.real_time(expect.when.time());
+    let all_hold = |at, state: &RealState| expect.what.iter().all(|it| context.holds(it, at, state) == Some(true));
+    // An upper limit is trivially true at first, so it is checked only when it is due.
+    let is_limit =
+        |it: &Condition| matches!(it, Condition::Outage(_) | Condition::Unwritable(_) | Condition::Elections { .. });
+    let periods: Vec<(Time, Time)> = match expect.what.iter().any(is_limit) {
+        true => Vec::from_iter((due <= real.end && all_hold(due, &real.state_at(due))).then_some((due, due))),
+        false => real.periods(all_hold).into_iter().map(|(from, to)| (from, to.unwrap_or(real.end))).collect(),
+    };
+    let (held, is_true) = match expect.when {
+        When::By(_) => {
+            let last_in_time = periods.iter().rfind(|(from, _)| *from <= due);
+            (last_in_time.or(periods.first()), last_in_time.is_some())
+        }
+        When::At(_) => {
+            let nearest = periods.iter().min_by_key(|(from, to)| from.since(due).max(due.since(*to)));
+            (nearest, due <= real.end && all_hold(due, &real.state_at(due)))
+        }
+    };
+    let status = match is_true {
+        false if due > real.end => Status::NotDue,
+        _ if is_true == expect.never => Status::NotMet,
+        _ => Status::Met,
+    };
+    Check { status, held: held.copied() }
+}
+
+struct Context<'a> {
+    plan: &'a Plan,
+    trial: &'a Trial,
+}
+
+impl Context<'_> {
+    fn shifted(&self, at: Time) -> Time {
+        if at == Time::ZERO { at } else { at + self.trial.shift }
+    }
+
+    /// An expectation follows the actions that have the same time.
+    fn real_time(&self, at: Time) -> Time {
+        let at = self.shifted(at);
+        self.trial.steps.iter().rfind(|step| step.due <= at).map_or(at, |step| step.finished.max(at))
+    }
+
+    /// `None` if the logs cannot decide this kind of condition.
+    fn holds(&self, condition: &Condition, at: Time, state: &RealState) -> Option<bool> {
+        let real = &self.trial.real;
+        let quorum = state.leader().map_or(&[][..], |leader| state.quorum_of(leader));
+        let members = || self.plan.members().into_iter().chain(state.joined.iter().copied());
+        let elections = |from, to| {
+            let period = self.shifted(from)..=self.shifted(to).min(at);
+            real.events.iter().filter(|it| period.contains(&it.0) && matches!(it.2, RealEvent::Victory { .. })).count()
+        };
+        let longest_without = |leader: fn(&RealState) -> Option<MonId>| {
+            let gaps = real.periods(|_, state| leader(state).is_none()).into_iter();
+            gaps.map(|(from, to)| to.unwrap_or(at).min(at).since(from)).max().unwrap_or(Span::ZERO)
+        };
+        Some(match *condition {
+            Condition::Leader(leader) => state.leader() == leader,
+            Condition::Quorum(ranks) => {
+                let by_rank = self.plan.scenario.by_rank();
+                ranks.len() == quorum.len() && ranks.iter().all(|rank| quorum.contains(&by_rank[rank.index()]))
+            }
+            Condition::State(mon, expected) => state.monitor(mon).state == expected,
+            Condition::Victories(count) => state.victories >= count,
+            Condition::Leaders(count) => state.leaders().count() >= count as usize,
+            Condition::TwoLeaders => {
+                let epoch = |mon| state.monitor(mon).epoch;
+                state.leaders().any(|one| state.leaders().any(|other| one != other && epoch(one) == epoch(other)))
+            }
+            Condition::Serving => state.serving().is_some(),
+            Condition::AllUp => members().all(|mon| state.is_running(mon)),
+            Condition::LeftOut => {
+                !quorum.is_empty() && members().any(|it| state.is_running(it) && !quorum.contains(&it))
+            }
+            Condition::Elections { count, from, to } => elections(from, to) == count as usize,
+            Condition::ElectionsAtLeast { count, from, to } => elections(from, to) >= count as usize,
+            Condition::Outage(limit) => longest_without(RealState::leader) <= limit,
+            Condition::Unwritable(limit) => longest_without(RealState::serving) <= limit,
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,67 @@
+//! Puts the victories and states in the monitors' logs on the clock of the run.
+#![expect(clippy::disallowed_types, reason = "real monitors run in real time")]
+
+use std::time::{self, SystemTime};
+
+use monscope_core::input::{Instant, Reader};
+use monscope_core::internal::{LoggedRole, RealEvent, RealRun, finish_reading, logged_roles};
+use monscope_core::mon::{MonId, Rank, Time};
+
+use super::plan::Plan;
+use crate::error::{Error, Result};
+
+pub(super) struct Clock {
+    started: time::Instant,
+    /// The timestamp of a log line at 0 s.
+    pub origin: Instant,
+}
+
+impl Clock {
+    pub fn start() -> Self {
+        let origin = Instant(SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as i64);
+        Self { started: time::Instant::now(), origin }
+    }
+
+    pub fn now(&self) -> Time {
+        Time(self.started.elapsed().as_micros() as u64)
+    }
+}
+
+pub(super) fn file_name(monitor: &str) -> String {
+    format!("ceph-mon.{monitor}.log")
+}
+
+/// Adds the events in `logs`, which has one log for each monitor of the plan.
+pub(super) fn merge(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: Instant) -> Result<RealRun> {
+    let ids = (0..logs.len() as u8).map(MonId);
+    // A running monitor may be in the middle of a line.
+    let logs = logs.iter().map(|log| &log[..log.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1)]);
+    let mut reader = Reader::default();
+    for (mon, log) in ids.clone().zip(logs.clone()) {
+        reader.begin(&file_name(plan.name(mon)));
+        reader.feed(log);
+    }
+    let run = finish_reading(reader).run;
+    let time = |at: Instant| Time(at.since(origin).try_into().unwrap_or_default());
+    let id = |index: usize| ids.clone().find(|mon| plan.name(*mon) == run.name(index));
+    let of_rank = |rank: Rank| run.monitors.iter().position(|mon| mon.rank == Some(rank.0)).and_then(id);
+    for (at, election) in run.elections.iter().filter_map(|election| Some((time(election.won_at?), election))) {
+        let quorum = election.quorum.as_ref().and_then(|quorum| quorum.iter().copied().map(id).collect());
+        match (election.won_by.and_then(id), election.epoch, quorum) {
+            (Some(leader), Some(epoch), Some(quorum)) => {
+                real.events.push((at, leader, RealEvent::Victory { epoch, quorum }));
+            }
+            // A peon has received a victory message, but the winner has not taken office.
+            _ if election.quorum.is_none() => {}
+            _ => return Err(Error::new(format!("cannot identify the monitors in the victory logged at {at} s"))),
+        }
+    }
+    for (mon, log) in ids.clone().zip(logs) {
+        for (at, LoggedRole { state, epoch, supports }) in logged_roles(log) {
+            real.events.push((time(at), mon, RealEvent::Role { state, epoch, supports: supports.and_then(of_rank) }));
+        }
+    }
+    real.events.retain(|(at, ..)| *at <= real.end);
+    real.events.sort_by_key(|(at, ..)| *at);
+    Ok(real)
+}

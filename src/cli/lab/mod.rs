@@ -1,0 +1,80 @@
+//! `monscope lab`: runs a scenario on real monitors, and compares the result with the simulator's.
+
+mod args;
+mod ceph;
+mod cluster;
+mod compare;
+mod expect;
+mod logs;
+mod plan;
+mod process;
+mod relay;
+mod report;
+mod runner;
+#[cfg(test)]
+mod tests;
+
+use std::path::Path;
+use std::process::ExitCode;
+
+use monscope_core::text::Lang;
+
+use crate::error::{Error, Result};
+use crate::progress::Progress;
+use crate::site::open::Server;
+use crate::workers::{self, INTERRUPTED_STATUS, Jobs, Workers};
+use crate::{Site, input, output};
+pub(crate) use args::Args;
+use args::Format;
+use ceph::Ceph;
+use plan::Plan;
+use report::LabReport;
+
+const REPLAY_FILE: &str = "replay.txt";
+
+pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<ExitCode> {
+    let (document, source) = input::load_document(&args.scenario, lang.unwrap_or_default())?;
+    let plan = Plan::new(&document.scenario, &source, &input::label(&args.scenario), args.until)?;
+    let ceph = Ceph::find(args.ceph.as_deref())?;
+    // A run takes minutes, so anything that could fail after it is checked first.
+    let server = args.open.then(|| Server::bind(site, args.port, args.no_browser)).transpose()?;
+    args.out.iter().try_for_each(|folder| check_out_folder(folder, &plan))?;
+    plan.notes.iter().for_each(output::note);
+
+    let workers = Workers::start(&Jobs::default())?;
+    let report = run(&ceph, plan, args.out.as_deref(), &workers);
+    if workers::end_interruptible_work() {
+        output::warn("interrupted; all monitors have been stopped");
+        return Ok(ExitCode::from(INTERRUPTED_STATUS));
+    }
+    let report = report?;
+    report.trial.warnings.iter().for_each(output::warn);
+    match args.format {
+        Format::Text => report.text().print()?,
+        Format::Json => output::print_line(report.json().to_string())?,
+    }
+    let replay = report.replay().to_text();
+    if let Some(folder) = &args.out {
+        output::write_file(&folder.join(REPLAY_FILE), &replay)?;
+        output::note(format!("saved the logs and `{REPLAY_FILE}` in `{}`", folder.display()));
+    }
+    match server {
+        Some(server) => server.show_scenario(REPLAY_FILE, replay, lang),
+        None => Ok(ExitCode::from(u8::from(!report.agrees()))),
+    }
+}
+
+fn run(ceph: &Ceph, plan: Plan, out: Option<&Path>, workers: &Workers) -> Result<LabReport> {
+    let trial = runner::run(ceph, &plan, out)?;
+    let _progress = Progress::start("Simulating", None);
+    workers.run(move || LabReport::new(plan, trial)).ok_or_else(|| Error::new("interrupted"))
+}
+
+/// Never overwrites a file: it could be an earlier sample, or the log of a real cluster.
+fn check_out_folder(folder: &Path, plan: &Plan) -> Result<()> {
+    let names = plan.scenario.monitors.iter().map(|mon| logs::file_name(&mon.name)).chain([REPLAY_FILE.to_owned()]);
+    names.map(|name| folder.join(name)).try_for_each(|path| match path.symlink_metadata() {
+        Ok(_) => Err(Error::write(&path, "the file already exists").help("use a new folder for each run")),
+        Err(_) => output::check_writable(&path),
+    })
+}

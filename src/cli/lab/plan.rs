@@ -1,0 +1,195 @@
+//! Checks that real monitors can run a scenario, and reduces it to what they will run.
+
+use monscope_core::internal::{Simulation, syntax_tree};
+use monscope_core::mon::{MonId, Span, State, Time};
+use monscope_core::scenario::syntax::value::{Field, Value};
+use monscope_core::scenario::{
+    Action, Edition, Expect, HealLink, How, MonSpec, Network, Scenario, Session, Share, Starts, read_action,
+};
+use monscope_core::sim::World;
+
+use crate::error::{Error, Result};
+
+const MAX_MONITORS: usize = 9;
+/// Bounds the size of the logs, which are read into memory.
+const MAX_END: Time = Time::from_ms(3_600_000);
+/// Measured between idle monitors on one host.
+pub(super) const LOOPBACK_LATENCY: (Span, Span) = (Span(200), Span::from_ms(2));
+
+const SUPPORTED: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, and two-way \
+    cut, partition and heal, on monitors with default settings; `monscope run` simulates any scenario";
+
+pub(super) struct Plan {
+    /// Only what the lab applies. The script has every action up to `end`, and each `boot` names its monitors.
+    pub scenario: Scenario,
+    pub expects: Vec<Expect>,
+    pub end: Time,
+    /// The quorum that must form before the first action after 0 s. Empty if that action is meant to precede it.
+    pub first_quorum: Vec<MonId>,
+    pub notes: Vec<String>,
+}
+
+impl Plan {
+    /// `source` is the text of the scenario, and `label` its name in errors.
+    pub fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
+        if let Some((what, line)) = find_unsupported(original, syntax_tree(source).as_ref()) {
+            let place = line.map(|line| format!("line {line}: ")).unwrap_or_default();
+            return Err(Error::new(format!("{label}: {place}the lab does not support {what}")).help(SUPPORTED));
+        }
+        let count = original.monitors.len();
+        if count > MAX_MONITORS {
+            return Err(Error::new(format!("{label}: the lab supports up to {MAX_MONITORS} monitors, found {count}")));
+        }
+        if let Some(MonSpec { name, .. }) = original.monitors.iter().find(|mon| !is_valid_name(&mon.name)) {
+            return Err(Error::new(format!("{label}: the lab cannot start a monitor named `{name}`"))
+                .help("begin with a letter, end with a letter or digit, and do not use `+` or the prefix `noname-`"));
+        }
+        let end = until.unwrap_or_else(|| original.default_end());
+        if end == Time::ZERO || end > MAX_END {
+            return Err(Error::new(format!("the run must end after 0 s and within one hour, but it ends at {end} s"))
+                .help("set another end with `--until`"));
+        }
+        let scenario = reduce(original, end);
+        let first_quorum = first_quorum(&scenario, end);
+        Ok(Self { scenario, expects: original.expects.clone(), end, first_quorum, notes: notes(original) })
+    }
+
+    pub fn name(&self, mon: MonId) -> &str {
+        &self.scenario.monitors[mon.index()].name
+    }
+
+    /// The monitors of the initial monmap, in order of rank.
+    pub fn members(&self) -> Vec<MonId> {
+        self.scenario.by_rank()[..self.scenario.seats()].to_vec()
+    }
+}
+
+/// Any other name could be mistaken for a command-line option, a rank or one of Ceph's placeholders.
+fn is_valid_name(name: &str) -> bool {
+    name.starts_with(|c: char| c.is_ascii_alphabetic())
+        && name.ends_with(|c: char| c.is_ascii_alphanumeric())
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+        && !name.starts_with("noname-")
+}
+
+const fn is_supported(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Boot(_)
+            | Action::Kill(_)
+            | Action::Restart(_)
+            | Action::Pause(_)
+            | Action::Resume(_)
+            | Action::QuorumExit(_)
+            | Action::QuorumEnter(_)
+            | Action::Cut { both: true, how: How::Drop, .. }
+            | Action::Partition { how: How::Drop, .. }
+            | Action::Heal(None | Some(HealLink { both: true, .. }))
+    )
+}
+
+/// The first action or setting that the lab cannot apply, and its line number.
+fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String, Option<u32>)> {
+    if let Some(action) = scenario.timeline().into_iter().map(|it| it.action).find(|action| !is_supported(action)) {
+        let is_action = |object: &Value, field: &Field| {
+            const TIMING: [&str; 7] = ["at_ms", "after_ms", "every_ms", "from_ms", "to_ms", "then", "by"];
+            let fields = object.fields().iter().filter(|it| !TIMING.contains(&it.name.as_str())).cloned();
+            field.name == "do" && read_action(&Vec::from_iter(fields).into(), scenario).as_ref() == Ok(&action)
+        };
+        let kind = match action {
+            Action::Cut { both: false, .. } | Action::Heal(_) => "one-way action",
+            _ => "action",
+        };
+        let what = format!("the {kind} `{}`", scenario.action_words(&action));
+        return Some((what, tree.and_then(|tree| find_line(tree, &is_action))));
+    }
+    let any = |is_set: fn(&MonSpec) -> bool| scenario.monitors.iter().any(is_set);
+    let settings = [
+        ("disallowed", !scenario.disallowed.is_empty()),
+        ("tiebreaker", scenario.tiebreaker.is_some()),
+        ("marked_down", !scenario.marked_down.is_empty()),
+        ("loss", scenario.network.loss > Share::NONE),
+        ("duplicate", scenario.network.duplicate > Share::NONE),
+        ("capable", any(|mon| !mon.capable)),
+        ("release", scenario.monitors.windows(2).any(|pair| pair[0].release != pair[1].release)),
+        ("features", any(|mon| mon.features.is_some())),
+        ("required_features", any(|mon| mon.required_features.is_some())),
+        ("public_addr", any(|mon| mon.public_addr.is_some())),
+        ("monmap_epoch", any(|mon| mon.monmap_epoch.is_some())),
+        ("fsid", any(|mon| mon.fsid.is_some())),
+        ("seed_map", any(|mon| !mon.own_map.is_empty())),
+        ("joined", any(|mon| mon.joined.is_some())),
+        ("last_committed", any(|mon| mon.last_committed.is_some())),
+    ];
+    let (name, _) = settings.into_iter().find(|(_, is_set)| *is_set)?;
+    let line = tree.and_then(|tree| find_line(tree, &|_, field| field.name.starts_with(name)));
+    Some((format!("the setting `{name}`"), line))
+}
+
+/// The line of the innermost field that `is_wanted`, which also gets the object that has the field.
+fn find_line(value: &Value, is_wanted: &dyn Fn(&Value, &Field) -> bool) -> Option<u32> {
+    let fields = value.fields().iter().filter(|field| !["compare", "expect"].contains(&field.name.as_str()));
+    let mut children = fields.clone().map(|field| &field.value).chain(value.items());
+    let own = || fields.clone().find(|field| is_wanted(value, field)).map(|it| it.at.line.max(it.value.at.line));
+    children.find_map(|child| find_line(child, is_wanted)).or_else(own)
+}
+
+fn reduce(original: &Scenario, end: Time) -> Scenario {
+    let starts = |mon: &MonId| matches!(original.monitors[mon.index()], MonSpec { seat: true, starts: Starts::Up, .. });
+    let mut script = original.plain().timeline();
+    script.retain(|scripted| scripted.at <= end);
+    for scripted in script.iter_mut().filter(|scripted| scripted.action == Action::Boot(Vec::new())) {
+        scripted.action = Action::Boot(original.by_rank().into_iter().filter(starts).collect());
+    }
+    let monitor = |mon: &MonSpec| MonSpec { epoch: None, release: None, location: None, state: None, ..mon.clone() };
+    Scenario {
+        title: original.title.clone(),
+        monitors: original.monitors.iter().map(monitor).collect(),
+        rank_order: original.rank_order,
+        monmap_epoch: original.monmap_epoch.min(1),
+        edition: Edition::Modern,
+        strategy: original.strategy,
+        options: original.options,
+        network: Network { latency: LOOPBACK_LATENCY, ..Network::default() },
+        script,
+        ..Scenario::default()
+    }
+}
+
+fn notes(original: &Scenario) -> Vec<String> {
+    let any = |is_set: fn(&MonSpec) -> bool| original.monitors.iter().any(is_set);
+    let others = [
+        ("`session`", original.network.session != Session::Lossless),
+        ("`compare`", !original.compare.is_empty()),
+        ("`fsid`", original.fsid.is_some()),
+        ("`monmap_epoch`", original.monmap_epoch > 1),
+        ("`min_mon_release`", original.min_release.is_some()),
+        ("`release`", any(|mon| mon.release.is_some())),
+        ("`epoch`", any(|mon| mon.epoch.is_some())),
+        ("`location`", any(|mon| mon.location.is_some())),
+    ];
+    let others: Vec<&str> = others.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
+    let always = "the lab ignores `edition`, `seed` and `latency`, and simulates `modern` at loopback latency";
+    let also = (!others.is_empty()).then(|| format!("the lab also ignores {}", others.join(", ")));
+    [always.to_owned()].into_iter().chain(also).collect()
+}
+
+/// The running monitors, if the simulator can have them all in quorum when the scenario's next action is due.
+fn first_quorum(scenario: &Scenario, end: Time) -> Vec<MonId> {
+    const SEEDS: u64 = 10;
+    let (initial, later) = scenario.script.split_at(scenario.script.partition_point(|it| it.at == Time::ZERO));
+    let quorum = |seed| {
+        let mut run = Simulation::new(&Scenario { seed, ..scenario.clone() }.cluster(), initial.to_vec());
+        run.advance_to(later.first().map_or(end, |next| next.at));
+        full_quorum(&run.world)
+    };
+    // A single run could be one in which a race delays the election.
+    (0..SEEDS).find_map(quorum).unwrap_or_default()
+}
+
+/// The monitors that are up, if all of them are in a working quorum.
+pub(super) fn full_quorum(world: &World) -> Option<Vec<MonId>> {
+    let size = world.monitor(world.serving()?).quorum.len();
+    let up: Vec<MonId> = world.monitors().iter().filter(|mon| mon.state != State::Down).map(|mon| mon.id).collect();
+    (up.len() == size).then_some(up)
+}

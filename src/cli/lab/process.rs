@@ -1,0 +1,94 @@
+//! Child processes and a folder that do not outlive this process, even if it is killed.
+//!
+//! Each has a watchdog: a shell with a fixed script, which waits for the end of a pipe that only this process holds.
+//! Unlike a parent-death signal, that needs no unsafe code, and also reaches the children of a wrapper script.
+
+use std::ffi::OsStr;
+use std::fs::Permissions;
+use std::io;
+use std::os::unix::fs::PermissionsExt;
+use std::os::unix::process::CommandExt;
+use std::path::Path;
+use std::process::{Child, Command, ExitStatus, Stdio};
+
+use rustix::process::{Pid, Signal, kill_process, kill_process_group};
+use tempfile::TempDir;
+
+/// The kernel sends SIGHUP to a process group with a paused member when its parent dies.
+const KILL_GROUP: &str = "trap '' HUP INT TERM; read _; kill -KILL 0";
+/// The delay lets the monitors die first.
+const REMOVE_FOLDER: &str = r#"trap '' HUP INT TERM; read _; sleep 1; rm -rf -- "$1""#;
+
+/// Leads its own process group, which is killed when this is dropped.
+struct Watchdog(Child);
+
+impl Watchdog {
+    fn start(script: &'static str, argument: Option<&OsStr>) -> io::Result<Self> {
+        let mut command = Command::new("/bin/sh");
+        command.args(["-c", script, "watchdog"]).args(argument).env_clear().current_dir("/").process_group(0);
+        command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().map(Self)
+    }
+
+    fn pid(&self) -> Pid {
+        Pid::from_child(&self.0)
+    }
+}
+
+impl Drop for Watchdog {
+    fn drop(&mut self) {
+        let _ = kill_process_group(self.pid(), Signal::KILL);
+        let _ = self.0.wait();
+    }
+}
+
+/// Dropping it sends SIGKILL, and waits for the process to end.
+pub(super) struct Process {
+    child: Child,
+    watchdog: Watchdog,
+    pub is_paused: bool,
+}
+
+impl Process {
+    pub fn spawn(command: &mut Command) -> io::Result<Self> {
+        let watchdog = Watchdog::start(KILL_GROUP, None)?;
+        let child = command.stdin(Stdio::null()).process_group(watchdog.pid().as_raw_pid()).spawn()?;
+        Ok(Self { child, watchdog, is_paused: false })
+    }
+
+    pub fn set_paused(&mut self, is_paused: bool) -> io::Result<()> {
+        kill_process_group(self.watchdog.pid(), if is_paused { Signal::STOP } else { Signal::CONT })?;
+        self.is_paused = is_paused;
+        Ok(kill_process(self.watchdog.pid(), Signal::CONT)?)
+    }
+
+    pub fn exit_status(&mut self) -> io::Result<Option<ExitStatus>> {
+        self.child.try_wait()
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        let _ = kill_process_group(self.watchdog.pid(), Signal::KILL);
+        // A wrapper script may have left the group.
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+/// A temporary folder that only this user can open.
+pub(super) struct Folder {
+    dir: TempDir,
+    _watchdog: Watchdog,
+}
+
+impl Folder {
+    pub fn create() -> io::Result<Self> {
+        let dir =
+            tempfile::Builder::new().prefix("monscope-lab-").permissions(Permissions::from_mode(0o700)).tempdir()?;
+        Ok(Self { _watchdog: Watchdog::start(REMOVE_FOLDER, Some(dir.path().as_os_str()))?, dir })
+    }
+
+    pub fn path(&self) -> &Path {
+        self.dir.path()
+    }
+}

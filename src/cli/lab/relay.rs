@@ -1,0 +1,144 @@
+//! A TCP relay between the monitors, which can cut any link without root.
+//!
+//! Each monitor has its own loopback address, so the source of a connection identifies it. The monmap lists the
+//! relay's port on that address, and the monitor listens on another one. A cut holds the data until the link heals.
+
+use std::collections::BTreeSet;
+use std::io;
+use std::net::{Ipv4Addr, SocketAddr};
+use std::time::Duration;
+
+use monscope_core::mon::MonId;
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
+use tokio::runtime::{Builder, Runtime};
+use tokio::sync::watch;
+use tokio::time::{sleep, timeout};
+
+const BUFFER_BYTES: usize = 64 << 10;
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
+
+type Link = BTreeSet<MonId>;
+
+#[derive(Clone, Copy)]
+pub(super) struct Endpoint {
+    pub mon: MonId,
+    /// Where the relay accepts the monitor's connections.
+    pub public: SocketAddr,
+    /// Where the monitor listens.
+    pub private: SocketAddr,
+}
+
+pub(super) struct Relay {
+    /// In order of rank.
+    pub endpoints: Vec<Endpoint>,
+    cuts: watch::Sender<BTreeSet<Link>>,
+    /// Bound but not listening, so that the kernel gives no other program the ports of a monitor that is down.
+    _reserved_ports: Vec<TcpSocket>,
+    _runtime: Runtime,
+}
+
+impl Relay {
+    /// Ceph can rank monitors by port and address, so all get the same public port, and ascending addresses.
+    pub fn start(by_rank: &[MonId]) -> io::Result<Self> {
+        let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
+        let [network, subnet, ..] = getrandom::u32().map_err(io::Error::other)?.to_le_bytes();
+        let (mut endpoints, mut reserved_ports) = (Vec::<Endpoint>::new(), Vec::new());
+        for (host, &mon) in (11..).zip(by_rank) {
+            let ip = Ipv4Addr::new(127, network.max(1), subnet, host);
+            let public = reserve((ip, endpoints.first().map_or(0, |first| first.public.port())).into())?;
+            let private = reserve((ip, 0).into())?;
+            endpoints.push(Endpoint { mon, public: public.local_addr()?, private: private.local_addr()? });
+            reserved_ports.extend([public, private]);
+        }
+        let cuts = watch::Sender::new(BTreeSet::new());
+        for target in &endpoints {
+            runtime.spawn(serve(*target, endpoints.clone(), cuts.subscribe()));
+        }
+        Ok(Self { endpoints, cuts, _reserved_ports: reserved_ports, _runtime: runtime })
+    }
+
+    /// Returns whether this changed the link.
+    pub fn set_cut(&self, one: MonId, other: MonId, is_cut: bool) -> bool {
+        let link = Link::from([one, other]);
+        self.cuts.send_if_modified(|cuts| if is_cut { cuts.insert(link) } else { cuts.remove(&link) })
+    }
+}
+
+#[derive(Clone)]
+struct Gate {
+    link: Link,
+    cuts: watch::Receiver<BTreeSet<Link>>,
+}
+
+impl Gate {
+    async fn wait_until_open(&mut self) -> io::Result<()> {
+        self.cuts.wait_for(|cuts| !cuts.contains(&self.link)).await.map(drop).map_err(io::Error::other)
+    }
+}
+
+/// Fails if a socket is listening on the address, but does not prevent one from doing so later.
+fn reserve(address: SocketAddr) -> io::Result<TcpSocket> {
+    let socket = TcpSocket::new_v4()?;
+    socket.set_reuseaddr(true)?;
+    socket.bind(address).map(|()| socket)
+}
+
+/// Listens only while the monitor does. Ceph counts a connection that is accepted and closed as two attempts, and a
+/// higher count delays its reconnection after a restart.
+async fn serve(target: Endpoint, all: Vec<Endpoint>, cuts: watch::Receiver<BTreeSet<Link>>) {
+    loop {
+        if reserve(target.private).is_err() {
+            // An error here is temporary, such as a lack of file descriptors.
+            let _ = accept(target, &all, &cuts).await;
+        }
+        sleep(POLL_INTERVAL).await;
+    }
+}
+
+async fn accept(target: Endpoint, all: &[Endpoint], cuts: &watch::Receiver<BTreeSet<Link>>) -> io::Result<()> {
+    let listener = TcpListener::bind(target.public).await?;
+    while reserve(target.private).is_err() {
+        let Ok(accepted) = timeout(POLL_INTERVAL, listener.accept()).await else { continue };
+        let (client, address) = accepted?;
+        if let Some(source) = all.iter().find(|endpoint| endpoint.public.ip() == address.ip()) {
+            let gate = Gate { link: Link::from([source.mon, target.mon]), cuts: cuts.clone() };
+            // An error closes the connection, which is how the monitor learns of it.
+            tokio::spawn(connect(client, target.private, gate));
+        }
+    }
+    Ok(())
+}
+
+async fn connect(mut client: TcpStream, target: SocketAddr, mut gate: Gate) -> io::Result<()> {
+    // Ceph abandons an attempt after 10 s. Reading detects that, so that attempts do not pile up during a long cut.
+    let mut early = Vec::new();
+    loop {
+        tokio::select! {
+            biased;
+            opened = gate.wait_until_open() => break opened?,
+            read = client.read_buf(&mut early), if early.len() < BUFFER_BYTES => if read? == 0 {
+                return Ok(());
+            },
+        }
+    }
+    let mut server = TcpStream::connect(target).await?;
+    client.set_nodelay(true)?;
+    server.set_nodelay(true)?;
+    server.write_all(&early).await?;
+    let ((from_client, to_client), (from_server, to_server)) = (client.split(), server.split());
+    tokio::try_join!(forward(from_client, to_server, gate.clone()), forward(from_server, to_client, gate)).map(drop)
+}
+
+async fn forward(mut from: impl AsyncRead + Unpin, mut to: impl AsyncWrite + Unpin, mut gate: Gate) -> io::Result<()> {
+    let mut buffer = vec![0; BUFFER_BYTES];
+    loop {
+        // A cut also hides that the connection has ended.
+        let read = from.read(&mut buffer).await;
+        gate.wait_until_open().await?;
+        match read? {
+            0 => return to.shutdown().await,
+            length => to.write_all(&buffer[..length]).await?,
+        }
+    }
+}

@@ -1,0 +1,237 @@
+//! The result as text, as JSON, and as a scenario that replays it.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use monscope_core::internal::{RealRun, Simulation, named_action_words};
+use monscope_core::mon::{MonId, Span, Time};
+use monscope_core::scenario::{By, Change, ENGINE, Note, Scenario, Scripted, limits};
+use serde_json::{Value, json};
+
+use super::compare::{self, Outcome, RUNS, StepComparison, Summary, TOLERANCE, Victory};
+use super::expect::{self, Check, Status};
+use super::plan::Plan;
+use super::runner::{Step, Trial};
+use crate::output::{BAD, BOLD, GOOD, PLAIN, Report, WARNING};
+
+/// The text lists this many of the simulated outcomes, starting with the real one.
+const LISTED_OUTCOMES: usize = 3;
+
+pub(super) struct LabReport {
+    plan: Plan,
+    pub trial: Trial,
+    pub comparisons: Vec<StepComparison>,
+}
+
+impl LabReport {
+    pub fn new(plan: Plan, trial: Trial) -> Self {
+        Self { comparisons: compare::compare(&plan, &trial), plan, trial }
+    }
+
+    pub fn agrees(&self) -> bool {
+        self.trial.failure.is_none() && self.comparisons.iter().all(StepComparison::agrees)
+    }
+
+    pub fn text(&self) -> Report {
+        let (mut report, Trial { real, shift, .. }) = (Report::default(), &self.trial);
+        let Scenario { title, monitors, strategy, .. } = &self.plan.scenario;
+        if !title.is_empty() {
+            report.line(BOLD, title);
+        }
+        let (count, strategy, end) = (monitors.len(), strategy.name(), seconds(real.end.0));
+        report.line(PLAIN, format!("Ceph {} · monitors: {count} · {strategy} · {end} s", real.version));
+        if *shift > Span::ZERO {
+            report
+                .line(PLAIN, format!("Times after 0 s are shifted by {shift} s, until the first quorum had settled."));
+        }
+        let victories = compare::real_victories(real);
+        report.newline().line(BOLD, format!("Real victories: {}", victories.len()));
+        for Victory { at, epoch, leader, quorum } in victories {
+            let outcome = self.describe(&Some((leader, quorum)));
+            report.line(PLAIN, format!("{:>10} s  epoch {epoch}: {outcome}", precise(at)));
+        }
+        self.steps().for_each(|(step, comparison)| self.write_step(report.newline(), step, comparison));
+        if !self.plan.expects.is_empty() {
+            report.newline().line(BOLD, "Expectations in the real run (they do not affect the exit status)");
+        }
+        for (line, Check { status, held }) in self.checks() {
+            let detail = match (status, held) {
+                (Status::Undecidable, _) => "the logs cannot decide it".to_owned(),
+                (_, Some((from, to))) if from == to => format!("the condition held at {} s", precise(from)),
+                (_, Some((from, to))) => format!("the condition held from {} to {} s", precise(from), precise(to)),
+                (Status::NotDue, None) => "the run ended first".to_owned(),
+                (_, None) => "the condition did not hold".to_owned(),
+            };
+            let style = if status == Status::NotMet { WARNING } else { PLAIN };
+            report.span(style, format!("  {:9}", status_name(status))).line(PLAIN, format!("{line}: {detail}"));
+        }
+        report.newline().line(if self.agrees() { GOOD } else { BAD }, self.conclusion());
+        report
+    }
+
+    fn write_step(&self, report: &mut Report, step: &Step, comparison: &StepComparison) {
+        let StepComparison { real, simulated } = comparison;
+        let (style, verdict) = if comparison.agrees() { (GOOD, "agrees") } else { (BAD, "DISAGREES") };
+        report.span(BOLD, format!("After {}: ", self.step_name(step))).line(style, verdict);
+        let mut outcomes: Vec<_> = simulated.outcomes.iter().collect();
+        outcomes.sort_by_key(|(outcome, runs)| (!real.outcomes.contains_key(outcome), Reverse(**runs)));
+        let listed = outcomes.iter().take(LISTED_OUTCOMES).map(|(outcome, runs)| (self.describe(outcome), **runs));
+        let others: u64 = outcomes.iter().skip(LISTED_OUTCOMES).map(|(_, runs)| **runs).sum();
+        let listed = listed.chain((others > 0).then(|| ("other outcomes".to_owned(), others)));
+        let simulated_rows = listed.map(|(outcome, runs)| format!("{outcome} ({runs} of {RUNS} runs)")).collect();
+        let real_rows: Vec<String> = real.outcomes.keys().map(|outcome| self.describe(outcome)).collect();
+        for (mut label, rows, summary) in [("real", real_rows, real), ("simulated", simulated_rows, simulated)] {
+            for row in rows.into_iter().chain(delays(summary)) {
+                report.line(PLAIN, format!("  {:11}{row}", std::mem::take(&mut label)));
+            }
+        }
+    }
+
+    fn conclusion(&self) -> String {
+        let (all, outside) = (self.comparisons.len(), self.comparisons.iter().filter(|it| !it.agrees()).count());
+        let range = format!("the range of {RUNS} simulated runs (±{} s)", seconds(TOLERANCE.0));
+        match &self.trial.failure {
+            Some(failure) => format!("The real run did not finish: {failure}"),
+            None if outside == 0 => format!("The real run is within {range}. It is only one sample."),
+            None => format!("The real run is outside {range} after {outside} of {all} steps."),
+        }
+    }
+
+    pub fn json(&self) -> Value {
+        let Trial { real, shift, failure, .. } = &self.trial;
+        let victory = |it: Victory| {
+            let (leader, quorum) = (self.plan.name(it.leader), self.names(&it.quorum));
+            json!({ "at_ms": it.at.0 / 1_000, "epoch": it.epoch, "leader": leader, "quorum": quorum })
+        };
+        let step = |(step, it): (&Step, &StepComparison)| {
+            json!({
+                "at_ms": step.started.0 / 1_000, "actions": self.action_names(step), "agrees": it.agrees(),
+                "real": self.summary_json(&it.real), "simulated": self.summary_json(&it.simulated),
+            })
+        };
+        let check = |(line, Check { status, held }): (String, Check)| {
+            let held = held.map(|(from, to)| [from.0 / 1_000, to.0 / 1_000]);
+            json!({ "expect": line, "status": status_name(status).replace(' ', "_"), "held_ms": held })
+        };
+        let mut simulated = Vec::new();
+        compare::record(&mut Simulation::of(&self.replay()), real.end, &mut simulated);
+        json!({
+            "agrees": self.agrees(),
+            "real": {
+                "version": real.version, "shift_ms": shift.0 / 1_000, "end_ms": real.end.0 / 1_000, "failure": failure,
+                "victories": Value::from_iter(compare::real_victories(real).into_iter().map(victory)),
+            },
+            "simulated": {
+                "edition": self.plan.scenario.edition.name(), "runs": RUNS, "tolerance_ms": TOLERANCE.0 / 1_000,
+                "victories": Value::from_iter(simulated.into_iter().map(victory)),
+            },
+            "steps": Value::from_iter(self.steps().map(step)),
+            "expectations": Value::from_iter(self.checks().map(check)),
+        })
+    }
+
+    fn summary_json(&self, summary: &Summary) -> Value {
+        let outcomes = summary.outcomes.iter().map(|(outcome, runs)| {
+            let (leader, quorum) = outcome.as_ref().map(|it| (self.plan.name(it.0), self.names(&it.1))).unzip();
+            json!({ "leader": leader, "quorum": quorum, "runs": runs })
+        });
+        let range = |index: usize| summary.delays.map(|it| [it[index].0, it[index].1].map(|delay| delay.0 / 1_000));
+        json!({ "outcomes": Value::from_iter(outcomes), "first_victory_ms": range(0), "last_victory_ms": range(1) })
+    }
+
+    /// A story that shows the real run beside one simulated run, which is not chosen to resemble it.
+    pub fn replay(&self) -> Scenario {
+        let Trial { real, steps, .. } = &self.trial;
+        let script = steps.iter().flat_map(|step| {
+            step.actions.iter().map(|action| Scripted { at: step.due, action: action.clone(), by: By::Author })
+        });
+        let mut scenario = Scenario { script: script.collect(), engine: Some(ENGINE), ..self.plan.scenario.clone() };
+        let recording = RealRun { scenario: RealRun::fingerprint(&scenario), ..real.clone() };
+        scenario.compare = vec![Change::Real(recording.to_string())];
+        Scenario { notes: self.notes(), ..scenario }
+    }
+
+    /// Playback stops at each note. Two leaders can last only milliseconds, so every victory gets one.
+    fn notes(&self) -> Vec<Note> {
+        let Trial { real, steps, .. } = &self.trial;
+        let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \
+            actions, and the states and votes in the logs. It shows no messages or timers.";
+        let actions = steps.iter().filter(|step| step.due > Time::ZERO);
+        let actions = actions.map(|step| (step.finished, format!("Applied to both runs: {}.", self.step_name(step))));
+        let victories = compare::real_victories(real);
+        let victories = victories.iter().map(|Victory { at, epoch, leader, quorum }| {
+            let (name, quorum) = (self.plan.name(*leader), self.names(quorum).join(" "));
+            let rival = victories.iter().find(|other| other.epoch == *epoch && other.at < *at);
+            let rival = rival.map(|it| format!(" mon.{} had already won the same epoch.", self.plan.name(it.leader)));
+            let text = format!(
+                "In the real run, mon.{name} won epoch {epoch} at {} s, with the votes of {quorum}.",
+                precise(*at)
+            );
+            (*at, text + &rival.unwrap_or_default())
+        });
+        let all = [(Time::ZERO, introduction.to_owned())].into_iter().chain(actions).chain(victories);
+        // The recording has whole milliseconds. Of several notes in one, the last is shown.
+        let all = all.take(limits::LINES_MAX - 1).chain([(real.end, self.conclusion())]);
+        let by_time = BTreeMap::from_iter(all.map(|(at, text)| (Time::from_ms(at.0 / 1_000), text)));
+        by_time.into_iter().map(|(at, text)| Note { at, text: text.chars().take(limits::NOTE_MAX).collect() }).collect()
+    }
+
+    fn steps(&self) -> impl Iterator<Item = (&Step, &StepComparison)> {
+        self.trial.steps.iter().zip(&self.comparisons)
+    }
+
+    fn checks(&self) -> impl Iterator<Item = (String, Check)> {
+        let Self { plan, trial, .. } = self;
+        plan.expects.iter().map(|expect| (plan.scenario.expect_line(expect), expect::check(expect, plan, trial)))
+    }
+
+    fn names(&self, monitors: &[MonId]) -> Vec<&str> {
+        monitors.iter().map(|mon| self.plan.name(*mon)).collect()
+    }
+
+    fn action_names(&self, step: &Step) -> Vec<String> {
+        step.actions.iter().map(|action| named_action_words(&self.plan.scenario, action)).collect()
+    }
+
+    fn step_name(&self, step: &Step) -> String {
+        format!("`{}` at {} s", self.action_names(step).join("`, `"), seconds(step.started.0))
+    }
+
+    fn describe(&self, outcome: &Outcome) -> String {
+        match outcome {
+            Some((leader, quorum)) => {
+                format!("leader mon.{}, quorum {}", self.plan.name(*leader), self.names(quorum).join(" "))
+            }
+            None => "no victory".to_owned(),
+        }
+    }
+}
+
+const fn status_name(status: Status) -> &'static str {
+    match status {
+        Status::Met => "met",
+        Status::NotMet => "not met",
+        Status::NotDue => "not due",
+        Status::Undecidable => "unknown",
+    }
+}
+
+fn delays(summary: &Summary) -> Option<String> {
+    let [first, last] = summary.delays?.map(|(min, max)| match (seconds(min.0), seconds(max.0)) {
+        (min, max) if min == max => min,
+        (min, max) => format!("{min} to {max}"),
+    });
+    Some(if first == last {
+        format!("victory after {last} s")
+    } else {
+        format!("first victory after {first} s, last after {last} s")
+    })
+}
+
+fn seconds(micros: u64) -> String {
+    format!("{:.1}", micros as f64 / 1e6)
+}
+
+fn precise(at: Time) -> String {
+    format!("{:.3}", at.0 as f64 / 1e6)
+}

@@ -1,0 +1,99 @@
+//! Applies a plan to real monitors, in real time.
+
+use std::path::Path;
+
+use monscope_core::internal::RealRun;
+use monscope_core::mon::{MonId, Options, Span, Time};
+use monscope_core::scenario::Action;
+
+use super::ceph::Ceph;
+use super::cluster::{Cluster, STARTUP_TIMEOUT};
+use super::plan::Plan;
+use crate::error::{Error, Result};
+use crate::progress::Progress;
+
+/// A quorum has settled when it has lasted this long. A new cluster's first quorums end sooner.
+pub(super) const SETTLE_TIME: Span = Span::from_secs(2);
+
+/// The actions that the scenario has at one time.
+pub(super) struct Step {
+    /// That time, plus the shift.
+    pub due: Time,
+    pub started: Time,
+    pub finished: Time,
+    pub actions: Vec<Action>,
+}
+
+#[derive(Default)]
+pub(super) struct Trial {
+    pub real: RealRun,
+    pub steps: Vec<Step>,
+    /// How much later everything after 0 s happened, because the first quorum had not settled.
+    pub shift: Span,
+    /// Why the run ended early.
+    pub failure: Option<String>,
+    pub warnings: Vec<String>,
+}
+
+pub(super) fn run(ceph: &Ceph, plan: &Plan, out: Option<&Path>) -> Result<Trial> {
+    let mut cluster = prepare(ceph, plan)?;
+    cluster.reset(plan.scenario.options, out)?;
+    let mut trial = Trial::default();
+    let failure = play(&mut cluster, plan, &mut trial).err().map(|error| error.to_string());
+    Ok(Trial { real: cluster.observe()?, failure, warnings: cluster.warnings, ..trial })
+}
+
+/// Unless a scenario says `cluster new`, its monitors have been in a quorum before they boot at 0 s.
+fn prepare<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
+    let _progress = Progress::start("Creating the cluster", None);
+    let mut cluster = Cluster::create(ceph, plan)?;
+    if !plan.scenario.is_new() {
+        cluster.reset(Options { mon_election_timeout: Span::from_secs(1), ..Options::default() }, None)?;
+        cluster.apply(&Action::Boot(plan.members()))?;
+        wait_for_quorum(&mut cluster, &plan.members(), STARTUP_TIMEOUT)?;
+    }
+    Ok(cluster)
+}
+
+fn play(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Result<()> {
+    let progress = Progress::start("Running real monitors", Some(plan.end.0));
+    let groups = plan.scenario.script.chunk_by(|one, next| one.at == next.at);
+    let steps = groups.map(|group| (group[0].at, group.iter().map(|it| it.action.clone()).collect()));
+    let mut awaits_quorum = !plan.first_quorum.is_empty();
+    for (at, actions) in steps.chain([(plan.end, Vec::new())]) {
+        if at > Time::ZERO && std::mem::take(&mut awaits_quorum) {
+            wait_for_quorum(cluster, &plan.first_quorum, quorum_timeout(plan))?;
+            trial.shift = Span::from_ms(cluster.clock.now().since(at).0.div_ceil(1_000));
+        }
+        let due = at + trial.shift;
+        cluster.wait(due, |cluster| {
+            progress.set(cluster.clock.now().0.saturating_sub(trial.shift.0));
+            Ok(false)
+        })?;
+        if !actions.is_empty() {
+            let started = cluster.clock.now();
+            let applied = actions.iter().try_for_each(|action| cluster.apply(action));
+            trial.steps.push(Step { due, started, finished: cluster.clock.now(), actions });
+            applied?;
+        }
+    }
+    Ok(())
+}
+
+/// Leaves time for several rounds, even with a long election timeout.
+pub(super) fn quorum_timeout(plan: &Plan) -> Span {
+    STARTUP_TIMEOUT.max(plan.scenario.options.mon_election_timeout.times_milli(5_000))
+}
+
+fn wait_for_quorum(cluster: &mut Cluster<'_>, members: &[MonId], timeout: Span) -> Result<()> {
+    let has_settled = |cluster: &Cluster<'_>| {
+        let real = cluster.observe()?;
+        let full =
+            real.periods(|_, state| state.serving().is_some_and(|it| state.quorum_of(it).len() == members.len()));
+        Ok(matches!(full.last(), Some((since, None)) if *since + SETTLE_TIME <= real.end))
+    };
+    match cluster.wait(cluster.clock.now() + timeout, has_settled)? {
+        true => Ok(()),
+        false => Err(Error::new(format!("the monitors did not form a stable quorum within {timeout} s"))),
+    }
+}

@@ -1,0 +1,255 @@
+//! The plan, the relay and the comparison, without Ceph. `tests/ceph/test_lab.py` uses real monitors.
+
+use std::io::{ErrorKind, Read, Write};
+use std::net::{IpAddr, SocketAddr, TcpListener, TcpStream};
+use std::time::Duration;
+use std::{fs, io, thread};
+
+use monscope_core::experiment::Comparison;
+use monscope_core::input::Instant;
+use monscope_core::internal::{
+    RealEvent, RealRun, compared_real_run, comparison_warnings, open_document, real_recording,
+};
+use monscope_core::mon::{MonId, Rank, Span, State, Time};
+use monscope_core::player::Player;
+use monscope_core::scenario::{Action, Edition, read};
+use serde_json::json;
+
+use super::expect::{self, Status};
+use super::plan::Plan;
+use super::relay::Relay;
+use super::report::LabReport;
+use super::runner::{Step, Trial};
+use super::{ceph, compare, logs};
+
+fn try_plan(text: &str) -> Result<Plan, String> {
+    let scenario = open_document(text.as_bytes()).expect("a scenario").scenario;
+    Plan::new(&scenario, text.as_bytes(), "test", None).map_err(|error| error.to_string())
+}
+
+fn plan(text: &str) -> Plan {
+    try_plan(text).expect("a supported scenario")
+}
+
+fn ids(ids: &[u8]) -> Vec<MonId> {
+    ids.iter().copied().map(MonId).collect()
+}
+
+/// A trial in which every action was applied on time.
+fn trial(plan: &Plan, real: RealRun) -> Trial {
+    let steps = plan.scenario.script.iter();
+    let steps = steps.map(|it| Step { due: it.at, started: it.at, finished: it.at, actions: vec![it.action.clone()] });
+    Trial { real, steps: steps.collect(), ..Trial::default() }
+}
+
+#[test]
+fn a_refusal_names_the_cause_and_its_line() {
+    for (lines, refusal) in [
+        ("at 5s clock 1 +8s", "line 2: the lab does not support the action `clock 1 +8s`"),
+        ("at 1s kill 0\nat 2s kill 0 how host", "line 3: the lab does not support the action `kill 0 how host`"),
+        ("at 1s cut 0 - 1\n\nat 2s heal 0 -> 1", "line 4: the lab does not support the one-way action `heal 0 -> 1`"),
+        ("at 1s cut 0 - 1 how reset", "line 2: the lab does not support the action `cut 0 - 1 how reset`"),
+        ("every 5s from 5s to 9s kill 0 then wipe 0 after 1s", "line 2: the lab does not support the action `wipe 0`"),
+        ("compare at 1s wipe 0\nat 2s wipe 0", "line 3: the lab does not support the action `wipe 0`"),
+        ("Thanks a lot.\nAT 5 S TERMINATE 0", "line 3: the lab does not support the action `terminate 0`"),
+        (
+            "edition modern\nstrategy disallow\ndisallowed 0",
+            "line 4: the lab does not support the setting `disallowed`",
+        ),
+        ("fsid one\nmon b fsid other", "line 3: the lab does not support the setting `fsid`"),
+        ("at 3600s kill 0", "the run must end after 0 s and within one hour"),
+    ] {
+        let error = try_plan(&format!("monitors 3\n{lines}")).err().expect(lines);
+        assert!(error.contains(refusal), "{error}");
+    }
+    let json = "{\"monscope\": 1, \"monitors\": 3, \"script\": [\n{\"at_ms\": 1, \"do\": \"wipe\", \"mon\": 0}]}";
+    for (text, refusal) in [
+        (json, "line 2"),
+        ("monitors 10", "up to 9 monitors"),
+        (r#"{"monscope": 1, "monitors": ["a", "--conf"]}"#, "named `--conf`"),
+    ] {
+        let error = try_plan(text).err().expect(text);
+        assert!(error.contains(refusal), "{error}");
+    }
+}
+
+#[test]
+fn the_plan_expands_the_script_and_lists_what_it_ignores() {
+    let plan = plan("monitors 3\nseed 7\nmon b starts down epoch 8\nevery 10s from 10s to 20s restart 0");
+    let actions: Vec<_> = plan.scenario.script.iter().map(|it| it.action.clone()).collect();
+    assert_eq!(actions, [Action::Boot(ids(&[0, 2])), Action::Restart(ids(&[0])), Action::Restart(ids(&[0]))]);
+    assert_eq!((plan.scenario.edition, plan.scenario.seed, plan.end), (Edition::Modern, 0, Time::from_ms(50_000)));
+    assert_eq!(plan.notes[1], "the lab also ignores `epoch`");
+}
+
+#[test]
+fn actions_wait_for_the_first_quorum_only_if_they_are_meant_to_follow_it() {
+    for (lines, quorum) in [
+        ("at 1s kill 0", &[0, 1, 2][..]),
+        ("at 0s boot 1 2\nat 12s boot 0", &[1, 2]),
+        ("at 0s boot 1 2\nat 2s boot 0", &[]),
+        ("at 0s partition 0 | 1 2\nat 20s heal", &[]),
+    ] {
+        assert_eq!(plan(&format!("monitors 3\n{lines}")).first_quorum, ids(quorum), "{lines}");
+    }
+}
+
+#[test]
+fn only_known_options_reach_the_configuration() {
+    let text = "title \"x\\nlog_file = secret\"\nmonitors 3\nedition modern\nstrategy connectivity\nfsid secret\n\
+        mon a addr 192.0.2.1:6789 location secret\noption mon_lease 2500ms\noption mon_initial_members a,b";
+    let [custom, default] = [text, "monitors 3"].map(plan).map(|it| ceph::config(&it, it.scenario.options, "id", &[]));
+    assert_eq!(custom, default + "mon_lease = 2.5\nmon_initial_members = a,b\nmon_election_default_strategy = 3\n");
+}
+
+fn connect(from: IpAddr, to: SocketAddr) -> io::Result<TcpStream> {
+    let socket = tokio::net::TcpSocket::new_v4()?;
+    socket.bind((from, 0).into())?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
+    let stream = runtime.block_on(socket.connect(to))?.into_std()?;
+    stream.set_nonblocking(false)?;
+    stream.set_read_timeout(Some(Duration::from_secs(60))).map(|()| stream)
+}
+
+fn receive(stream: &mut TcpStream) -> io::Result<u8> {
+    let mut byte = [0];
+    stream.read_exact(&mut byte).map(|()| byte[0])
+}
+
+#[test]
+fn the_relay_holds_the_data_of_a_cut_link_until_it_heals() -> io::Result<()> {
+    let relay = Relay::start(&ids(&[0, 1, 2]))?;
+    let [a, b, c] = relay.endpoints[..] else { panic!("three endpoints") };
+    let refusal = connect(b.public.ip(), a.public).expect_err("mon.a is down");
+    assert_eq!(refusal.kind(), ErrorKind::ConnectionRefused);
+
+    let listener = TcpListener::bind(a.private)?;
+    let attempt = |_| connect(b.public.ip(), a.public).inspect_err(|_| thread::sleep(Duration::from_millis(10))).ok();
+    let mut b_to_a = (0..6_000).find_map(attempt).expect("the relay listens once the monitor does");
+    let mut a_to_b = listener.accept()?.0;
+    assert!(relay.set_cut(a.mon, b.mon, true) && !relay.set_cut(b.mon, a.mon, true));
+    b_to_a.write_all(&[1])?;
+    a_to_b.write_all(&[2])?;
+    let mut during_cut = connect(b.public.ip(), a.public)?;
+    during_cut.write_all(&[3])?;
+
+    // Only the lab's own addresses are served.
+    assert_eq!(connect([127, 0, 0, 1].into(), a.public)?.read(&mut [0])?, 0);
+    let mut c_to_a = connect(c.public.ip(), a.public)?;
+    c_to_a.write_all(&[4])?;
+    assert_eq!(receive(&mut listener.accept()?.0)?, 4);
+    for stream in [&mut a_to_b, &mut b_to_a] {
+        stream.set_nonblocking(true)?;
+        assert_eq!(receive(stream).expect_err("the link is cut").kind(), ErrorKind::WouldBlock);
+        stream.set_nonblocking(false)?;
+    }
+
+    assert!(relay.set_cut(b.mon, a.mon, false));
+    assert_eq!([receive(&mut a_to_b)?, receive(&mut b_to_a)?, receive(&mut listener.accept()?.0)?], [1, 2, 3]);
+    drop(a_to_b);
+    assert_eq!(b_to_a.read(&mut [0])?, 0);
+    Ok(())
+}
+
+/// The election lines of five 20.2.4 monitors, recorded by the lab.
+fn cut_link(expectations: &str) -> (Plan, Trial) {
+    let plan = plan(&format!("monitors 5\nat 10s cut 0 - 1\n{expectations}"));
+    let applied = "v1 20.2.4 0 57350; 0 0 start; 0 1 start; 0 2 start; 0 3 start; 0 4 start; 10000 0 cut 1";
+    let path = |name| format!("{}/tests/data/lab/{}", env!("CARGO_MANIFEST_DIR"), logs::file_name(name));
+    let logs = ["a", "b", "c", "d", "e"].map(|name| fs::read(path(name)).expect("a log"));
+    let origin = Instant::parse("2026-12-28 09:51:57", 0).expect("a time").plus(153_500);
+    let real = logs::merge(RealRun::parse(applied, 5).expect("a recording"), &plan, &logs, origin);
+    let trial = trial(&plan, real.expect("readable logs"));
+    (plan, trial)
+}
+
+#[test]
+fn real_logs_show_two_leaders_in_one_epoch() {
+    let (plan, trial) = cut_link("");
+    let victories = compare::real_victories(&trial.real);
+    let listed: Vec<_> = victories.iter().map(|it| (it.at.0 / 1_000_000, it.epoch, plan.name(it.leader))).collect();
+    assert_eq!(listed[..4], [(0, 8, "a"), (23, 10, "b"), (26, 10, "a"), (31, 14, "a")]);
+    assert_eq!([&victories[1].quorum, &victories[2].quorum], [&ids(&[1, 2, 3, 4]), &ids(&[0, 2, 3, 4])]);
+
+    let scene = real_recording(&trial.real, &plan.scenario).scene(victories[2].at);
+    for (mon, rank) in scene.monitors.iter().zip([0, 1]) {
+        assert_eq!((mon.state, mon.epoch, mon.leader), (Some(State::Leader), Some(10), Some(Rank(rank))));
+    }
+    assert!(scene.flights.is_empty() && scene.monitors.iter().all(|mon| mon.timer.is_none()));
+}
+
+#[test]
+fn expectations_say_whether_and_when_they_held() {
+    for (line, status, from_second) in [
+        ("by 30s two_leaders", Status::Met, Some(26)),
+        ("at 27.35s two_leaders", Status::NotMet, Some(26)),
+        ("by 20s two_leaders", Status::NotMet, Some(26)),
+        ("by 20s never leaders >= 2", Status::Met, Some(23)),
+        ("by 90s never two_leaders", Status::NotMet, Some(26)),
+        ("at 24s leader 1 quorum 1 2 3 4 left_out all_up", Status::Met, Some(23)),
+        ("at 10s never serving", Status::Met, Some(0)),
+        ("by 50s state 4 leader", Status::NotMet, None),
+        ("by 30s elections == 2 from 10s to 30s", Status::Met, Some(30)),
+        ("by 30s elections == 0 from 10s to 30s", Status::NotMet, None),
+        ("at 30s unwritable <= 12s", Status::NotMet, None),
+        ("by 90s victories >= 8", Status::NotDue, None),
+        ("at 5s leader 0 epoch 4", Status::Undecidable, None),
+    ] {
+        let (plan, trial) = cut_link(&format!("expect {line}"));
+        let check = expect::check(&plan.expects[0], &plan, &trial);
+        assert_eq!((check.status, check.held.map(|(from, _)| from.0 / 1_000_000)), (status, from_second), "{line}");
+    }
+    let (plan, trial) = cut_link("expect at 20s leader 1");
+    let shifted = Trial { shift: Span::from_secs(4), ..trial };
+    assert_eq!(expect::check(&plan.expects[0], &plan, &shifted).status, Status::Met);
+}
+
+#[test]
+fn a_recorded_storm_agrees_and_its_replay_opens() {
+    let (plan, trial) = cut_link("expect by 50s leader 4");
+    let mut report = LabReport::new(plan, trial);
+    let json = report.json();
+    assert_eq!((&json["agrees"], &json["expectations"][0]["status"]), (&json!(true), &json!("not_met")));
+    let victory = json!({ "at_ms": 26_137, "epoch": 10, "leader": "a", "quorum": ["a", "c", "d", "e"] });
+    assert_eq!((&json["real"]["version"], &json["real"]["victories"][2]), (&json!("20.2.4"), &victory));
+
+    let player = Player::new(read(&report.replay().to_text()).expect("a valid scenario"));
+    let comparison = Comparison::of(&player).expect("a comparison");
+    let untimed =
+        |real: &RealRun| -> Vec<(MonId, RealEvent)> { real.events.iter().map(|it| (it.1, it.2.clone())).collect() };
+    assert_eq!(compared_real_run(&comparison).map(untimed), Some(untimed(&report.trial.real)));
+    assert_eq!(comparison_warnings(&comparison), []);
+
+    report.trial.failure = Some("mon.a exited unexpectedly".to_owned());
+    assert!(!report.agrees());
+}
+
+#[test]
+fn a_leader_quorum_or_delay_outside_the_simulated_range_disagrees() {
+    let start = "v1 20.2.4 0 40000; 0 0 start; 0 1 start; 0 2 start; 70 0 probing 0; 74 1 probing 0; 80 2 probing 0; \
+        300 0 victory 6 0 1 2; 12000 0 stop";
+    for (victories, agrees) in [
+        ("; 25000 1 victory 8 1 2", true),
+        ("; 25000 1 victory 800 1 2", true),
+        ("; 25000 2 victory 8 1 2", false),
+        ("; 25000 1 victory 8 0 1 2", false),
+        ("; 23000 1 victory 8 1 2", false),
+        ("; 15000 1 victory 8 1 2; 25000 1 victory 10 1 2", false),
+        ("; 25000 1 victory 8 1 2; 39000 1 victory 10 1 2", false),
+        ("", false),
+    ] {
+        let plan = plan("monitors 3\nat 12s kill 0");
+        let trial = trial(&plan, RealRun::parse(&[start, victories].concat(), 3).expect("a recording"));
+        let report = LabReport::new(plan, trial);
+        assert_eq!((report.comparisons[0].agrees(), report.agrees()), (true, agrees), "{victories}");
+    }
+}
+
+/// In this real boot, all five became ready within 11 ms. In exactly that order, simulated monitors need 5 s.
+#[test]
+fn the_order_of_nearly_simultaneous_boots_varies() {
+    let recording = "v1 16.2.15 0 12000; 1 0 start; 5 1 start; 9 2 start; 16 3 start; 20 4 start; 160 1 probing 0; \
+        160 4 probing 0; 164 2 probing 0; 169 3 probing 0; 171 0 probing 0; 217 0 victory 10 0 1 2 3 4";
+    let plan = plan("monitors 5");
+    assert!(compare::compare(&plan, &trial(&plan, RealRun::parse(recording, 5).expect("a recording")))[0].agrees());
+}

@@ -1,0 +1,98 @@
+//! How `monscope lab` starts and stops processes, with a script in place of `ceph-mon`.
+
+use std::process::{Command, Stdio};
+use std::time::Duration;
+use std::{fs, thread};
+
+use rustix::process::{Pid, Signal, kill_process};
+use tempfile::TempDir;
+
+use crate::{capture, monscope};
+
+struct Lab(TempDir);
+
+impl Lab {
+    fn new() -> Self {
+        Self(tempfile::Builder::new().prefix("odd $name; #").tempdir().expect("a folder"))
+    }
+
+    fn command(&self, args: &str) -> Command {
+        let mut command = monscope(&format!("lab --ceph lab/bin {args}"));
+        command.env("TMPDIR", self.0.path()).env("RECORD", self.0.path().join("record"));
+        command
+    }
+
+    fn record(&self) -> String {
+        fs::read_to_string(self.0.path().join("record")).unwrap_or_default()
+    }
+
+    /// The states of the processes in the lab's folder, as `ps` abbreviates them.
+    fn process_states(&self) -> Vec<char> {
+        let processes = fs::read_dir("/proc").expect("Linux").flatten().map(|entry| entry.path());
+        let own = processes.filter(|it| fs::read_link(it.join("cwd")).is_ok_and(|cwd| cwd.starts_with(self.0.path())));
+        own.filter_map(|it| fs::read_to_string(it.join("stat")).ok()?.rsplit_once(") ")?.1.chars().next()).collect()
+    }
+
+    fn wait_until_clean(&self) {
+        let files = || fs::read_dir(self.0.path()).expect("the folder").flatten();
+        wait_until(|| self.process_states().is_empty() && files().all(|file| file.file_name() == "record"));
+    }
+}
+
+#[track_caller]
+fn wait_until(is_done: impl Fn() -> bool) {
+    assert!((0..3_000).inspect(|_| thread::sleep(Duration::from_millis(20))).any(|_| is_done()), "timed out");
+}
+
+#[test]
+fn no_process_or_folder_outlives_a_signal() {
+    for (signal, status) in [(Signal::INT, Some(130)), (Signal::TERM, None), (Signal::KILL, None)] {
+        let lab = Lab::new();
+        let mut child = lab.command("lab/paused.txt --until 5m").stderr(Stdio::null()).spawn().expect("it starts");
+        wait_until(|| lab.process_states().contains(&'T'));
+        kill_process(Pid::from_child(&child), signal).expect("it is running");
+        assert_eq!(child.wait().expect("it ends").code(), status);
+        lab.wait_until_clean();
+    }
+}
+
+#[test]
+fn a_run_ignores_the_environment_and_never_overwrites_logs() {
+    let (lab, out) = (Lab::new(), Lab::new());
+    let mut command = lab.command("lab/idle.txt --until 1s --out");
+    command.arg(out.0.path()).env("CEPH_CONF", "production.conf").env("CEPH_ARGS", "--cluster production");
+    let output = capture(&mut command);
+    assert!(output.stdout.contains("epoch 3: leader mon.a, quorum a"), "{output:?}");
+    assert!(output.stdout.contains("Times after 0 s are shifted by "), "{output:?}");
+    assert!(lab.record().starts_with("--conf ceph.conf -i a -f\n") && !lab.record().contains("CEPH_"));
+    lab.wait_until_clean();
+    let replay = capture(monscope("run --format text").arg(out.0.path().join("replay.txt")));
+    assert!(replay.stdout.contains("Real Ceph 1.2.3: active leader: mon.a"), "{replay:?}");
+
+    let again = capture(&mut command);
+    assert!(again.status == 2 && again.stderr.contains("ceph-mon.a.log`: the file already exists"), "{again:?}");
+}
+
+#[test]
+fn a_monitor_that_exits_fails_the_run() {
+    let lab = Lab::new();
+    let output = capture(lab.command("lab/idle.txt").env("LIFETIME", "0"));
+    let failure = "did not finish: mon.a exited unexpectedly (exit status: 134); FAILED ceph_assert(stub)";
+    assert!(output.status == 1 && output.stdout.contains(failure), "{output:?}");
+    lab.wait_until_clean();
+}
+
+#[test]
+fn errors_are_reported_before_a_monitor_starts() {
+    let lab = Lab::new();
+    for (args, error) in [
+        ("clock-skew", "line 7: the lab does not support the action `clock 2 +8s`"),
+        ("leader-dies --ceph logs", "install the packages ceph-mon and ceph-base"),
+        ("leader-dies --open", "built without the page"),
+        ("leader-dies --out cluster.txt", "cannot write"),
+    ] {
+        let output = capture(lab.command(args).env("MONSCOPE_FIXTURE", "no-page"));
+        assert!(output.status == 2 && output.stderr.contains(error), "{output:?}");
+    }
+    assert_eq!(lab.record(), "");
+}

@@ -1,0 +1,48 @@
+"""Runs every built-in story that `monscope lab` supports once, and prints how many agree with the simulator.
+
+    python3 tests/ceph/stories.py FOLDER [--ceph DIR]
+
+The logs and the JSON report of each story are kept in FOLDER. MONSCOPE names the binary.
+"""
+
+import json
+import os
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+MONSCOPE = os.environ.get("MONSCOPE", "monscope")
+# The monitors mostly wait, but starting too many at once would delay them.
+PARALLEL_LABS = 4
+
+
+def run_story(name: str, folder: Path, options: list[str]) -> list[bool]:
+    """Prints the story's result, and returns whether each of its steps agrees."""
+    command = [MONSCOPE, "lab", name, "--format", "json", "--out", str(folder / name), *options]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    if "the lab does not support" in result.stderr:
+        print(result.stderr.splitlines()[0].replace("error", "skipped", 1), flush=True)
+        return []
+    if not result.stdout:
+        raise SystemExit(result.stderr)
+    (folder / name / "report.json").write_text(result.stdout)
+    report = json.loads(result.stdout)
+    failure = report["real"]["failure"]
+    problems = [f"{step['actions']} at {step['at_ms']} ms" for step in report["steps"] if not step["agrees"]]
+    print(f"{name}:", "agrees" if report["agrees"] else f"DISAGREES: {failure or ', '.join(problems)}", flush=True)
+    return [step["agrees"] and not failure for step in report["steps"]]
+
+
+def main(folder: Path, options: list[str]) -> None:
+    names = [line.split()[0] for line in subprocess.check_output([MONSCOPE, "list"], text=True).splitlines()]
+    with ThreadPoolExecutor(PARALLEL_LABS) as pool:
+        stories = [steps for steps in pool.map(lambda name: run_story(name, folder, options), names) if steps]
+    steps = [agrees for story in stories for agrees in story]
+    print(f"{sum(map(all, stories))} of {len(stories)} stories and {sum(steps)} of {len(steps)} steps agree")
+
+
+if __name__ == "__main__":
+    if not sys.argv[1:]:
+        raise SystemExit(__doc__)
+    main(Path(sys.argv[1]), sys.argv[2:])
