@@ -7,7 +7,7 @@ use std::path::{self, Path};
 use std::time::Duration;
 use std::{io, thread};
 
-use monscope_core::internal::{RealEvent, RealRun};
+use monscope_core::internal::{RealEvent, RealRun, logged_roles};
 use monscope_core::mon::{MonId, Options, Span, Time};
 use monscope_core::scenario::Action;
 
@@ -167,9 +167,12 @@ impl<'a> Cluster<'a> {
     /// The run so far. Unlike `mon_status`, reading the logs does not make the monitors commit anything.
     pub fn observe(&self) -> Result<RealRun> {
         let applied = RealRun { end: self.clock.now(), ..self.applied.clone() };
-        let read = |name: &str| fs::read(self.folder.path().join(logs::file_name(name)));
-        let logs: io::Result<Vec<_>> = self.plan.scenario.monitors.iter().map(|mon| read(&mon.name)).collect();
-        logs::merge(applied, self.plan, &logs.map_err(cannot("read a monitor's log"))?, self.clock.origin)
+        let logs: Result<Vec<_>> = self.plan.scenario.monitors.iter().map(|mon| self.read_log(&mon.name)).collect();
+        logs::merge(applied, self.plan, &logs?, self.clock.origin)
+    }
+
+    fn read_log(&self, name: &str) -> Result<Vec<u8>> {
+        fs::read(self.folder.path().join(logs::file_name(name))).map_err(cannot("read a monitor's log"))
     }
 
     /// As in the simulator, an action that does not apply to the monitor's state changes nothing.
@@ -219,7 +222,11 @@ impl<'a> Cluster<'a> {
 
     /// Returns whether the monitor is running. A simulated one starts instantly, so this waits for a real one.
     fn wait_for_start(&mut self, mon: MonId) -> Result<bool> {
-        let has_started = |cluster: &Self| Ok(cluster.observe()?.state_at(cluster.clock.now()).is_running(mon));
+        let start = self.applied.events.iter().rfind(|(_, id, event)| *id == mon && *event == RealEvent::Start);
+        let start = self.clock.origin.plus(start.map_or(0, |(at, ..)| at.0 as i64));
+        let has_started = |cluster: &Self| {
+            Ok(logged_roles(&cluster.read_log(cluster.plan.name(mon))?).iter().any(|(at, _)| *at > start))
+        };
         Ok(self.processes.get(&mon).is_some_and(|process| !process.is_paused)
             && self.wait(self.clock.now() + STARTUP_TIMEOUT, has_started)?)
     }

@@ -88,8 +88,10 @@ pub(super) fn compare(plan: &Plan, trial: &Trial) -> Vec<StepComparison> {
     let summarize = |runs: &[(Vec<Victory>, Span)], step: usize| {
         let mut summary = Summary::default();
         for (victories, offset) in runs {
-            let start =
-                |step: usize| Some(trial.steps.get(step)?.started + if step > 0 { *offset } else { Span::ZERO });
+            let start = |step: usize| {
+                let step = trial.steps.get(step)?;
+                Some(step.started + if step.due > plan.boot_time { *offset } else { Span::ZERO })
+            };
             let index = |step| victories.partition_point(|victory| start(step).is_none_or(|start| victory.at < start));
             summary.add(start(step).unwrap_or_default(), &victories[index(step)..index(step + 1)]);
         }
@@ -129,7 +131,7 @@ fn applied_script(real: &RealRun, random: &mut Chance) -> Vec<Scripted> {
     script
 }
 
-/// Returns the victories of one run, and how much later than in the real run its second step came.
+/// Returns the victories of one run, and how much later than in the real run the steps after the boot came.
 fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
     // No monitor has this id, so the stream differs from that of every link.
     let mut random = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));
@@ -140,10 +142,11 @@ fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
     cluster.network.session = if seed.is_multiple_of(2) { Session::Lossless } else { Session::Messenger };
 
     let script = applied_script(&trial.real, &mut random);
-    let second_step = trial.steps.get(1).map_or(trial.real.end, |step| step.started);
-    let (initial, later) = script.split_at(script.partition_point(|it| it.at < second_step));
+    let boot_end =
+        trial.steps.iter().find(|step| step.due > plan.boot_time).map_or(trial.real.end, |step| step.started);
+    let (initial, later) = script.split_at(script.partition_point(|it| it.at < boot_end));
     let (mut run, mut victories) = (Simulation::new(&cluster, initial.to_vec()), Vec::new());
-    let mut now = second_step;
+    let mut now = boot_end;
     record(&mut run, now, &mut victories);
     if !plan.first_quorum.is_empty() {
         while full_quorum(&run.world).is_none() && now < Time::ZERO + quorum_timeout(plan) {
@@ -153,7 +156,7 @@ fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
         // A fault can come at any point between two lease renewals.
         now += random.span(Span::ZERO, cluster.options.mon_lease);
     }
-    let offset = now.since(second_step);
+    let offset = now.since(boot_end);
     let end = trial.real.end + offset;
     let mut script: Vec<_> = later.iter().map(|it| Scripted { at: it.at + offset, ..it.clone() }).collect();
     let has_commits = random.below(2) == 0;

@@ -20,16 +20,18 @@ pub(super) enum Status {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Check {
     pub status: Status,
+    /// The time of the expectation in the real run.
+    pub due: Time,
     /// The period in which the conditions held that decides the status, or else the nearest one.
     pub held: Option<(Time, Time)>,
 }
 
 pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> Check {
     let (real, context) = (&trial.real, Context { plan, trial });
-    if expect.what.iter().any(|it| context.holds(it, Time::ZERO, &RealState::default()).is_none()) {
-        return Check { status: Status::Undecidable, held: None };
-    }
     let due = context.real_time(expect.when.time());
+    if expect.what.iter().any(|it| context.holds(it, Time::ZERO, &RealState::default()).is_none()) {
+        return Check { status: Status::Undecidable, due, held: None };
+    }
     let all_hold = |at, state: &RealState| expect.what.iter().all(|it| context.holds(it, at, state) == Some(true));
     // An upper limit is trivially true at first, so it is checked only when it is due.
     let is_limit =
@@ -53,7 +55,7 @@ pub(super) fn check(expect: &Expect, plan: &Plan, trial: &Trial) -> Check {
         _ if is_true == expect.never => Status::NotMet,
         _ => Status::Met,
     };
-    Check { status, held: held.copied() }
+    Check { status, due, held: held.copied() }
 }
 
 struct Context<'a> {
@@ -63,7 +65,7 @@ struct Context<'a> {
 
 impl Context<'_> {
     fn shifted(&self, at: Time) -> Time {
-        if at == Time::ZERO { at } else { at + self.trial.shift }
+        if at <= self.plan.boot_time { at } else { at + self.trial.shift }
     }
 
     /// An expectation follows the actions that have the same time.

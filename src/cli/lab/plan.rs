@@ -1,12 +1,14 @@
 //! Checks that real monitors can run a scenario, and reduces it to what they will run.
 
+use std::collections::BTreeSet;
+
 use monscope_core::internal::{Simulation, syntax_tree};
 use monscope_core::mon::{MonId, Span, State, Time};
 use monscope_core::scenario::syntax::value::{Field, Value};
 use monscope_core::scenario::{
     Action, Edition, Expect, HealLink, How, MonSpec, Network, Scenario, Session, Share, Starts, read_action,
 };
-use monscope_core::sim::World;
+use monscope_core::sim::{Cluster, World};
 
 use crate::error::{Error, Result};
 
@@ -24,7 +26,9 @@ pub(super) struct Plan {
     pub scenario: Scenario,
     pub expects: Vec<Expect>,
     pub end: Time,
-    /// The quorum that must form before the first action after 0 s. Empty if that action is meant to precede it.
+    /// The time of the last boot that precedes the first quorum.
+    pub boot_time: Time,
+    /// The quorum that must form before any later action. Empty if a fault is meant to precede it.
     pub first_quorum: Vec<MonId>,
     pub notes: Vec<String>,
 }
@@ -50,8 +54,12 @@ impl Plan {
                 .help("set another end with `--until`"));
         }
         let scenario = reduce(original, end);
-        let first_quorum = first_quorum(&scenario, end);
-        Ok(Self { scenario, expects: original.expects.clone(), end, first_quorum, notes: notes(original) })
+        let starts = |action: &Action| matches!(action, Action::Boot(mons) | Action::Restart(mons) if !mons.is_empty());
+        if !scenario.script.iter().any(|scripted| starts(&scripted.action)) {
+            return Err(Error::new(format!("{label}: no monitor boots before the run ends at {end} s")));
+        }
+        let (boot_time, first_quorum) = first_quorum(&scenario, end).unwrap_or_default();
+        Ok(Self { scenario, expects: original.expects.clone(), end, boot_time, first_quorum, notes: notes(original) })
     }
 
     pub fn name(&self, mon: MonId) -> &str {
@@ -174,17 +182,19 @@ fn notes(original: &Scenario) -> Vec<String> {
     [always.to_owned()].into_iter().chain(also).collect()
 }
 
-/// The running monitors, if the simulator can have them all in quorum when the scenario's next action is due.
-fn first_quorum(scenario: &Scenario, end: Time) -> Vec<MonId> {
-    const SEEDS: u64 = 10;
-    let (initial, later) = scenario.script.split_at(scenario.script.partition_point(|it| it.at == Time::ZERO));
-    let quorum = |seed| {
-        let mut run = Simulation::new(&Scenario { seed, ..scenario.clone() }.cluster(), initial.to_vec());
-        run.advance_to(later.first().map_or(end, |next| next.at));
-        full_quorum(&run.world)
-    };
+/// The first boot after which the simulator can have all running monitors in quorum before the next action.
+fn first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
     // A single run could be one in which a race delays the election.
-    (0..SEEDS).find_map(quorum).unwrap_or_default()
+    const SEEDS: u64 = 10;
+    let startup = scenario.script.iter().take_while(|it| it.at == Time::ZERO || matches!(it.action, Action::Boot(_)));
+    BTreeSet::from_iter(startup.map(|it| it.at)).into_iter().find_map(|at| {
+        let (initial, later) = scenario.script.split_at(scenario.script.partition_point(|it| it.at <= at));
+        (0..SEEDS).find_map(|seed| {
+            let mut run = Simulation::new(&Cluster { seed, ..scenario.cluster() }, initial.to_vec());
+            run.advance_to(later.first().map_or(end, |next| next.at));
+            Some((at, full_quorum(&run.world)?))
+        })
+    })
 }
 
 /// The monitors that are up, if all of them are in a working quorum.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use monscope_core::internal::{RealRun, Simulation, named_action_words};
 use monscope_core::mon::{MonId, Span, Time};
-use monscope_core::scenario::{By, Change, ENGINE, Note, Scenario, Scripted, limits};
+use monscope_core::scenario::{By, Change, ENGINE, Expect, Note, Scenario, Scripted, limits};
 use serde_json::{Value, json};
 
 use super::compare::{self, Outcome, RUNS, StepComparison, Summary, TOLERANCE, Victory};
@@ -41,8 +41,10 @@ impl LabReport {
         let (count, strategy, end) = (monitors.len(), strategy.name(), seconds(real.end.0));
         report.line(PLAIN, format!("Ceph {} · monitors: {count} · {strategy} · {end} s", real.version));
         if *shift > Span::ZERO {
-            report
-                .line(PLAIN, format!("Times after 0 s are shifted by {shift} s, until the first quorum had settled."));
+            report.line(
+                PLAIN,
+                format!("The lab waited for the first quorum to settle, which shifted later times by {shift} s."),
+            );
         }
         let victories = compare::real_victories(real);
         report.newline().line(BOLD, format!("Real victories: {}", victories.len()));
@@ -54,9 +56,15 @@ impl LabReport {
         if !self.plan.expects.is_empty() {
             report.newline().line(BOLD, "Expectations in the real run (they do not affect the exit status)");
         }
-        for (line, Check { status, held }) in self.checks() {
+        for (expect, mut line, Check { status, due, held }) in self.checks() {
+            if *shift > Span::ZERO {
+                line += &format!(" (due at {} s)", seconds(due.0));
+            }
             let detail = match (status, held) {
                 (Status::Undecidable, _) => "the logs cannot decide it".to_owned(),
+                (Status::NotMet, Some((from, to))) if !expect.never => {
+                    format!("the condition did hold at another time, from {} to {} s", precise(from), precise(to))
+                }
                 (_, Some((from, to))) if from == to => format!("the condition held at {} s", precise(from)),
                 (_, Some((from, to))) => format!("the condition held from {} to {} s", precise(from), precise(to)),
                 (Status::NotDue, None) => "the run ended first".to_owned(),
@@ -93,7 +101,7 @@ impl LabReport {
         match &self.trial.failure {
             Some(failure) => format!("The real run did not finish: {failure}"),
             None if outside == 0 => format!("The real run is within {range}. It is only one sample."),
-            None => format!("The real run is outside {range} after {outside} of {all} steps."),
+            None => format!("The real run is outside {range} in {outside} of {all} steps."),
         }
     }
 
@@ -109,14 +117,15 @@ impl LabReport {
                 "real": self.summary_json(&it.real), "simulated": self.summary_json(&it.simulated),
             })
         };
-        let check = |(line, Check { status, held }): (String, Check)| {
+        let check = |(_, line, Check { status, due, held }): (_, String, Check)| {
             let held = held.map(|(from, to)| [from.0 / 1_000, to.0 / 1_000]);
-            json!({ "expect": line, "status": status_name(status).replace(' ', "_"), "held_ms": held })
+            let status = status_name(status).replace(' ', "_");
+            json!({ "expect": line, "status": status, "due_ms": due.0 / 1_000, "held_ms": held })
         };
         let mut simulated = Vec::new();
         compare::record(&mut Simulation::of(&self.replay()), real.end, &mut simulated);
         json!({
-            "agrees": self.agrees(),
+            "agrees": self.agrees(), "warnings": self.trial.warnings,
             "real": {
                 "version": real.version, "shift_ms": shift.0 / 1_000, "end_ms": real.end.0 / 1_000, "failure": failure,
                 "victories": Value::from_iter(compare::real_victories(real).into_iter().map(victory)),
@@ -157,17 +166,21 @@ impl LabReport {
         let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \
             actions, and the states and votes in the logs. It shows no messages or timers.";
         let actions = steps.iter().filter(|step| step.due > Time::ZERO);
-        let actions = actions.map(|step| (step.finished, format!("Applied to both runs: {}.", self.step_name(step))));
+        let actions = actions.map(|step| (step.finished, format!("Scenario action: {}.", self.step_name(step))));
         let victories = compare::real_victories(real);
+        let serving = real.periods(|_, state| state.serving().is_some());
         let victories = victories.iter().map(|Victory { at, epoch, leader, quorum }| {
-            let (name, quorum) = (self.plan.name(*leader), self.names(quorum).join(" "));
+            let (name, quorum) = (self.plan.name(*leader), self.names(quorum).join(", mon."));
             let rival = victories.iter().find(|other| other.epoch == *epoch && other.at < *at);
             let rival = rival.map(|it| format!(" mon.{} had already won the same epoch.", self.plan.name(it.leader)));
             let text = format!(
-                "In the real run, mon.{name} won epoch {epoch} at {} s, with the votes of {quorum}.",
+                "In the real run, mon.{name} won epoch {epoch} at {} s, with the votes of mon.{quorum}.",
                 precise(*at)
             );
-            (*at, text + &rival.unwrap_or_default())
+            // Wait for the peons to follow, unless that would miss the second leader.
+            let settled = serving.iter().map(|(from, _)| *from).find(|from| (*at..*at + TOLERANCE).contains(from));
+            let is_shown = |at: &Time| rival.is_none() && real.state_at(*at).monitor(*leader).epoch == *epoch;
+            (settled.filter(is_shown).unwrap_or(*at), text + &rival.unwrap_or_default())
         });
         let all = [(Time::ZERO, introduction.to_owned())].into_iter().chain(actions).chain(victories);
         // The recording has whole milliseconds. Of several notes in one, the last is shown.
@@ -180,9 +193,11 @@ impl LabReport {
         self.trial.steps.iter().zip(&self.comparisons)
     }
 
-    fn checks(&self) -> impl Iterator<Item = (String, Check)> {
+    fn checks(&self) -> impl Iterator<Item = (&Expect, String, Check)> {
         let Self { plan, trial, .. } = self;
-        plan.expects.iter().map(|expect| (plan.scenario.expect_line(expect), expect::check(expect, plan, trial)))
+        plan.expects
+            .iter()
+            .map(|expect| (expect, plan.scenario.expect_line(expect), expect::check(expect, plan, trial)))
     }
 
     fn names(&self, monitors: &[MonId]) -> Vec<&str> {
@@ -233,5 +248,5 @@ fn seconds(micros: u64) -> String {
 }
 
 fn precise(at: Time) -> String {
-    format!("{:.3}", at.0 as f64 / 1e6)
+    format!("{:.3}", (at.0 / 1_000) as f64 / 1e3)
 }

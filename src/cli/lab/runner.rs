@@ -28,7 +28,7 @@ pub(super) struct Step {
 pub(super) struct Trial {
     pub real: RealRun,
     pub steps: Vec<Step>,
-    /// How much later everything after 0 s happened, because the first quorum had not settled.
+    /// How much later everything after the boot happened, because the first quorum had not settled.
     pub shift: Span,
     /// Why the run ended early.
     pub failure: Option<String>,
@@ -61,7 +61,7 @@ fn play(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Result<()>
     let steps = groups.map(|group| (group[0].at, group.iter().map(|it| it.action.clone()).collect()));
     let mut awaits_quorum = !plan.first_quorum.is_empty();
     for (at, actions) in steps.chain([(plan.end, Vec::new())]) {
-        if at > Time::ZERO && std::mem::take(&mut awaits_quorum) {
+        if at > plan.boot_time && std::mem::take(&mut awaits_quorum) {
             wait_for_quorum(cluster, &plan.first_quorum, quorum_timeout(plan))?;
             trial.shift = Span::from_ms(cluster.clock.now().since(at).0.div_ceil(1_000));
         }

@@ -57,6 +57,7 @@ fn a_refusal_names_the_cause_and_its_line() {
             "line 4: the lab does not support the setting `disallowed`",
         ),
         ("fsid one\nmon b fsid other", "line 3: the lab does not support the setting `fsid`"),
+        ("mon a starts down\nmon b starts down\nmon c starts down", "no monitor boots"),
         ("at 3600s kill 0", "the run must end after 0 s and within one hour"),
     ] {
         let error = try_plan(&format!("monitors 3\n{lines}")).err().expect(lines);
@@ -87,7 +88,8 @@ fn actions_wait_for_the_first_quorum_only_if_they_are_meant_to_follow_it() {
     for (lines, quorum) in [
         ("at 1s kill 0", &[0, 1, 2][..]),
         ("at 0s boot 1 2\nat 12s boot 0", &[1, 2]),
-        ("at 0s boot 1 2\nat 2s boot 0", &[]),
+        ("at 0s boot 1 2\nat 2s kill 1", &[]),
+        ("at 2s boot 1 2\nat 3s boot 0\nat 15s kill 0", &[0, 1, 2]),
         ("at 0s partition 0 | 1 2\nat 20s heal", &[]),
     ] {
         assert_eq!(plan(&format!("monitors 3\n{lines}")).first_quorum, ids(quorum), "{lines}");
@@ -171,7 +173,10 @@ fn real_logs_show_two_leaders_in_one_epoch() {
     assert_eq!(listed[..4], [(0, 8, "a"), (23, 10, "b"), (26, 10, "a"), (31, 14, "a")]);
     assert_eq!([&victories[1].quorum, &victories[2].quorum], [&ids(&[1, 2, 3, 4]), &ids(&[0, 2, 3, 4])]);
 
-    let scene = real_recording(&trial.real, &plan.scenario).scene(victories[2].at);
+    let recording = real_recording(&trial.real, &plan.scenario);
+    // Three monitors have voted for both candidates.
+    assert!(recording.scene(Time::from_ms(23_000)).monitors[..2].iter().all(|mon| mon.acked_me.len() == 4));
+    let scene = recording.scene(victories[2].at);
     for (mon, rank) in scene.monitors.iter().zip([0, 1]) {
         assert_eq!((mon.state, mon.epoch, mon.leader), (Some(State::Leader), Some(10), Some(Rank(rank))));
     }
@@ -184,7 +189,7 @@ fn expectations_say_whether_and_when_they_held() {
         ("by 30s two_leaders", Status::Met, Some(26)),
         ("at 27.35s two_leaders", Status::NotMet, Some(26)),
         ("by 20s two_leaders", Status::NotMet, Some(26)),
-        ("by 20s never leaders >= 2", Status::Met, Some(23)),
+        ("by 20s never leaders >= 2", Status::Met, Some(26)),
         ("by 90s never two_leaders", Status::NotMet, Some(26)),
         ("at 24s leader 1 quorum 1 2 3 4 left_out all_up", Status::Met, Some(23)),
         ("at 10s never serving", Status::Met, Some(0)),

@@ -63,7 +63,7 @@ fn a_run_ignores_the_environment_and_never_overwrites_logs() {
     command.arg(out.0.path()).env("CEPH_CONF", "production.conf").env("CEPH_ARGS", "--cluster production");
     let output = capture(&mut command);
     assert!(output.stdout.contains("epoch 3: leader mon.a, quorum a"), "{output:?}");
-    assert!(output.stdout.contains("Times after 0 s are shifted by "), "{output:?}");
+    assert!(output.stdout.contains("which shifted later times by "), "{output:?}");
     assert!(lab.record().starts_with("--conf ceph.conf -i a -f\n") && !lab.record().contains("CEPH_"));
     lab.wait_until_clean();
     let replay = capture(monscope("run --format text").arg(out.0.path().join("replay.txt")));
