@@ -50,7 +50,7 @@ pub use crate::view::draw::xml::escape_xml;
 pub use crate::view::narration::{conceal_answer, highlighted_monitor, icon_state, lane_count, task_summary};
 pub use crate::view::phase_bar::{PhaseBar, PhaseSegment, phase_name};
 pub use crate::view::phase_sentence::Claim;
-pub use crate::view::real_comparison::real_difference;
+pub use crate::view::real_comparison::{has_real_run, real_difference};
 pub use crate::view::recording::of_real_run::real_recording;
 pub use crate::view::sequence::{
     Sequence, SequenceArea, SequenceLayout, SequenceOptions, SequenceRounds, SequenceTarget,

@@ -7,6 +7,7 @@ use monscope_core::player::{Met, Player};
 use monscope_core::scenario::gallery::{GALLERY, find};
 use monscope_core::scenario::{Action, Scenario, read};
 use monscope_core::text::Lang;
+use monscope_core::view::Source;
 
 fn story(slug: &str) -> Scenario {
     find(slug).expect("a story").scenario()
@@ -168,6 +169,8 @@ fn the_notes_are_true_of_the_real_run() {
     assert_eq!((leader, elections, blocked), (Some(MonId(1)), 1, Span::from_ms(13_079)));
     player.advance_to(seconds(35));
     assert!(scene(35_000).monitors[1].epoch > Some(player.world().monitor(MonId(1)).elector.epoch()));
+
+    assert!(Source::caption(&player, Lang::En).1.starts_with("Simulated · "));
 
     player.apply(Action::Kill(vec![MonId(1)])).expect("a valid action");
     assert!(real_run(&player).1[0].contains("only to the simulation"));

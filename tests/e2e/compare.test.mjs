@@ -258,8 +258,8 @@ test("a real run is shown beside its simulation, on the same clock", () =>
     await timeline(page, real).click({ position: { x: width * 0.75, y: height / 3 } });
     await page.expectVerdict(/the real monitors have blocked map updates 1\.1 s longer/);
     await expectRow(page, real, "mon.b", "1");
-    const positions = ["Simulated", real].map((run) => timeline(page, run).getAttribute("aria-valuenow"));
-    assert.equal(...(await Promise.all(positions)));
+    const position = (run) => timeline(page, run).getAttribute("aria-valuenow");
+    assert.equal(await position("Simulated"), await position(real));
 
     await monitor(page, real, "b.*leader").click();
     await page.expectVisible(page.region.getByText("The real run is a recording."));

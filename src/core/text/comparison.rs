@@ -58,6 +58,11 @@ phrases! {
     RealUnreadable = "The real run cannot be shown.",
     RealBlockedLonger = "So far, the real monitors have blocked map updates {span} longer than the simulated ones.",
     RealBlockedShorter = "So far, the simulated monitors have blocked map updates {span} longer than the real ones.",
+    RealStarting = "The real monitors have not formed their first quorum yet.",
+    RealOnlySimulatedLeader = "Only the simulated cluster has an active leader.",
+    RealOnlyRealLeader = "Only the real cluster has an active leader.",
+    RealLeadersDiffer = "The two clusters have different leaders.",
+    RealElectionsDiffer = "So far, the two clusters have had different numbers of elections.",
     RealOutdated = "The scenario has changed since the real run was recorded. The changes apply only to \
         the simulation.",
     RealUnknownFormat = "The `compare real` line is not in a format that this version of monscope can read.",

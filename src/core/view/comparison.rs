@@ -112,7 +112,7 @@ pub(super) fn leader_name(scenario: &Scenario, leader: Option<MonId>, lang: Lang
 }
 
 /// States the most important difference.
-pub(super) fn sentence([first, second]: &[Row; 2], lang: Lang) -> String {
+fn sentence([first, second]: &[Row; 2], lang: Lang) -> String {
     let ordered = |is_first_more: bool| if is_first_more { (first, second) } else { (second, first) };
     let (longer, shorter) = ordered(first.blocked > second.blocked);
     let (more, fewer) = ordered(first.elections > second.elections);

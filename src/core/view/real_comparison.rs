@@ -1,11 +1,12 @@
 //! How the outcome of a simulation differs from that of a real run.
 
-use super::comparison::{Difference, MIN_BLOCKED_DIFFERENCE, Row, labels, leader_name, row, sentence};
+use super::comparison::{Difference, MIN_BLOCKED_DIFFERENCE, Row, labels, leader_name, row};
 use crate::experiment::Outcome;
 use crate::experiment::real_run::RealRun;
 use crate::mon::Span;
 use crate::player::Player;
-use crate::text::{Lang, Strings};
+use crate::scenario::{Change, Scenario};
+use crate::text::{Lang, Phrase, Strings};
 
 /// The outcomes of both up to the player's current time.
 pub fn real_difference(player: &Player, real: &RealRun, lang: Lang) -> Difference {
@@ -17,8 +18,26 @@ pub fn real_difference(player: &Player, real: &RealRun, lang: Lang) -> Differenc
     }
     let Outcome { leader, elections, blocked, .. } = real.outcome(player.now());
     let gap = Span(blocked.0.abs_diff(simulated.blocked.0));
-    let longer = if blocked > simulated.blocked { Strings::RealBlockedLonger } else { Strings::RealBlockedShorter };
+    let has_started = real.periods(|_, state| state.serving().is_some()).iter().any(|(from, _)| *from <= player.now());
+    let sentence = match (player.world().serving(), leader) {
+        _ if !has_started => Strings::RealStarting,
+        _ if gap >= MIN_BLOCKED_DIFFERENCE && blocked > simulated.blocked => Strings::RealBlockedLonger,
+        _ if gap >= MIN_BLOCKED_DIFFERENCE => Strings::RealBlockedShorter,
+        (Some(_), None) => Strings::RealOnlySimulatedLeader,
+        (None, Some(_)) => Strings::RealOnlyRealLeader,
+        (one, other) if one != other => Strings::RealLeadersDiffer,
+        _ if elections != simulated.elections => Strings::RealElectionsDiffer,
+        _ => Phrase::CompareSame,
+    };
     let rows = [simulated, Row { label, leader: leader_name(player.scenario(), leader, lang), elections, blocked }];
-    let blocked = (gap >= MIN_BLOCKED_DIFFERENCE).then(|| longer.with("span", lang.span_left(gap)).text(lang));
-    Difference { sentence: blocked.unwrap_or_else(|| sentence(&rows, lang)), rows }
+    Difference { sentence: sentence.with("span", lang.span_left(gap)).text(lang), rows }
+}
+
+pub fn has_real_run(scenario: &Scenario) -> bool {
+    scenario.compare.iter().any(|change| matches!(change, Change::Real(_)))
+}
+
+/// An image shows only the simulation, so it must say so if its title and notes also describe a real run.
+pub(super) fn image_label(scenario: &Scenario, lang: Lang) -> Option<String> {
+    has_real_run(scenario).then(|| [lang.say(Strings::RealSimulated), " · "].concat())
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::real_comparison::image_label;
 use super::stage::headline::stage_verdict;
 use super::stage::scene::Scene;
 use super::timeline::{Facts, Notes, facts_of};
@@ -239,7 +240,8 @@ impl Source for Player {
     }
 
     fn caption(&self, lang: Lang) -> (String, String) {
-        (still::title(self.scenario(), lang).to_owned(), still::facts(self.scenario(), lang).join(" · "))
+        let label = image_label(self.scenario(), lang).unwrap_or_default();
+        (still::title(self.scenario(), lang).to_owned(), label + &still::facts(self.scenario(), lang).join(" · "))
     }
 
     fn file_name(&self, extension: &str, lang: Lang) -> String {

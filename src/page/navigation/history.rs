@@ -124,6 +124,10 @@ impl Entry {
             return;
         }
         let mut params = Params::current();
+        // A file from the CLI always opens at its start, and only this URL can open it again.
+        if params.get("open").is_some() {
+            return;
+        }
         if ["scenario", "src", "s"].iter().all(|name| params.get(name).is_none()) {
             // The front page plays to its first step by itself, and should stay fit for a bookmark.
             if page.run.with_player(Player::step_told) <= Some(0) && params.get("t").is_none() {

@@ -1,6 +1,6 @@
 //! What an author says: monitors with their discs, commands, and words that explain themselves.
 
-use monscope_core::internal::{highlighted_monitor, icon_state};
+use monscope_core::internal::{has_real_run, highlighted_monitor, icon_state};
 use monscope_core::mon::MonId;
 use monscope_core::scenario::gallery;
 use monscope_core::text::glossary::Term;
@@ -16,14 +16,17 @@ use crate::page::state::{PageHandle, RunHandle, use_page};
 
 /// The monitor that the story's current step is about.
 pub fn told(run: &RunHandle) -> Option<MonId> {
-    let scene = (run.story().is_followed() && !run.is_recorded()).then(|| run.scene())?;
+    // Beside a real run, a note can be about that run alone.
+    let has_recording = run.is_recorded() || run.with_player(|player| has_real_run(player.scenario()));
+    let scene = (run.story().is_followed() && !has_recording).then(|| run.scene())?;
     run.story().with_lesson(|lesson, player| highlighted_monitor(lesson, player, &scene))
 }
 
 /// What the author says now.
 pub fn note(page: &PageHandle) -> Option<String> {
     let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
-    note.filter(|_| !page.run.is_recorded())
+    let has_real_run_ended = page.second().is_none() && page.run.with_player(|player| has_real_run(player.scenario()));
+    note.filter(|_| !page.run.is_recorded() && !has_real_run_ended)
 }
 
 /// An author's text, which can be about either run of a comparison.

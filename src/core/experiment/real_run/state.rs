@@ -23,6 +23,8 @@ pub struct RealState {
     monitors: BTreeMap<MonId, RealMonitor>,
     /// The quorum of each monitor's last victory.
     quorums: BTreeMap<MonId, Vec<MonId>>,
+    /// The votes for each candidate and epoch. A candidate keeps a vote even if the voter then defers to another.
+    votes: BTreeMap<(MonId, u32), Vec<MonId>>,
     /// Both directions of each link that is cut.
     pub cuts: BTreeSet<(MonId, MonId)>,
     /// The monitors that have been in a quorum.
@@ -32,6 +34,10 @@ pub struct RealState {
 
 impl RealState {
     pub(super) fn apply(&mut self, mon: MonId, event: &RealEvent) {
+        if let RealEvent::Role { state: State::Electing, epoch, supports: Some(candidate) } = *event {
+            let voters = self.votes.entry((candidate, epoch)).or_default();
+            voters.extend((!voters.contains(&mon)).then_some(mon));
+        }
         let monitor = self.monitors.entry(mon).or_insert(DOWN);
         match *event {
             RealEvent::Role { state, epoch, supports } => *monitor = RealMonitor { state, epoch, supports, ..*monitor },
@@ -55,6 +61,10 @@ impl RealState {
 
     pub fn is_running(&self, mon: MonId) -> bool {
         self.monitor(mon).state != State::Down && !self.monitor(mon).is_paused
+    }
+
+    pub fn voters_for(&self, candidate: MonId) -> &[MonId] {
+        self.votes.get(&(candidate, self.monitor(candidate).epoch)).map_or(&[], Vec::as_slice)
     }
 
     pub fn quorum_of(&self, leader: MonId) -> &[MonId] {

@@ -11,6 +11,7 @@ use crate::player::phases::{Focus, Phases};
 use crate::view::draw::film::{Act, Film, Track};
 use crate::view::draw::text_width::wrapped;
 use crate::view::draw::{Pen, Point, Shape, Type, glyph};
+use crate::view::real_comparison::image_label;
 use crate::view::stage::emphasis::Emphasis;
 use crate::view::stage::headline::stage_verdict;
 use crate::view::stage::in_motion::{MessageLabel, Moving, Queue};
@@ -59,6 +60,8 @@ struct Ring {
 pub(super) struct Recorder<'a> {
     shot: &'a Shot,
     title: String,
+    /// Precedes each headline.
+    label: Line,
     notes: Vec<(u64, String)>,
     discs: Vec<Point>,
     stage: Point,
@@ -100,6 +103,7 @@ impl<'a> Recorder<'a> {
         Self {
             shot,
             title: title(player.scenario(), shot.lang).to_owned(),
+            label: image_label(scenario, shot.lang).map(Line::plain).unwrap_or_default(),
             notes: texts.map(|(at, text)| (at.0 / 1_000, text.to_owned())).collect(),
             discs: Vec::new(),
             stage: (shot.width, height),
@@ -160,7 +164,8 @@ impl<'a> Recorder<'a> {
     }
 
     fn draw(&self, scene: Scene, rests: Scene) -> Ring {
-        let headline = stage_verdict(&scene, scene.now, self.shot.lang).headline;
+        let mut headline = self.label.clone();
+        headline.append(&stage_verdict(&scene, scene.now, self.shot.lang).headline);
         let headline = Shape::text(headline, (MARGIN, 34.0), HEAD);
         let room = Room {
             width: self.stage.0,

@@ -55,12 +55,6 @@ pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
     let ranks = scene.monitors.iter().map(|mon| mon.rank.or(state.joined.get(&mon.id).map(|id| Rank(id.0))));
     let ranks: Vec<Option<Rank>> = ranks.collect();
     let rank = |mon: MonId| ranks[mon.index()];
-    // An even epoch means that the monitor has not joined the new election yet.
-    let vote = |mon: MonId| {
-        let it = state.monitor(mon);
-        let is_voting = it.state == State::Electing && !it.has_exited_quorum && !it.epoch.is_multiple_of(2);
-        it.supports.filter(|_| is_voting).map(|candidate| (candidate, it.epoch))
-    };
     for mon in &mut scene.monitors {
         let logged = state.monitor(mon.id);
         let leader = logged.supports.filter(|_| logged.state.in_quorum());
@@ -68,10 +62,11 @@ pub(super) fn add_details(scene: &mut Scene, state: &RealState) {
         mon.epoch = Some(logged.epoch).filter(|epoch| *epoch > 0);
         mon.leader = leader.and_then(rank);
         mon.quorum = leader.iter().flat_map(|leader| state.quorum_of(*leader)).copied().filter_map(rank).collect();
-        mon.electing_me = vote(mon.id).is_some_and(|(candidate, _)| candidate == mon.id);
-        mon.leader_acked = vote(mon.id).filter(|_| !mon.electing_me).and_then(|(candidate, _)| rank(candidate));
-        let voters = (0..ranks.len() as u8).map(MonId).filter(|voter| mon.electing_me && vote(*voter) == vote(mon.id));
-        mon.acked_me = voters.filter_map(rank).collect();
+        // An even epoch means that the monitor has not joined the new election yet.
+        let is_voting = logged.state == State::Electing && !logged.has_exited_quorum && !logged.epoch.is_multiple_of(2);
+        mon.electing_me = is_voting && logged.supports == Some(mon.id);
+        mon.leader_acked = logged.supports.filter(|_| is_voting && !mon.electing_me).and_then(rank);
+        mon.acked_me = state.voters_for(mon.id).iter().copied().filter(|_| mon.electing_me).filter_map(rank).collect();
         (mon.paused, mon.participating) = (logged.is_paused, !logged.has_exited_quorum);
     }
     scene.leader = state.serving();

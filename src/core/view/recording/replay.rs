@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::{Origin, Recording, until};
+use crate::experiment::real_run::RealEvent;
 use crate::mon::{MonId, Time};
 use crate::player::Clock;
 use crate::text::Strings;
@@ -48,7 +49,10 @@ impl Recording {
     /// The time of the next or previous event.
     pub(crate) fn event_beside(&self, now: Time, direction: Direction, only_elections: bool) -> Option<Time> {
         let events = self.events.iter().filter(|event| !only_elections || event.incident.is_none());
-        beside(events.map(|event| event.at), now, direction)
+        // A recording has either events or a real run, so the times stay in order.
+        let real = self.real.iter().flat_map(|real| &real.events);
+        let real = real.filter(|(.., event)| !matches!(event, RealEvent::Role { .. })).map(|(at, ..)| at.0);
+        beside(events.map(|event| event.at).chain(real), now, direction)
     }
 }
 

@@ -4,7 +4,7 @@ use super::{Origin, Quorum, Recording, Status};
 use crate::mon::{MonId, State};
 use crate::text::Strings;
 use crate::view::stage::label::state_word;
-use crate::view::verdict::{blocked_for, quorum_line};
+use crate::view::verdict::{blocked_for, lacks_majority, quorum_line};
 use crate::view::wording::{Lang, Line, Phrase, Said, Tone};
 use crate::view::{Known, MonScene, Scene, Verdict};
 
@@ -13,6 +13,9 @@ impl Recording {
         if let Some(latest) = self.latest_at(scene.now) {
             let since = if self.has_status { lang.plain(Strings::RecordedWithStatus) } else { Line::default() };
             return Verdict { since, ..latest.verdict(scene, lang) };
+        }
+        if let Some(headline) = self.real.as_ref().and_then(|_| election_headline(scene, lang)) {
+            return Verdict { headline, line: self.states(scene, lang), ..Verdict::default() };
         }
         let reach = |group: &Vec<MonId>| {
             Phrase::RecordedReach.with("mons", names(group.iter().filter_map(|id| scene.mon(*id)), lang)).text(lang)
@@ -68,6 +71,23 @@ impl Recording {
         };
         Line::plain(groups.into_iter().map(part).collect::<Vec<_>>().join(" · "))
     }
+}
+
+/// The headline that a simulation has in the same state. It needs each monitor's own epoch.
+fn election_headline(scene: &Scene, lang: Lang) -> Option<Line> {
+    let leaders =
+        |epoch| scene.monitors.iter().filter(move |mon| mon.state == Some(State::Leader) && mon.epoch == Some(epoch));
+    if let Some(epoch) = scene.monitors.iter().filter_map(|mon| mon.epoch).find(|epoch| leaders(*epoch).count() == 2) {
+        return Some(
+            Strings::VerdictBothWon
+                .with("mons", names(leaders(epoch), lang))
+                .with("epoch", u64::from(epoch))
+                .line(lang),
+        );
+    }
+    let epoch = scene.monitors.iter().filter(|mon| mon.electing_me && !mon.paused).filter_map(|mon| mon.epoch).max()?;
+    let headline = Strings::HeadlineElection.with("epoch", u64::from(epoch));
+    (scene.leader.is_none() && !lacks_majority(scene)).then(|| headline.toned_line(Tone::of(State::Electing), lang))
 }
 
 fn names<'a>(mons: impl Iterator<Item = &'a MonScene>, lang: Lang) -> String {
