@@ -65,7 +65,9 @@ class Lab(unittest.TestCase):
             self.assertEqual(outcomes(self.finish(lab)), [("b", "bc"), ("a", "abc")])
 
     def test_a_cut_link_causes_a_storm_only_with_the_classic_strategy(self) -> None:
-        scenario = "monitors 3\nedition modern\nat 5s cut 0 - 1\nexpect by 55s elections >= 3 from 5s to 55s\n"
+        # Before 18.2.8, monitors may not ping each other until a second election: see docs/accuracy.md.
+        scenario = "monitors 3\nedition modern\nat 1s quorum enter 0\nat 8s cut 0 - 1\n"
+        scenario += "expect by 55s elections >= 3 from 8s to 55s\n"
         classic, connectivity = (self.start(f"{scenario}strategy {it}", "55s") for it in ("classic", "connectivity"))
         self.assertEqual(self.finish(classic)["expectations"][0]["status"], "met")
         self.assertEqual(self.finish(connectivity)["real"]["victories"][-1]["leader"], "c")

@@ -124,3 +124,9 @@ pub(super) fn admin_command(folder: &Path, mon: MonId, prefix: &'static str) -> 
     socket.take(u32::from_be_bytes(length).min(MAX_REPLY_BYTES).into()).read_to_string(&mut reply)?;
     if reply.starts_with("ERROR") { Err(io::Error::other(reply)) } else { Ok(()) }
 }
+
+/// Whether this version can leave links unscored after a boot, which `modern` does not simulate.
+pub(super) fn skips_first_pings(version: &str) -> bool {
+    let numbers: Vec<u32> = version.split(['.', '-']).map_while(|part| part.parse().ok()).collect();
+    matches!(numbers[..], [..=17, ..] | [18, 2, ..=7, ..] | [19, 2, ..=3, ..])
+}

@@ -170,13 +170,10 @@ impl LabReport {
         let victories = compare::real_victories(real);
         let serving = real.periods(|_, state| state.serving().is_some());
         let victories = victories.iter().map(|Victory { at, epoch, leader, quorum }| {
-            let (name, quorum) = (self.plan.name(*leader), self.names(quorum).join(", mon."));
+            let (name, votes) = (self.plan.name(*leader), self.names(quorum).join(", "));
             let rival = victories.iter().find(|other| other.epoch == *epoch && other.at < *at);
             let rival = rival.map(|it| format!(" mon.{} had already won the same epoch.", self.plan.name(it.leader)));
-            let text = format!(
-                "In the real run, mon.{name} won epoch {epoch} at {} s, with the votes of mon.{quorum}.",
-                precise(*at)
-            );
+            let text = format!("In the real run, mon.{name} won epoch {epoch} at {} s (votes: {votes}).", precise(*at));
             // Wait for the peons to follow, unless that would miss the second leader.
             let settled = serving.iter().map(|(from, _)| *from).find(|from| (*at..*at + TOLERANCE).contains(from));
             let is_shown = |at: &Time| rival.is_none() && real.state_at(*at).monitor(*leader).epoch == *epoch;

@@ -4,9 +4,9 @@ use std::path::Path;
 
 use monscope_core::internal::RealRun;
 use monscope_core::mon::{MonId, Options, Span, Time};
-use monscope_core::scenario::Action;
+use monscope_core::scenario::{Action, Strategy};
 
-use super::ceph::Ceph;
+use super::ceph::{Ceph, skips_first_pings};
 use super::cluster::{Cluster, STARTUP_TIMEOUT};
 use super::plan::Plan;
 use crate::error::{Error, Result};
@@ -40,16 +40,35 @@ pub(super) fn run(ceph: &Ceph, plan: &Plan, out: Option<&Path>) -> Result<Trial>
     cluster.reset(plan.scenario.options, out)?;
     let mut trial = Trial::default();
     let failure = play(&mut cluster, plan, &mut trial).err().map(|error| error.to_string());
-    Ok(Trial { real: cluster.observe()?, failure, warnings: cluster.warnings, ..trial })
+    let real = cluster.observe()?;
+    if plan.scenario.strategy == Strategy::Connectivity && skips_first_pings(&real.version) {
+        let warning = "unlike the simulator, this version of Ceph may not detect a failed link until it has held a \
+            second election after booting; see \"Accuracy\" in the manual";
+        cluster.warnings.push(warning.to_owned());
+    }
+    Ok(Trial { real, failure, warnings: cluster.warnings, ..trial })
 }
 
 /// Unless a scenario says `cluster new`, its monitors have been in a quorum before they boot at 0 s.
 fn prepare<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
     let _progress = Progress::start("Creating the cluster", None);
     let mut cluster = Cluster::create(ceph, plan)?;
-    if !plan.scenario.is_new() {
-        cluster.reset(Options { mon_election_timeout: Span::from_secs(1), ..Options::default() }, None)?;
-        cluster.apply(&Action::Boot(plan.members()))?;
+    if plan.scenario.is_new() {
+        return Ok(cluster);
+    }
+    let quick = Options {
+        mon_election_timeout: Span::from_secs(1),
+        mon_elector_ping_divisor: 8,
+        mon_con_tracker_persist_interval: 1,
+        ..Options::default()
+    };
+    cluster.reset(quick, None)?;
+    cluster.apply(&Action::Boot(plan.members()))?;
+    wait_for_quorum(&mut cluster, &plan.members(), STARTUP_TIMEOUT)?;
+    if plan.scenario.strategy == Strategy::Connectivity {
+        // A monitor scores a peer only after an election message from it. Gaps in the stored scores would decide the
+        // first election of the run.
+        plan.members().into_iter().try_for_each(|mon| cluster.apply(&Action::QuorumEnter(mon)))?;
         wait_for_quorum(&mut cluster, &plan.members(), STARTUP_TIMEOUT)?;
     }
     Ok(cluster)

@@ -104,6 +104,12 @@ fn only_known_options_reach_the_configuration() {
     assert_eq!(custom, default + "mon_lease = 2.5\nmon_initial_members = a,b\nmon_election_default_strategy = 3\n");
 }
 
+#[test]
+fn only_versions_without_the_ping_fix_get_a_warning() {
+    assert!(["16.2.15", "18.2.7-12-gabc", "19.2.3"].into_iter().all(ceph::skips_first_pings));
+    assert!(!["18.2.8", "19.2.4", "20.2.4", "Development"].into_iter().any(ceph::skips_first_pings));
+}
+
 fn connect(from: IpAddr, to: SocketAddr) -> io::Result<TcpStream> {
     let socket = tokio::net::TcpSocket::new_v4()?;
     socket.bind((from, 0).into())?;
