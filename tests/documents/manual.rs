@@ -201,6 +201,7 @@ fn command(place: &str, line: &str) {
             let manifest = source("src/app/Cargo.toml");
             assert!(manifest.contains(&format!("name = \"{package}\"")), "{place}: {line}");
         }
+        ["python3", script, ..] => assert!(is_there(script), "{place}: {line}"),
         ["monscope", ref own @ ..] => program(place, own),
         ["timeout", seconds, ref rest @ ..] if seconds.parse::<u32>().is_ok() => command(place, &rest.join(" ")),
         ["ceph", ..] => {
