@@ -1,4 +1,4 @@
-//! The Find tab.
+//! The Find tab, which searches for faults that lead to a goal.
 
 use monscope_core::experiment::{FaultKind, GoalPreset, SearchSpec};
 use monscope_core::internal::Strings;
@@ -16,7 +16,7 @@ use crate::page::widgets::with_code;
 type Handle = JobHandle<FindForm, FindResults>;
 
 pub struct FindForm {
-    /// `None`: the goal is `condition`.
+    /// The preset goal, or `None` to search for `condition`.
     preset: Option<GoalPreset>,
     condition: String,
     violate: bool,

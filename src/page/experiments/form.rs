@@ -52,7 +52,7 @@ pub fn seconds(time: Time) -> String {
     Number::millionths(time.0).to_string()
 }
 
-/// `10,000`
+/// Formats a number with thousands separators, such as `10,000`.
 pub fn count(number: u32) -> String {
     match number {
         ..1_000 => number.to_string(),
@@ -162,7 +162,7 @@ struct ResultsProps {
     children: Html,
 }
 
-/// When results appear, the form scrolls out of their way, except for its buttons.
+/// Shows the results, and scrolls the form out of view except for its buttons.
 #[component]
 fn ResultsView(props: &ResultsProps) -> Html {
     let node = use_node_ref();

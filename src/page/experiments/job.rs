@@ -16,17 +16,17 @@ use crate::page::browser::scripts::run_job;
 use crate::page::state::{Change, PageHandle, use_page};
 use crate::page::widgets::focus;
 
-/// On a narrower page, the sheet always covers the stage. It matches `experiments.css`.
+/// The page width in pixels below which the sheet covers the stage. Must match `experiments.css`.
 const MIN_TWO_COLUMN_WIDTH: i32 = 960;
 
-/// What a job has produced so far.
+/// The results that a job has produced so far.
 pub trait Results: 'static {
     /// Describes a job that was canceled after `{done}` of `{total}` runs.
     const CANCELED: Phrase;
 
     fn receive(&mut self, response: Response);
 
-    /// The number of finished runs, and of all runs.
+    /// Returns the number of finished runs and the total number of runs.
     fn progress(&self) -> (u32, u32);
 
     /// Describes the outcome of a job that has finished.
@@ -43,7 +43,7 @@ pub enum Status {
 pub struct StartedJob<R> {
     pub results: R,
     pub status: Status,
-    /// The title of the scenario, which may have left the stage since.
+    /// The title of the job's scenario, which may no longer be loaded.
     pub title: String,
     /// The run's load count when one of the results was last opened.
     opened: Option<u32>,
@@ -83,7 +83,7 @@ impl<F, R> State<F, R> {
     }
 }
 
-/// Shows changes of the state.
+/// Handles for re-rendering the form and moving its focus when the state changes.
 #[derive(Clone)]
 pub struct Display {
     pub start_button: NodeRef,
@@ -162,7 +162,7 @@ impl<F: 'static, R: Results> JobHandle<F, R> {
         });
     }
 
-    /// Keeps the results received so far. It does not wait for the worker, which may still be downloading.
+    /// Cancels the job and keeps its partial results. Does not wait for the worker, which may still be downloading.
     pub fn cancel(&self) {
         self.update(|state| {
             if let Some(job) = state.job.as_mut().filter(|job| job.status == Status::Running) {

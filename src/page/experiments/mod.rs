@@ -20,20 +20,20 @@ use compare::CompareForm;
 use job::use_job;
 use subject::Subject;
 
-/// Stays mounted while the sheet is closed, so that forms, jobs and results are kept.
+/// The Experiments sheet. Stays mounted while closed, so that forms, jobs and results are kept.
 #[component]
 pub fn Experiments() -> Html {
     let page = use_page();
     let (sweep, find) = (use_job(), use_job());
     let revision = use_run(&page.run, |run| (run.revision().loads, run.revision().history));
-    // Seeking also changes the revision, and is too frequent for the simulation that a new subject needs.
+    // Memoize the subject by scenario: building one runs a simulation, and every seek changes the revision.
     let scenario = use_memo(page.experiment.map(|_| revision), |it| it.map(|_| page.run.with_player(Player::as_made)));
     let subject = use_memo(scenario, |scenario| scenario.is_some().then(|| Rc::new(Subject::of(&page))));
     let Some((open, subject)) = page.experiment.zip((*subject).clone()) else {
         return Html::default();
     };
     let content = match open {
-        // The form starts over when the run gets its own fault, because its draft can refer to the added one.
+        // Reset the form when the run gets its own fault, because the draft may refer to the fault that the form added.
         Experiment::Compare => {
             let key = u8::from(subject.own_fault().is_some());
             html! { <CompareForm {key} {subject} /> }
@@ -53,7 +53,7 @@ struct SheetProps {
     children: Html,
 }
 
-/// The focus moves into the sheet, and returns when it closes. Keys pressed in it do not reach the cluster.
+/// The sheet's frame and tabs. Holds the focus while open, and keeps key presses from reaching the cluster.
 #[component]
 fn Sheet(&SheetProps { open, is_wide, ref children }: &SheetProps) -> Html {
     let page = &use_page();

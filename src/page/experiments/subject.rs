@@ -17,7 +17,7 @@ pub struct Subject {
     scenario: Scenario,
     own_fault: Option<Scripted>,
     questions: Vec<FaultQuestion>,
-    /// A run that was made from logs is recognized by its title.
+    /// Whether to keep the scenario's title, which identifies a run that was derived from logs.
     keeps_title: bool,
     lang: Lang,
 }
@@ -38,7 +38,7 @@ impl Subject {
         self.own_fault.as_ref()
     }
 
-    /// Falls back to the first question if the cluster is too small for `topic`.
+    /// Returns the question for `topic`, or the first question if the cluster is too small for that topic.
     pub fn question(&self, topic: Option<FaultTopic>) -> Option<&FaultQuestion> {
         let topic = topic?;
         self.questions.iter().find(|it| it.topic == topic).or(self.questions.first())
@@ -57,7 +57,7 @@ impl Subject {
         scenario
     }
 
-    /// `kill mon.a`
+    /// Formats an action as a command, such as `kill mon.a`.
     pub fn action_text(&self, scripted: &Scripted) -> String {
         let name = |id: &MonId| self.scenario.monitors.get(id.index()).map_or("?", |mon| mon.name.as_str());
         action(&scripted.action, &name, Telling::Command, self.lang)

@@ -1,4 +1,4 @@
-//! What the user has entered in the Compare form, and the comparison that it describes.
+//! The values entered in the Compare form, and the comparison that they describe.
 
 use monscope_core::internal::FaultTopic;
 use monscope_core::mon::release::options::OPTIONS;
@@ -29,7 +29,7 @@ impl Kind {
         }
     }
 
-    /// The change that is most likely to affect the run. The strategy matters only if a link fails.
+    /// Returns the kind of change most likely to affect the run. The strategy matters only if a link fails.
     fn suggest(subject: &Subject) -> Self {
         match subject.own_fault().map(|fault| &fault.action) {
             None | Some(Action::Cut { .. }) => Self::Strategy,
@@ -64,7 +64,7 @@ pub struct Draft {
     pub is_topic_chosen: bool,
     /// An index into the table of Ceph options.
     pub option: usize,
-    /// The action to replace. `None`: an action is added at `time`.
+    /// The action to replace, or `None` to add an action at `time`.
     pub replaced: Option<Scripted>,
     pub time: String,
     /// The second run's value or action.
@@ -87,7 +87,7 @@ impl Draft {
         Self { topic, is_topic_chosen: true, ..draft }
     }
 
-    /// A draft with a value that differs from the scenario's.
+    /// Creates a draft whose value differs from the scenario's.
     fn suggest(kind: Kind, topic: Option<FaultTopic>, subject: &Subject) -> Self {
         let scenario = &subject.scenario(topic).plain();
         let option = OPTIONS.iter().position(|option| option.name == "mon_lease").unwrap_or_default();

@@ -12,7 +12,7 @@ use crate::page::widgets::{along, focus};
 
 const MAX_BINS: u64 = 30;
 const MAX_TICKS: u64 = 8;
-/// Keeps rare outcomes visible.
+/// The minimum height of a bar, which keeps rare outcomes visible.
 const MIN_BAR_PERCENT: u64 = 7;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,7 +60,7 @@ impl Measure {
     }
 }
 
-/// `open` receives the index of a variant and of one of its runs.
+/// Renders the histograms. Clicking a bar calls `open` with the indices of its variant and of one of its runs.
 pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usize, u32)>, lang: Lang) -> Html {
     let distributions = || series.iter().map(|(_, tally)| measure.of(tally));
     let axis = HistogramAxis::fitting(distributions(), MAX_BINS);
@@ -114,7 +114,7 @@ pub fn view(measure: Measure, series: &[(String, &Tally)], open: &Callback<(usiz
     };
     let ticks: Vec<u64> = axis.ticks(MAX_TICKS).collect();
     let tick = |from: u64| html! { <span>if ticks.contains(&from) { <i>{ measure.format(from) }</i> }</span> };
-    // A label stands below its bar if the bar is for one value, and otherwise at the bar's left edge.
+    // A label is centered below a bar that represents one value, and otherwise sits at the bar's left edge.
     let is_discrete = measure == Measure::Elections && axis.bin_width == 1;
     html! {
         <div class="histograms">

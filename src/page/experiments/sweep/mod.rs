@@ -1,4 +1,4 @@
-//! The Sweep tab.
+//! The Sweep tab, which runs a scenario many times for each combination of settings.
 
 mod chart;
 mod results;
@@ -26,7 +26,7 @@ const AXIS_LABELS: [(Phrase, Phrase); 2] =
 
 #[derive(Default)]
 struct Axis {
-    /// Empty if nothing is varied.
+    /// The name of the varied setting, or empty if the axis is unused.
     name: String,
     values: String,
 }
@@ -35,7 +35,7 @@ pub struct SweepForm {
     topic: Option<FaultTopic>,
     axes: [Axis; 2],
     runs: String,
-    /// Empty for the scenario's default.
+    /// The end time, or empty for the scenario's default.
     until: String,
     /// Counts the times that the preset filled in the form. A `<select>` that the user has changed ignores the
     /// `selected` attribute, so it has to be replaced.
@@ -60,7 +60,7 @@ impl SweepForm {
         self.fills += 1;
     }
 
-    /// The second setting is offered only after the first.
+    /// Returns the axes to show. The second appears only once a setting is chosen.
     fn shown_axes(&self) -> &[Axis] {
         &self.axes[..if self.axes.iter().all(|axis| axis.name.is_empty()) { 1 } else { 2 }]
     }

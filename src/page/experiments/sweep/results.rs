@@ -22,7 +22,7 @@ const MAX_TITLE_PART_CHARS: usize = 80;
 
 pub struct SweepResults {
     sweep: Sweep,
-    /// One for each variant.
+    /// One tally per variant.
     tallies: Vec<Tally>,
     notes: Vec<Said>,
 }
@@ -67,7 +67,7 @@ impl Results for SweepResults {
     }
 }
 
-/// Actions at 0 s only set the cluster up.
+/// Returns the time of the first fault. Actions at 0 s only set up the cluster.
 fn first_fault(scenario: &Scenario) -> Option<Time> {
     scenario.script.iter().map(|scripted| scripted.at).find(|at| *at > Time::ZERO)
 }

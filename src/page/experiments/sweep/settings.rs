@@ -21,7 +21,7 @@ pub fn example_values(name: &str, scenario: &Scenario) -> String {
     }
 }
 
-/// The first three odd sizes that have all monitors which the script names.
+/// Returns the three smallest odd cluster sizes that include every monitor named in the script.
 fn monitor_counts(scenario: &Scenario) -> Vec<String> {
     let counts = (3..32).step_by(2).filter(|count| scenario.variant(&[Change::Monitors(*count)]).is_ok());
     counts.take(3).map(|count| count.to_string()).collect()
