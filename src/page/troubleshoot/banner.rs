@@ -38,7 +38,7 @@ pub(super) fn simulate(page: &PageHandle, simulation: &Simulation) {
     page.dispatch(Change::Case(CaseChange::Simulate(simulation.label.clone(), page.run.revision().loads)));
 }
 
-/// Says that the run is a simulation of the user's cluster, and leads back to the report.
+/// Labels the run as a simulation of the user's cluster, and links back to the report.
 #[component]
 pub fn SimulationBanner() -> Html {
     let page = &use_page();

@@ -1,4 +1,4 @@
-//! The form that takes evidence, and the list of what a case has.
+//! The form for submitting evidence, and the list of a case's files.
 
 use monscope_core::view::wording::Phrase;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
@@ -104,7 +104,7 @@ fn row(page: &PageHandle, files: &[File], index: usize, file: &File) -> Html {
     }
 }
 
-/// Says whether the latest evidence joined the case or started a new one.
+/// Renders a note on whether the latest evidence was added to the case or started a new one.
 pub(super) fn outcome(page: &PageHandle, open: &OpenCase) -> Html {
     let (evidence, lang) = (&open.evidence, page.lang);
     let is_mergeable = evidence.starts_case() && page.case.example().is_none();

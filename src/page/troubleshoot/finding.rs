@@ -1,4 +1,4 @@
-//! One finding or event: what happened, how that is known, and what to do.
+//! Renders findings and events, with their evidence and next steps.
 
 use monscope_core::diagnosis::{Confidence, LearnMore, Quote, Severity};
 use monscope_core::internal::evidence_label;
@@ -71,7 +71,8 @@ fn entry(page: &PageHandle, entry: &Entry) -> Html {
     }
 }
 
-/// The links open in a new tab, so that the report stays open. `None` if a bundler has renamed the page's files.
+/// Renders links to the related story and lesson, which open in a new tab so that the report stays open. Returns `None`
+/// if a bundler has renamed the page's files.
 fn learn_more(more: &LearnMore, lang: Lang) -> Option<Html> {
     let (folder, tag) = (scripts::site_folder()?, lang.tag());
     let lesson = LessonPath { course: "course/".to_owned(), name: more.lesson.clone(), language: tag.to_owned() };
@@ -88,7 +89,7 @@ fn learn_more(more: &LearnMore, lang: Lang) -> Option<Html> {
     })
 }
 
-/// The summary previews the first line.
+/// Renders the quoted evidence, collapsed to a preview of its first line.
 fn quotes(entry: &Entry, lang: Lang) -> Html {
     let Some(first) = entry.evidence.first() else { return Html::default() };
     let quote = |quote: &Quote| {

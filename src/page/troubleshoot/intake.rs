@@ -55,7 +55,7 @@ pub(super) fn text_file(name: &str, text: &str) -> Option<File> {
     File::new_with_str_sequence(&Array::of1(&text.into()), name).ok()
 }
 
-/// A valid scenario does not have to wait for the worker.
+/// Opens `text` without waiting for the worker if it is a valid, non-imported scenario. Returns whether it did.
 fn open_if_written(page: &PageHandle, text: &str) -> bool {
     let scenario = read(text).ok().filter(|scenario| scenario.origin == Origin::Written);
     page.editor.set_source(scenario.is_some().then(|| text.to_owned()));
@@ -79,7 +79,7 @@ fn users_files(page: &PageHandle) -> &[File] {
     latest.map_or(&[], |evidence| &evidence.files)
 }
 
-/// The files that new evidence joins. It starts a new case unless the user is looking at the current one.
+/// Returns the files to add new evidence to. Empty, which starts a new case, unless the current case is in view.
 fn known_files(page: &PageHandle) -> &[File] {
     if page.view == View::Troubleshoot || is_simulating(page) { users_files(page) } else { &[] }
 }

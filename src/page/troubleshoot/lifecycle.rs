@@ -1,4 +1,4 @@
-//! Sends evidence to the worker, and keeps the stage and the player in step with the case.
+//! Sends evidence to the worker, and keeps the stage and the player in sync with the case.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -21,7 +21,7 @@ use crate::page::widgets::code_spans;
 
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 
-/// Keeps the case in step with the rest of the page. `App` calls it once.
+/// Keeps the case in sync with the rest of the page. Called once, by `App`.
 #[hook]
 pub fn use_case(page: &PageHandle, standalone: bool) {
     use_arrivals(page, standalone);
@@ -46,7 +46,7 @@ fn use_arrivals(page: &PageHandle, standalone: bool) {
     let page = page.clone();
     use_effect_with((page.view == View::Troubleshoot, page.case.loaded_document), move |(is_shown, document)| {
         let is_first = is_first.replace(false);
-        // The next change clears it at once.
+        // Read the text first, because `DocumentExamined` clears it.
         let text = page.case.document_text.clone();
         if document.is_some() {
             page.dispatch(Change::Case(CaseChange::DocumentExamined));
@@ -90,7 +90,7 @@ pub(super) fn diagnose_run(page: &PageHandle, text: Option<Rc<str>>) {
 /// Runs one job at a time: a new submission cancels the one before it.
 #[hook]
 fn use_worker(page: &PageHandle, standalone: bool) {
-    // The page changes while a job runs.
+    // The page's state can change while a job runs, so the job reads the latest handle.
     let latest = use_mut_ref(|| page.clone());
     latest.replace(page.clone());
     let controller = use_memo(page.case.pending.clone(), |_| AbortController::new().ok());
@@ -142,7 +142,7 @@ impl Task {
             let is_due = reported_ms.get().is_none_or(|last| now_ms() - last >= PROGRESS_INTERVAL_MS);
             let Some(page) = task.page().filter(|_| is_due) else { return };
             if reported_ms.replace(Some(now_ms())).is_none() {
-                // Stop is there.
+                // Switch to the view that has the Stop button.
                 task.show_report(&page);
             }
             page.dispatch(Change::Case(CaseChange::Progress(progress)));
@@ -181,7 +181,7 @@ impl Task {
         }
     }
 
-    /// Outside Troubleshoot, the run stays on screen with a notice.
+    /// Reports why the evidence was rejected. Outside Troubleshoot, the run stays on screen with a notice.
     fn refuse(&self, errors: Vec<String>) {
         let Some(page) = self.page() else { return };
         if page.view == View::Troubleshoot {
@@ -193,7 +193,7 @@ impl Task {
     }
 }
 
-/// Notices have no style for code.
+/// Converts code spans to bold text, because notices have no style for code.
 fn code_as_strong(text: &str) -> Line {
     let run = |(text, is_code): (&str, bool)| Run {
         text: text.into(),
@@ -231,7 +231,7 @@ fn use_stage(page: &PageHandle) {
     });
 }
 
-/// Share and the element's `cluster` act on the player, so it must have the cluster of the report.
+/// Loads the report's cluster into the player, which Share and the element's `cluster` act on.
 fn load_scenario(page: &PageHandle, is_outdated: bool) {
     let Some(variant) = page.case.variant() else { return };
     let is_loaded = variant.keys.contains(&page.run.with_player(|player| cluster_key(player.scenario())));

@@ -44,7 +44,7 @@ async fn download(token: &str) -> Result<Vec<File>, JsValue> {
     Ok(files)
 }
 
-/// If the server refuses, the error is its message as a string.
+/// Fetches `url`. On an HTTP error, returns the server's message as the error.
 async fn fetch(url: &str) -> Result<Response, JsValue> {
     let response: Response = JsFuture::from(window().ok_or(JsValue::NULL)?.fetch_with_str(url)).await?.dyn_into()?;
     if response.ok() { Ok(response) } else { Err(JsFuture::from(response.text()?).await?) }

@@ -29,13 +29,13 @@ pub use lifecycle::{opens_report, use_case};
 #[component]
 pub fn Troubleshoot() -> Html {
     let page = &use_page();
-    // The symptoms would only flash up before a case that the user did not just submit.
+    // Hide the start screen while a case loads automatically, or it would flash briefly.
     let is_arriving = page.case.is_downloading || page.case.pending.as_ref().is_some_and(|it| it.is_automatic());
     let (root, is_open) = (use_node_ref(), page.case.open.is_some());
     let was_open = use_mut_ref(|| is_open);
     use_element(&root, is_open, move |root: Element| {
         if was_open.replace(is_open) && !is_open {
-            // After the page has moved the focus out of the closed report.
+            // Deferred until the page has moved the focus out of the closed report.
             spawn_local(async move { focus(root.query_selector("h2").ok().flatten()) });
         }
     });

@@ -15,7 +15,7 @@ pub(super) fn steps(steps: &[NextStep]) -> Html {
     html! { if !steps.is_empty() { <ol class="next-steps">{ for steps.iter().map(step) }</ol> } }
 }
 
-/// Each command has its own button, because they may belong on different hosts.
+/// Renders commands with one Copy button each, because they may have to run on different hosts.
 fn commands(commands: &[String]) -> Html {
     let command = |command: &String| {
         html! {
@@ -50,7 +50,7 @@ pub(super) fn collection(page: &PageHandle) -> Html {
     }
 }
 
-/// Chooses the deployment method that all commands fit.
+/// Renders the selector for the deployment method, which determines the suggested commands.
 pub(super) fn method_choice(page: &PageHandle) -> Html {
     let name = |method| match method {
         Method::Cephadm => "cephadm",

@@ -87,7 +87,7 @@ fn body(page: &PageHandle, open: &OpenCase, variant: &Variant, report: &CaseRepo
         texts.iter().map(|text| html! { <p {class}>{ with_code(text) }</p> }).collect()
     };
     let has_findings_first = findings_come_first(report) && !report.findings.is_empty();
-    // The details of a single finding start with its line.
+    // A single finding needs no summary, because its details start with the same line.
     let has_summary = has_findings_first || report.findings.len() > 1;
     let first_heading = match report.restart_plan {
         _ if has_summary => Strings::CaseDetails,
@@ -184,7 +184,7 @@ fn simulations(page: &PageHandle, variant: &Variant, report: &CaseReport) -> Htm
     }
 }
 
-/// The text of a button, and an accessible name that tells it from the others.
+/// Returns the text of a simulation's button, and an accessible name that distinguishes it from the others.
 fn button_text(simulation: &Simulation, lang: Lang) -> (&'static str, Option<String>) {
     let text = lang.say(match simulation.kind {
         SimulationKind::Fix => Phrase::CaseSimulateFix,
@@ -203,12 +203,12 @@ fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
     let is_anonymous = page.case.is_anonymous;
     let field = root.clone();
     let add = move |_| focus(field.cast::<Element>().and_then(|root| root.query_selector("textarea").ok()?));
-    // A notice is neither copied nor printed with the report.
+    // Show the real names in a notice, which is neither copied nor printed with the report.
     let report_root = root.clone();
     let show_names = page.on(move |page, _: MouseEvent| {
         let names = page.case.open.as_ref().map_or("", |open| real_names(&open.case));
         page.notify(false, Strings::RealNames.with("names", names).line(page.lang));
-        // On a phone, notices are above the report. This one exists after the next render.
+        // On a phone, notices are above the report. Scroll there once the notice has been rendered.
         let app = report_root.cast::<Element>().and_then(|root| root.closest(".monscope").ok()?);
         spawn_local(
             async move { app.and_then(|app| app.query_selector(".notices").ok()?).iter().for_each(into_sight) },
@@ -238,7 +238,7 @@ fn actions(page: &PageHandle, report: &CaseReport, root: &NodeRef) -> Html {
     }
 }
 
-/// Browsers do not print the contents of a closed `<details>`.
+/// Expands the quotes while printing, because browsers do not print the contents of a closed `<details>`.
 fn open_quotes_for_printing(root: &Element) -> Option<[EventListener; 2]> {
     let window = window()?;
     let listen = |event: &'static str, selector: &'static str, is_open: bool| {

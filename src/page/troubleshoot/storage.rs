@@ -59,7 +59,7 @@ pub(super) fn load() -> Option<Saved> {
     read(EVIDENCE_KEY)
 }
 
-/// Returns `false` if the evidence could not be kept.
+/// Saves the case's evidence. Returns `false` if it could not be stored.
 pub(super) async fn save(evidence: &Submission, case: &Case, is_current: &Cell<bool>) -> bool {
     let example = if let Cause::Example(symptom) = evidence.cause { Some(symptom) } else { None };
     let keys = [&case.named.keys[..], &case.anonymous.keys].concat();
@@ -110,7 +110,7 @@ fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
     postcard::from_bytes(&bytes).ok()
 }
 
-/// Frames get none, because all frames in a tab would share it.
+/// Returns the session storage, or `None` in a frame, because all frames in a tab would share it.
 fn storage() -> Option<Storage> {
     let window = window()?;
     let is_top = JsValue::from(window.top().ok()??) == JsValue::from(window.clone());
