@@ -69,7 +69,7 @@ fn heading(page: &PageHandle, ask: usize) -> Html {
     let text = page.run.with_player(|player| player.scenario().question_in(ask, page.lang).to_owned());
     // An open question replaces the page's headline, which would give the answer away.
     let level = if page.run.story().question_open() { "h1" } else { "h2" };
-    // Without the label, its name would include the definitions of its glossary terms.
+    // Without the label, the heading's accessible name would include the definitions of its glossary terms.
     html! { <@{level} class="question" tabindex="-1" aria-label={text.clone()}>{ prose::view(page, &text) }</@> }
 }
 
@@ -136,8 +136,8 @@ fn answered(page: &PageHandle, position: &Position, ask: usize) -> Html {
     }
 }
 
-/// The verdicts that are due, and separately the explanations of all answers to questions that were only revealed.
-/// Those are long, and must not push the note out of view.
+/// Renders the verdicts that are due and, separately, the explanations for questions that were revealed without an
+/// answer. The explanations are long, and must not push the note out of view.
 fn verdicts(page: &PageHandle) -> (Html, Html) {
     let due: Vec<(Verdict, bool)> = page.run.story().with_lesson(|lesson, player| {
         let verdict = |ask| {
@@ -169,7 +169,7 @@ fn tasks(page: &PageHandle) -> Vec<(usize, String)> {
     })
 }
 
-/// What the last step offers besides its primary button.
+/// Renders the tasks and related stories that the last step offers.
 fn ending(page: &PageHandle, position: &Position) -> Html {
     if !position.is_end() {
         return Html::default();
@@ -239,7 +239,7 @@ fn solved(page: &PageHandle) -> Html {
     html! {
         <>
             <p class="outcome-box right"><b>{ lang.say(Phrase::TaskSolved) }</b>{ " " }{ summary }</p>
-            // It follows the run, so a screen reader would announce it repeatedly.
+            // This text changes as the run plays, so a screen reader would announce it repeatedly.
             <p class="lead" aria-live="off">
                 { prose::of_run(page, &page.run.with_player(|player| why::answer(player, lang).sentence)) }
             </p>

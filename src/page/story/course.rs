@@ -12,7 +12,7 @@ use crate::page::browser::scripts::site_folder;
 use crate::page::state::PageHandle;
 use crate::page::widgets::use_loaded;
 
-/// The place of the open lesson in its course.
+/// The position of the open lesson in its course.
 #[derive(Clone, PartialEq)]
 pub(super) struct Placement {
     pub(super) index: usize,

@@ -26,7 +26,7 @@ pub fn TimelineCover() -> Html {
         let labels = labels.clone();
         move |cover: Element| {
             place_ranges(&cover, &labels);
-            // The timeline below would seek.
+            // Keep pointer events from the timeline below, which would seek.
             listen(&cover, &["pointerdown", "pointermove", "pointerup"], Event::stop_propagation)
         }
     });
@@ -55,7 +55,7 @@ fn place_ranges(cover: &Element, labels: &[AnswerLabel]) {
     let percent = |micros: u64| format!("{:.1}%", micros as f64 / end as f64 * USED_PERCENT);
     let elements = std::iter::successors(cover.first_element_child(), Element::next_element_sibling);
     for ((from, to), element) in ranges.zip(elements) {
-        // Through the object model, which a strict security policy allows.
+        // Set styles through the CSSOM, which a strict Content Security Policy allows.
         let style = element.unchecked_into::<HtmlElement>().style();
         let _ = style.set_property("left", &percent(from.0));
         let _ = style.set_property("width", &percent(to.0.saturating_sub(from.0)));

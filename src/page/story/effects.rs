@@ -1,4 +1,4 @@
-//! What the story does besides rendering: timers, the element's event, focus and scrolling.
+//! The story's side effects: timers, the element's answer event, focus and scrolling.
 
 use gloo_timers::callback::Timeout;
 use monscope_core::lesson::{Command, Lesson, Phase};
@@ -61,7 +61,7 @@ pub(super) fn use_answer_events(page: &PageHandle, section: &NodeRef) {
             let event = CustomEvent::new_with_event_init_dict("monscope-answer", &init).ok();
             let root = section.cast::<Element>().as_ref().and_then(shadow_root);
             if let Some((root, event)) = root.zip(event) {
-                // It fails only for an event that is already being dispatched.
+                // Dispatching fails only for an event that is already being dispatched.
                 let _ = root.host().dispatch_event(&event);
             }
         }
@@ -89,8 +89,8 @@ pub(super) fn has_focus(container: &Element) -> bool {
     active.is_some_and(|active| container.contains(Some(&active)) && !active.matches(":disabled").unwrap_or(false))
 }
 
-/// Focuses the primary button of the story in `container`, or else the open question. Not an answer: a key that is
-/// pressed once too often would choose it.
+/// Focuses the primary button of the story in `container`, or else the open question. Never focuses an answer, which an
+/// extra key press would choose.
 pub(super) fn focus_story(container: &Element) {
     let find = |selector| container.query_selector(selector).ok().flatten();
     let target = find(".story .primary.solid").or_else(|| find(".story .question"));
@@ -99,12 +99,12 @@ pub(super) fn focus_story(container: &Element) {
     focus(target);
 }
 
-/// Passes the focus on when the control that has it goes away with its step.
+/// Keeps the focus in the story when a step change removes the focused control.
 #[hook]
 pub(super) fn use_step_focus(page: &PageHandle, section: &NodeRef, position: &Position) {
     let had_focus = use_mut_ref(|| false);
     let step = (position.clone(), page.run.revision().loads);
-    // This runs before the document is updated.
+    // Unlike an effect, a memo runs before the DOM is updated.
     use_memo(step.clone(), |_| *had_focus.borrow_mut() |= section.cast().as_ref().is_some_and(has_focus));
     use_element(section, step, move |section: Element| {
         if had_focus.take() && !has_focus(&section) {

@@ -52,7 +52,7 @@ fn primary(page: &PageHandle, at: &Position, placement: Option<&Placement>) -> O
     Some((phrase.into(), on_click(page, command)))
 }
 
-/// Where the last step leads.
+/// Returns the label and handler of the primary button on the last step.
 fn sequel(page: &PageHandle, placement: Option<&Placement>) -> (Said, Callback<MouseEvent>) {
     let is_last_story = page.run.with_player(|player| player.built_in()) == GALLERY.last();
     if let Some(title) = placement.and_then(|placement| placement.next_title.as_ref()) {

@@ -28,7 +28,7 @@ struct Position {
     /// `None` before the first step.
     step: Option<usize>,
     step_count: usize,
-    /// Whether the run is on its way to the next step.
+    /// Whether the run is playing toward the next step.
     advancing: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Keeps the learner's progress in the browser. Lessons also work where storage is refused.
+//! Saves the learner's progress in local storage. Lessons still work if storage is unavailable.
 
 use monscope_core::internal::{record_finished, record_solved};
 use monscope_core::lesson::{Phase, Progress, TaskStatus};
@@ -31,7 +31,7 @@ pub(super) struct RecorderProps {
     pub(super) position: Position,
 }
 
-/// Stores that a task is solved, or that the last step is reached. It renders nothing.
+/// An invisible component that saves progress when a task is solved or the last step is reached.
 #[component]
 pub(super) fn Recorder(RecorderProps { position }: &RecorderProps) -> Html {
     let page = use_page();
@@ -42,7 +42,7 @@ pub(super) fn Recorder(RecorderProps { position }: &RecorderProps) -> Html {
             page.run.with_player(|player| record_solved(&mut progress, player.scenario(), src.as_deref(), ask));
             save(&progress);
         } else if position.is_end()
-            // An embedded story that has no way to the list stores nothing on its host's site.
+            // An embedded story with no link to the Learn list stores nothing on the host site.
             && (page.parts.bar() || page.run.story().has_questions())
             && let Some(id) = course::entry_id(&page)
         {

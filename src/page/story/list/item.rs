@@ -1,4 +1,4 @@
-//! One entry of the list.
+//! Renders and opens one entry of the Learn list.
 
 use monscope_core::internal::{LearnEntry, Strings};
 use monscope_core::lesson::Progress;

@@ -15,7 +15,7 @@ use crate::page::story::course;
 
 #[derive(Clone)]
 pub(super) struct Lessons {
-    /// Whether the names are still missing.
+    /// Whether the course index is still being fetched.
     pub(super) is_loading: bool,
     pub(super) lessons: Vec<ListedLesson>,
     pub(super) error: Option<String>,

@@ -30,7 +30,7 @@ pub fn Course(CourseProps { story_url }: &CourseProps) -> Html {
     let (progress, attempts) = (use_state(storage::load), use_state(|| 0_u32));
     let course = lessons::use_lessons(page, *attempts);
     use_list_focus(page, &heading, &field);
-    // Otherwise the stories would move under the pointer when the lessons arrive.
+    // Wait for the lessons, or the stories would shift under the pointer when they arrive.
     let is_waiting = course.is_loading && page.query.is_empty();
     let topics = if is_waiting { Vec::new() } else { LearnEntry::by_topic(&course.lessons, &page.query, lang) };
     let status =

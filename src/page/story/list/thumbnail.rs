@@ -16,7 +16,7 @@ pub(super) struct ThumbnailProps {
     pub(super) entry: LearnEntry,
 }
 
-/// Each picture is simulated in a task of its own, so that the list opens at once and responds meanwhile.
+/// An entry's thumbnail. Each is simulated in a separate task, so that the list opens at once and stays responsive.
 #[component]
 pub(super) fn Thumbnail(ThumbnailProps { entry }: &ThumbnailProps) -> Html {
     let (redraw, id) = (use_force_update(), entry.id());
