@@ -60,7 +60,7 @@ impl Field {
         match focused.filter(|_| is_undoable && !has_coarse_pointer()) {
             Some(focused) => {
                 self.write(&TextEdit::between(&area.value(), text));
-                // SVG elements have the same method.
+                // The cast is also valid for SVG elements, which have the same `focus` method.
                 focus_in_place(focused.unchecked_ref());
             }
             None => {

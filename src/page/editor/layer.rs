@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::checks::Checks;
 
-/// A longer text is shown in a plain text box.
+/// Text that exceeds either limit is shown without highlighting.
 const MAX_LINES: usize = 500;
 const MAX_BYTES: usize = 64_000;
 
@@ -26,7 +26,7 @@ pub(super) struct LineProps {
     pub list: Option<Html>,
 }
 
-/// `text` may be ahead of the draft. Lines that have changed since then get no marks.
+/// Returns the lines to render, or `None` if `text` is too long. Lines edited since the draft was parsed get no marks.
 pub(super) fn lines(
     text: &str,
     draft: &Draft,
@@ -88,7 +88,7 @@ pub(super) fn reveal_line(area: &Element, index: usize) -> Option<()> {
     reveal(area, &format!(".code-lines > :nth-child({})", index + 1))
 }
 
-/// Scrolls the text, but not the page, as little as it takes to show an element.
+/// Scrolls the editor, but not the page, just enough to show the element that matches `selector`.
 pub(super) fn reveal(area: &Element, selector: &str) -> Option<()> {
     let scroller = area.closest(".code").ok()??;
     let target = scroller.query_selector(selector).ok()??.get_bounding_client_rect();

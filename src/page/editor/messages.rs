@@ -13,7 +13,7 @@ use super::layer::reveal_line;
 use crate::page::state::PageHandle;
 use crate::page::widgets::with_code;
 
-/// The summary lists this many skipped lines, and only counts more.
+/// The maximum number of skipped lines that the summary lists. Beyond it, only their count is shown.
 const MAX_LISTED_LINES: usize = 6;
 /// The limit for failed expectations, and for warnings.
 const MAX_MESSAGES: usize = 50;
@@ -71,7 +71,7 @@ fn item(page: &PageHandle, field: &Rc<Field>, EditorProblem { line, range, messa
             }
             <span>{ with_code(&message.text(lang)) }</span>
             if let Some(fix) = fix {
-                // Its positions are outdated while the text is ahead of the draft.
+                // The fix's offsets are stale until the latest edits have been parsed.
                 <button type="button" class="line" disabled={page.editor.pending_text().is_some()}
                     aria-label={number.map(|number| Strings::EditorFixLine.with("line", number).text(lang))}
                     title={fix.text.trim().lines().next().map(str::to_owned)}

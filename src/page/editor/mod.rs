@@ -21,8 +21,8 @@ use crate::page::state::{Change, Dialog, Pace, PageHandle, use_page, use_run, us
 use field::Field;
 use text_box::TextBox;
 
-/// Keeps the draft in step with the run, also while its panel is closed. It must come before the history's hook,
-/// which saves the run.
+/// Keeps the draft in sync with the run, even while its panel is closed. Must be called before the history hook, which
+/// saves the run.
 #[hook]
 pub fn use_editor(page: &PageHandle) {
     let (rendered, unloading) = (page.clone(), page.clone());
@@ -76,7 +76,7 @@ fn go_to_button(page: &PageHandle, at: Time) -> Html {
     html! { <button type="button" class="end" onclick={page.on(move |page, _| page.run.go_to(at))}>{ label }</button> }
 }
 
-/// Opens an empty draft or a saved one.
+/// Renders the controls that open a new or saved draft.
 fn drafts(page: &PageHandle, open_text: &str) -> Html {
     let (lang, drafts) = (page.lang, page.editor.drafts());
     let others = drafts.iter().enumerate().filter(|(_, draft)| !draft.text.is_empty() && draft.text != open_text);

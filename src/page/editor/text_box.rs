@@ -153,7 +153,7 @@ pub(super) fn TextBox(props: &TextBoxProps) -> Html {
         line.filter(|_| area.matches(":focus") == Ok(false)).map(|line| reveal_line(&area, line))
     });
     let (typed, typed_field) = (text.clone(), field.clone());
-    // A new message takes its room from the text, and could cover the line that is being typed.
+    // A new message shrinks the text box, which could hide the line being typed.
     use_element(&field.node, (text.clone(), page.editor.pending_text().is_some()), move |area: Element| {
         let line = typed[..typed_field.caret(&typed)].matches('\n').count();
         (area.matches(":focus") == Ok(true)).then(|| reveal_line(&area, line))

@@ -21,7 +21,7 @@ fn caption(controller: &Controller) -> Line {
 #[component]
 pub(super) fn Caption(PartProps { controller }: &PartProps) -> Html {
     let (text, error, rest_ms, is_announced) = use_controller(controller, |controller| {
-        // A screen reader hears the result of the reader's command, not every step on the way.
+        // Announce only the result of the reader's command, not each intermediate step.
         let is_announced = controller.commands() > 0 && !controller.run.playing();
         (caption(controller), controller.error(), controller.rest_ms(), is_announced)
     });
@@ -29,7 +29,7 @@ pub(super) fn Caption(PartProps { controller }: &PartProps) -> Html {
     use_element(&progress, rest_ms, move |progress: HtmlElement| {
         let _ = progress.style().set_property("animation-duration", &format!("{}ms", rest_ms.unwrap_or(0)));
     });
-    // The style sheet reserves room for this, so that the cluster does not move when the caption changes.
+    // The style sheet reserves room for the longest note, so that the cluster does not move when the caption changes.
     let scenario = &controller.spec.scenario;
     let notes = (0..scenario.notes.len()).map(|index| scenario.note_in(index, controller.lang));
     let longest = notes.max_by_key(|text| text.len()).map(str::to_owned);

@@ -17,7 +17,7 @@ use crate::page::state::{Pace, RunHandle, Subscription};
 /// How long a looping figure shows its last frame.
 const LOOP_REST_MS: u32 = 2_000;
 
-/// Where playback is heading.
+/// The point at which playback stops.
 #[derive(Clone, Copy, PartialEq)]
 enum Goal {
     End,
@@ -32,11 +32,11 @@ pub struct Controller {
     /// The clip, and the [`script_version`] that it was made for.
     clip: RefCell<((u32, u32, usize), Rc<Clip>)>,
     goal: Cell<Option<Goal>>,
-    /// Set while playback rests, so that a note or the last frame can be read. The number is its length in ms.
+    /// The duration in ms and the timer of the current hold, which gives time to read a note or the last frame.
     rest: RefCell<Option<(u32, Timeout)>>,
     /// The phase that a link has asked for.
     linked_phase: Cell<Option<ClipSegment>>,
-    /// Counts commands, so that a link can tell whether its own is still being played.
+    /// The number of commands so far, which lets a link detect that its command was superseded.
     commands: Cell<u32>,
     error: RefCell<Option<String>>,
     _subscription: Subscription,
@@ -156,7 +156,7 @@ impl Controller {
         }
     }
 
-    /// Does what a link asks for. `earlier` holds the figure's links that precede it in the text.
+    /// Runs a link's actions and playback. `earlier` holds the figure's links that precede it in the text.
     pub fn follow(&self, link: &ProseLink, earlier: &[ProseLink]) -> Result<(), DocError> {
         if let Some(player) = self.run.with_player(|player| link.assumed_run(earlier, &self.spec, player))? {
             self.pause();
@@ -197,7 +197,7 @@ impl Controller {
         self.seek(at);
     }
 
-    /// Unlike `RunHandle::go_to`, this never continues in the background, so an action can follow it.
+    /// Seeks synchronously, unlike `RunHandle::go_to`, so that an action can follow.
     fn seek(&self, at: Time) {
         let _never_fails = self.run.answer(Call::Seek(at));
     }

@@ -21,7 +21,7 @@ pub struct ProseLinks {
     /// Returns the figure's links in document order.
     find: Function,
     colors: RefCell<Vec<String>>,
-    /// What the badges show for each monitor.
+    /// The state and rank that each monitor's badges currently show.
     shown: RefCell<Vec<(Option<State>, Option<Rank>)>>,
     /// The link that is being played, and the number of its command.
     active: RefCell<Option<(HtmlElement, u32)>>,

@@ -50,7 +50,7 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
         move |root: Element| SightWatch::new(&root, move |is_visible| run.set_visible(is_visible))
     });
 
-    // Only a transition tells a script that a color has changed. The style sheet adds one for that purpose.
+    // Scripts can detect a color change only through a transition, which the style sheet adds for that purpose.
     let update = use_force_update();
     let ontransitionend = move |event: TransitionEvent| {
         if event.target_dyn_into::<Element>().is_some_and(|target| target.matches(".scheme, figure") == Ok(true)) {
@@ -93,7 +93,7 @@ pub fn Figure(FigureProps { controller, links, ring, container, page_url }: &Fig
     }
 }
 
-/// Many documentation themes do not set `color-scheme`, but every dark theme has light text.
+/// Infers the color scheme from the text color, because many documentation themes do not set `color-scheme`.
 fn color_scheme(container: &Element) -> Option<&'static str> {
     let color = window()?.get_computed_style(container).ok()??.get_property_value("color").ok()?;
     let (space, values) = color.split_once('(')?;

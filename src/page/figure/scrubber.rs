@@ -11,8 +11,9 @@ use crate::page::state::Pace;
 /// The number of positions on the slider.
 const STEPS: u32 = 1_000;
 
-/// With more segments than these, there is no room for their names, or for the gaps between them.
+/// The maximum number of segments that leaves room for their names.
 const MAX_NAMED: usize = 9;
+/// The maximum number of segments that leaves room for gaps between them.
 const MAX_DIVIDED: usize = 32;
 
 #[component]
