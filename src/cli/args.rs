@@ -136,7 +136,7 @@ fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCo
     }
     let args: Vec<String> = env::args_os().map(|arg| output::escape(&arg.to_string_lossy())).collect();
     if let Some(first) = args.get(1).filter(|first| command.has_subcommands() && !first.starts_with('-')) {
-        // `help` has always succeeded, whatever follows it.
+        // For compatibility, `help` succeeds even with an unknown topic.
         if first == "help" {
             output::warn(format!("no help topic named `{}`", args[2..].join(" ")));
             return output::check(command.print_help()).map(|()| ExitCode::SUCCESS);
@@ -153,14 +153,14 @@ fn print_usage(mut command: clap::Command, error: &clap::Error) -> Result<ExitCo
     Ok(ExitCode::from(Error::STATUS))
 }
 
-/// In `monscope leader-dies --until 5s`, the command is missing.
+/// Reports a subcommand's option that is used without the subcommand, as in `monscope leader-dies --until 5s`.
 fn reject_subcommand_option(command: &clap::Command, error: &clap::Error) -> Result<()> {
     let option = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
     let is_option = |arg: &clap::Arg| {
         arg.get_long().is_some_and(|long| option == format!("--{long}"))
             || arg.get_short().is_some_and(|short| option == format!("-{short}"))
     };
-    // `why` has an `--until` too, but takes no scenario, and `lab` needs Ceph.
+    // Suggest `why` and `lab` last: `why` also has `--until` but takes no scenario, and `lab` needs Ceph.
     let owners = command.get_subcommands().filter(|it| it.get_arguments().any(is_option));
     match owners.min_by_key(|it| matches!(it.get_name(), "why" | "lab")) {
         Some(owner) => Err(Error::new(format!("`{option}` does not apply when opening the web UI"))

@@ -14,7 +14,7 @@ const CONTEXT_CHARS: usize = 70;
 
 pub(crate) type Result<T> = std::result::Result<T, Error>;
 
-/// What went wrong, with advice on fixing it.
+/// An error that ends a command, with advice on fixing it.
 #[derive(Debug)]
 pub(crate) struct Error {
     /// Each message, and the lines that show where it applies.
@@ -30,7 +30,7 @@ impl Error {
         Self { messages: vec![(message.into(), Vec::new())], help: Vec::new() }
     }
 
-    /// All errors of the file named `label`.
+    /// Combines all parse errors of the file named `label`.
     pub fn in_source(label: &str, errors: &[SourceError], lang: Lang) -> Self {
         let messages = errors.iter().map(|it| (format!("{label}: {}", it.error.text(lang)), excerpt(it)));
         Self { messages: messages.collect(), help: Vec::new() }
@@ -55,7 +55,7 @@ impl Error {
         self
     }
 
-    /// Suggests the closest candidate, if it is close enough for `typed` to be a typo.
+    /// Suggests the closest candidate, if it is close enough for `input` to be a typo.
     pub fn suggest<'a>(self, typed: &Path, candidates: impl Iterator<Item = &'a str>) -> Self {
         let typed = typed.to_string_lossy().to_lowercase();
         match candidates.map(|name| (strsim::osa_distance(&typed, name), name)).min() {

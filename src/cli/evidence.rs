@@ -14,7 +14,7 @@ const CHUNK_BYTES: usize = 256 << 10;
 
 pub(crate) struct Loaded {
     pub input: Reading,
-    /// Like grep, reading continues after a file that cannot be opened.
+    /// Errors for unreadable files. As with grep, the remaining files are still read.
     pub errors: Vec<Error>,
     pub files_read: usize,
 }
@@ -57,7 +57,7 @@ fn feed(reader: &mut Reader, path: &Path, name: &str, progress: &Progress) -> io
     Ok(())
 }
 
-/// Files are named relative to this folder, which keeps the lines of evidence short.
+/// Returns the deepest folder that contains all `paths`. Naming files relative to it keeps evidence lines short.
 fn common_folder(paths: &[PathBuf]) -> PathBuf {
     let mut candidates = paths.first().into_iter().flat_map(|path| path.ancestors().skip(1));
     candidates.find(|folder| paths.iter().all(|path| path.starts_with(folder))).map(Path::to_owned).unwrap_or_default()

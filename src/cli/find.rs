@@ -57,7 +57,7 @@ pub(crate) struct Args {
     jobs: Jobs,
 }
 
-/// Also accepts `quorum exit`, as scenarios write it, and `quorum_exit`.
+/// Parses a fault kind. Accepts `quorum exit` and `quorum_exit` as well as `quorum-exit`.
 #[derive(Clone)]
 struct FaultParser;
 

@@ -38,7 +38,7 @@ pub(crate) fn label(path: &Path) -> Cow<'_, str> {
     if is_stdin(path) { "standard input".into() } else { path.to_string_lossy() }
 }
 
-/// Says what to paste if reading `path` would wait for the keyboard, and returns whether it would.
+/// Prompts for `expected` if `path` is standard input on a terminal. Returns whether it prompted.
 pub(crate) fn prompt(path: &Path, expected: &str) -> bool {
     let is_interactive = is_stdin(path) && io::stdin().is_terminal();
     if is_interactive {
@@ -53,14 +53,14 @@ pub(crate) fn load_scenario(path: &Path, lang: Lang) -> Result<Scenario> {
     load_document(path, lang).map(|(document, _)| document.scenario)
 }
 
-/// Also returns what the file says about a real cluster, which is more than a scenario can record.
+/// Loads a scenario along with the file's evidence about a real cluster, which a scenario cannot fully record.
 pub(crate) fn load_with_evidence(path: &Path, lang: Lang) -> Result<(Scenario, Evidence)> {
     let (document, bytes) = load_document(path, lang)?;
     let evidence = document.evidence(&label(path), &bytes);
     Ok((document.scenario, evidence))
 }
 
-/// Also returns the contents of the file.
+/// Loads a document, and returns it with the file's raw contents.
 pub(crate) fn load_document(path: &Path, lang: Lang) -> Result<(Document, Vec<u8>)> {
     if is_missing(path) {
         return Err(Error::new(format!("no file or built-in scenario named `{}`", path.display()))

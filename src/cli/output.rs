@@ -90,7 +90,7 @@ pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<()> 
     created.and_then(|()| fs::write(path, contents)).map_err(|error| Error::write(path, error))
 }
 
-/// Rejects a name that suggests another format, and the scenario's own file.
+/// Rejects an output path that has the extension of another format, or is the scenario's own file.
 pub(crate) fn check_svg_path(file: &Path, scenario: &Path) -> Result<()> {
     let extension = file.extension().unwrap_or_default();
     if ["gif", "jpeg", "jpg", "mp4", "pdf", "png", "webp"].iter().any(|other| extension.eq_ignore_ascii_case(other)) {
@@ -126,7 +126,7 @@ pub(crate) fn help(message: impl AsRef<str>) {
     diagnostic(LITERAL, "help", message.as_ref());
 }
 
-/// A line below a diagnostic.
+/// Prints an unlabeled line to standard error, such as the details of a diagnostic.
 pub(crate) fn detail(line: impl AsRef<str>) {
     let _ = writeln!(anstream::stderr(), "{}", escape(line.as_ref()));
 }

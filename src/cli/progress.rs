@@ -9,7 +9,7 @@ use std::time::Duration;
 
 const REDRAW_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Dropping it erases the line, so drop it before printing anything else.
+/// A progress line that is erased on drop. Drop it before printing anything else.
 pub(crate) struct Progress {
     done: Arc<AtomicU64>,
     painter: Option<(Sender<()>, JoinHandle<()>)>,

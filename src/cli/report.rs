@@ -12,7 +12,7 @@ use textwrap::{Options, WordSeparator, WordSplitter};
 use crate::error::Result;
 use crate::output::{self, BAD, BOLD, LITERAL, PLAIN, Report, WARNING, escape, pad, width};
 
-/// With fewer columns, too little room is left beside the labels.
+/// The minimum wrap width, which leaves room for text beside the labels.
 const MIN_COLUMNS: usize = 40;
 /// A continuation line is always indented, so that it is not read as Ceph's output if the report is pasted.
 const MIN_INDENT: usize = 2;
@@ -48,12 +48,12 @@ pub(crate) fn print_collection_script(install: &Install, lang: Lang) {
     text.lines().for_each(output::detail);
 }
 
-/// `None` unless the output goes to a terminal.
+/// Returns the wrap width, or `None` if the output is not a terminal.
 fn columns(size: Option<(Width, Height)>) -> Option<usize> {
     size.map(|(Width(columns), _)| usize::from(columns).max(MIN_COLUMNS))
 }
 
-/// The padded label, and the rows of text, of which the first follows the label.
+/// Returns the padded label and the wrapped rows of text. The first row follows the label.
 fn lay_out(line: &ReportLine, columns: Option<usize>) -> (String, Vec<String>) {
     let (label, text) = (pad(&escape(&line.label), line.margin), escape(&line.text));
     let Some(columns) = columns.filter(|_| !matches!(line.role, LineRole::Command | LineRole::Quote)) else {

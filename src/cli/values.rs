@@ -6,13 +6,13 @@ use monscope_core::text::Lang;
 
 type Parsed<T> = Result<T, &'static str>;
 
-/// A time as scenarios write it, or with larger units: `2m`, `1h30m`.
+/// Parses a time in scenario syntax, or with larger units such as `2m` and `1h30m`.
 pub(crate) fn parse_time(text: &str) -> Parsed<Time> {
     let micros = scenario_time(text).or_else(|| compound_time(text)).filter(|micros| *micros <= limits::TIME_MAX);
     micros.map(Time).ok_or("expected a time such as `500ms`, `12s`, `2m` or `1h30m`, up to 10 days")
 }
 
-/// Uses the scenario parser, so that options accept exactly what documents do.
+/// Parses a time to microseconds with the scenario parser, so that options accept exactly what documents do.
 fn scenario_time(text: &str) -> Option<u64> {
     let scenario = scenario::read(&format!("monitors 1\nnote {text} \"\"")).ok()?;
     Some(scenario.notes.first()?.at.0)
@@ -37,7 +37,7 @@ fn compound_time(mut text: &str) -> Option<u64> {
     }
 }
 
-/// A time in seconds, without trailing zeros.
+/// Formats a time in seconds, without trailing zeros.
 pub(crate) fn seconds(time: Time) -> String {
     let text = format!("{}.{:06}", time.0 / 1_000_000, time.0 % 1_000_000);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
@@ -48,7 +48,7 @@ pub(crate) fn parse_millis(text: &str) -> Parsed<Time> {
     micros.map(Time).ok_or("expected a whole number of milliseconds")
 }
 
-/// An offset in minutes east of UTC.
+/// Parses a time zone to an offset in minutes east of UTC.
 pub(crate) fn parse_zone(text: &str) -> Parsed<i64> {
     const EXPECTED: &str = "expected `UTC` or an offset from -23:59 to +23:59, such as `+02:00`";
     if ["Z", "UTC", "GMT"].iter().any(|name| text.eq_ignore_ascii_case(name)) {

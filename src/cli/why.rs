@@ -100,9 +100,9 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
             output::print_raw(output::escape_lines(&json).as_bytes())?;
         }
     }
-    // After the report, so that the verdict is the first line in a terminal.
+    // Warn after the report, so that the verdict is the first line in a terminal.
     file_warnings(&input.problems, lang).iter().for_each(output::warn);
-    // Redirected output may be published with the report.
+    // Show the real names only in a terminal, because redirected output may be published with the report.
     if !real_names.is_empty() && io::stderr().is_terminal() {
         output::note(Strings::RealNames.with("names", name_mapping(&real_names)).text(lang));
     }
@@ -110,7 +110,8 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     Ok(ExitCode::from(if errors.is_empty() { u8::from(!has_quorum) } else { Error::STATUS }))
 }
 
-/// Waits for the first byte without consuming it. The next read reports any error.
+/// Whether standard input is piped and not empty. Waits for the first byte without consuming it, and leaves any error
+/// to the next read.
 fn has_piped_input() -> bool {
     !io::stdin().is_terminal() && !io::stdin().lock().fill_buf().is_ok_and(<[u8]>::is_empty)
 }

@@ -107,7 +107,7 @@ pub(super) fn fsid(random: &str) -> String {
     [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &random[part]).join("-")
 }
 
-/// With cephx, other users of this machine cannot send commands to the monitors.
+/// Builds a keyring with a random key, so that cephx keeps other local users from sending commands to the monitors.
 pub(super) fn keyring(random: &str) -> String {
     // In base64: the header of a 16-byte AES key, and then the key.
     format!("[mon.]\nkey = AQAAAAAAAAAAABAA{}A==\ncaps mon = \"allow *\"\n", &random[..21])

@@ -25,7 +25,7 @@ pub(super) const STARTUP_TIMEOUT: Span = Span::from_secs(60);
 const QUOTED_LINES: usize = 4;
 const MAX_VERSION_CHARS: usize = 64;
 
-/// The fields are dropped in order, so the monitors stop before their folder is removed.
+/// A cluster of real monitors. Fields drop in order, so the monitors stop before their folder is removed.
 pub(super) struct Cluster<'a> {
     processes: BTreeMap<MonId, Process>,
     relay: Relay,
@@ -33,7 +33,7 @@ pub(super) struct Cluster<'a> {
     ceph: &'a Ceph,
     plan: &'a Plan,
     fsid: String,
-    /// What has been done to the monitors, without what they logged.
+    /// The actions applied to the monitors, without the events from their logs.
     applied: RealRun,
     pub clock: Clock,
     pub warnings: Vec<String>,
@@ -81,7 +81,7 @@ impl<'a> Cluster<'a> {
             .ok_or_else(|| Error::new(format!("`{} --version` printed no Ceph version", self.ceph.mon.display())))
     }
 
-    /// Ceph silently keeps the default if it does not know an option, or does not accept its value.
+    /// Verifies that Ceph uses each option, because it silently ignores unknown options and invalid values.
     fn check_settings(&mut self) -> Result<()> {
         for (name, value) in ceph::settings(self.plan, self.plan.scenario.options) {
             let refused = format!("Ceph {} does not accept `option {name} {value}`", self.applied.version);
@@ -175,7 +175,7 @@ impl<'a> Cluster<'a> {
         fs::read(self.folder.path().join(logs::file_name(name))).map_err(cannot("read a monitor's log"))
     }
 
-    /// As in the simulator, an action that does not apply to the monitor's state changes nothing.
+    /// Applies an action. As in the simulator, an action that does not fit the monitor's state has no effect.
     pub fn apply(&mut self, action: &Action) -> Result<()> {
         let all = self.plan.scenario.by_rank();
         match action {
@@ -220,7 +220,8 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Returns whether the monitor is running. A simulated one starts instantly, so this waits for a real one.
+    /// Waits for a starting monitor to log its first state, and returns whether it is running. Simulated monitors start
+    /// instantly.
     fn wait_for_start(&mut self, mon: MonId) -> Result<bool> {
         let start = self.applied.events.iter().rfind(|(_, id, event)| *id == mon && *event == RealEvent::Start);
         let start = self.clock.origin.plus(start.map_or(0, |(at, ..)| at.0 as i64));

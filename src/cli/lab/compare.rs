@@ -16,11 +16,11 @@ use super::runner::{SETTLE_TIME, Trial, quorum_timeout};
 pub(super) const RUNS: u64 = 1_000;
 /// Allows for disk writes and scheduling, which take no time in the simulator.
 pub(super) const TOLERANCE: Span = Span::from_ms(500);
-/// On a busy host, a message waits for the receiver's disk writes.
+/// The maximum simulated latency. On a busy host, a message waits for the receiver's disk writes.
 const MAX_LATENCY: Span = Span::from_ms(20);
-/// A real monitor accepts connections shortly before it logs its first state.
+/// How long before logging its first state a real monitor may accept connections.
 const MAX_BOOT_LEAD: Span = Span::from_ms(50);
-/// Real monitors commit log entries on their own, and each commit renews the leases.
+/// The maximum time between simulated commits. Real monitors commit log entries on their own, which renews the leases.
 const MAX_COMMIT_GAP: Span = Span::from_secs(20);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub(super) struct Victory {
     pub at: Time,
     pub epoch: u32,
     pub leader: MonId,
-    /// In order of rank.
+    /// The quorum's members, in rank order.
     pub quorum: Vec<MonId>,
 }
 
@@ -101,7 +101,8 @@ pub(super) fn compare(plan: &Plan, trial: &Trial) -> Vec<StepComparison> {
     (0..trial.steps.len()).map(compare).collect()
 }
 
-/// What was done to the real monitors. A monitor boots when its process has finished loading.
+/// Converts the actions applied to the real monitors to a script. A monitor boots when its process has finished
+/// loading.
 fn applied_script(real: &RealRun, random: &mut Chance) -> Vec<Scripted> {
     let mut loading = BTreeMap::new();
     let script = real.events.iter().filter_map(|&(mut at, mon, ref event)| {
@@ -131,7 +132,7 @@ fn applied_script(real: &RealRun, random: &mut Chance) -> Vec<Scripted> {
     script
 }
 
-/// Returns the victories of one run, and how much later than in the real run the steps after the boot came.
+/// Returns the victories of one simulated run, and the delay of its post-boot steps relative to the real run.
 fn simulate(plan: &Plan, trial: &Trial, seed: u64) -> (Vec<Victory>, Span) {
     // No monitor has this id, so the stream differs from that of every link.
     let mut random = Chance::of_link(seed, Purpose::Latency, MonId(u8::MAX), MonId(u8::MAX));

@@ -11,9 +11,9 @@ use super::runner::Trial;
 pub(super) enum Status {
     Met,
     NotMet,
-    /// The run ended first.
+    /// The run ended before the expectation was due.
     NotDue,
-    /// The logs cannot decide it.
+    /// The logs do not show whether the condition held.
     Undecidable,
 }
 
@@ -22,7 +22,7 @@ pub(super) struct Check {
     pub status: Status,
     /// The time of the expectation in the real run.
     pub due: Time,
-    /// The period in which the conditions held that decides the status, or else the nearest one.
+    /// A period in which the conditions held: the one that decides the status, or else the nearest.
     pub held: Option<(Time, Time)>,
 }
 
@@ -68,13 +68,13 @@ impl Context<'_> {
         if at <= self.plan.boot_time { at } else { at + self.trial.shift }
     }
 
-    /// An expectation follows the actions that have the same time.
+    /// Converts a scenario time to the real run's clock, placing it after any actions at the same time.
     fn real_time(&self, at: Time) -> Time {
         let at = self.shifted(at);
         self.trial.steps.iter().rfind(|step| step.due <= at).map_or(at, |step| step.finished.max(at))
     }
 
-    /// `None` if the logs cannot decide this kind of condition.
+    /// Returns whether `condition` holds, or `None` if the logs cannot decide this kind of condition.
     fn holds(&self, condition: &Condition, at: Time, state: &RealState) -> Option<bool> {
         let real = &self.trial.real;
         let quorum = state.leader().map_or(&[][..], |leader| state.quorum_of(leader));

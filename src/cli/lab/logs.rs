@@ -1,4 +1,4 @@
-//! Puts the victories and states in the monitors' logs on the clock of the run.
+//! Reads victories and states from the monitors' logs, and converts their timestamps to the run's clock.
 #![expect(clippy::disallowed_types, reason = "real monitors run in real time")]
 
 use std::time::{self, SystemTime};
@@ -34,7 +34,7 @@ pub(super) fn file_name(monitor: &str) -> String {
 /// Adds the events in `logs`, which has one log for each monitor of the plan.
 pub(super) fn merge(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: Instant) -> Result<RealRun> {
     let ids = (0..logs.len() as u8).map(MonId);
-    // A running monitor may be in the middle of a line.
+    // Drop the incomplete last line that a running monitor may be writing.
     let logs = logs.iter().map(|log| &log[..log.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1)]);
     let mut reader = Reader::default();
     for (mon, log) in ids.clone().zip(logs.clone()) {
@@ -51,7 +51,7 @@ pub(super) fn merge(mut real: RealRun, plan: &Plan, logs: &[Vec<u8>], origin: In
             (Some(leader), Some(epoch), Some(quorum)) => {
                 real.events.push((at, leader, RealEvent::Victory { epoch, quorum }));
             }
-            // A peon has received a victory message, but the winner has not taken office.
+            // A peon has received a victory message, but the winner has not become leader.
             _ if election.quorum.is_none() => {}
             _ => return Err(Error::new(format!("cannot identify the monitors in the victory logged at {at} s"))),
         }

@@ -70,7 +70,8 @@ fn run(ceph: &Ceph, plan: Plan, out: Option<&Path>, workers: &Workers) -> Result
     workers.run(move || LabReport::new(plan, trial)).ok_or_else(|| Error::new("interrupted"))
 }
 
-/// Never overwrites a file: it could be an earlier sample, or the log of a real cluster.
+/// Checks that the output files are writable and new. An existing file could be an earlier sample or a real cluster's
+/// log.
 fn check_out_folder(folder: &Path, plan: &Plan) -> Result<()> {
     let names = plan.scenario.monitors.iter().map(|mon| logs::file_name(&mon.name)).chain([REPLAY_FILE.to_owned()]);
     names.map(|name| folder.join(name)).try_for_each(|path| match path.symlink_metadata() {

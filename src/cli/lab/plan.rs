@@ -13,16 +13,17 @@ use monscope_core::sim::{Cluster, World};
 use crate::error::{Error, Result};
 
 const MAX_MONITORS: usize = 9;
-/// Bounds the size of the logs, which are read into memory.
+/// The latest end time, which bounds the size of the logs that are read into memory.
 const MAX_END: Time = Time::from_ms(3_600_000);
-/// Measured between idle monitors on one host.
+/// The latency range measured between idle monitors on one host.
 pub(super) const LOOPBACK_LATENCY: (Span, Span) = (Span(200), Span::from_ms(2));
 
 const SUPPORTED: &str = "the lab supports boot, kill, restart, pause, resume, quorum exit, quorum enter, and two-way \
     cut, partition and heal, on monitors with default settings; `monscope run` simulates any scenario";
 
 pub(super) struct Plan {
-    /// Only what the lab applies. The script has every action up to `end`, and each `boot` names its monitors.
+    /// The parts of the scenario that the lab applies. The script has every action up to `end`, and each `boot` names
+    /// its monitors.
     pub scenario: Scenario,
     pub expects: Vec<Expect>,
     pub end: Time,
@@ -34,7 +35,7 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    /// `source` is the text of the scenario, and `label` its name in errors.
+    /// Validates and reduces a scenario. `source` is its text, and `label` its name in errors.
     pub fn new(original: &Scenario, source: &[u8], label: &str, until: Option<Time>) -> Result<Self> {
         if let Some((what, line)) = find_unsupported(original, syntax_tree(source).as_ref()) {
             let place = line.map(|line| format!("line {line}: ")).unwrap_or_default();
@@ -72,7 +73,7 @@ impl Plan {
     }
 }
 
-/// Any other name could be mistaken for a command-line option, a rank or one of Ceph's placeholders.
+/// Whether `name` cannot be mistaken for a command-line option, a rank or one of Ceph's placeholders.
 fn is_valid_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphabetic())
         && name.ends_with(|c: char| c.is_ascii_alphanumeric())
@@ -134,7 +135,7 @@ fn find_unsupported(scenario: &Scenario, tree: Option<&Value>) -> Option<(String
     Some((format!("the setting `{name}`"), line))
 }
 
-/// The line of the innermost field that `is_wanted`, which also gets the object that has the field.
+/// Returns the line of the innermost field that matches `is_wanted`, which receives the enclosing object and the field.
 fn find_line(value: &Value, is_wanted: &dyn Fn(&Value, &Field) -> bool) -> Option<u32> {
     let fields = value.fields().iter().filter(|field| !["compare", "expect"].contains(&field.name.as_str()));
     let mut children = fields.clone().map(|field| &field.value).chain(value.items());
@@ -184,7 +185,7 @@ fn notes(original: &Scenario) -> Vec<String> {
 
 /// The first boot after which the simulator can have all running monitors in quorum before the next action.
 fn first_quorum(scenario: &Scenario, end: Time) -> Option<(Time, Vec<MonId>)> {
-    // A single run could be one in which a race delays the election.
+    // Try several seeds, because a race can delay the election in any one run.
     const SEEDS: u64 = 10;
     let startup = scenario.script.iter().take_while(|it| it.at == Time::ZERO || matches!(it.action, Action::Boot(_)));
     BTreeSet::from_iter(startup.map(|it| it.at)).into_iter().find_map(|at| {

@@ -14,12 +14,13 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use tempfile::TempDir;
 
-/// The kernel sends SIGHUP to a process group with a paused member when its parent dies.
+/// The watchdog script that kills its process group. Ignores SIGHUP, which the kernel sends to a group with a paused
+/// member when its parent dies.
 const KILL_GROUP: &str = "trap '' HUP INT TERM; read _; kill -KILL 0";
-/// The delay lets the monitors die first.
+/// The watchdog script that removes a folder, after a delay that lets the monitors exit.
 const REMOVE_FOLDER: &str = r#"trap '' HUP INT TERM; read _; sleep 1; rm -rf -- "$1""#;
 
-/// Leads its own process group, which is killed when this is dropped.
+/// A shell that leads its own process group. Dropping it kills the group.
 struct Watchdog(Child);
 
 impl Watchdog {
@@ -41,7 +42,7 @@ impl Drop for Watchdog {
     }
 }
 
-/// Dropping it sends SIGKILL, and waits for the process to end.
+/// A child process that is killed with SIGKILL and reaped on drop.
 pub(super) struct Process {
     child: Child,
     watchdog: Watchdog,

@@ -30,7 +30,7 @@ pub(super) struct Endpoint {
 }
 
 pub(super) struct Relay {
-    /// In order of rank.
+    /// The monitors' endpoints, in rank order.
     pub endpoints: Vec<Endpoint>,
     cuts: watch::Sender<BTreeSet<Link>>,
     /// Bound but not listening, so that the kernel gives no other program the ports of a monitor that is down.
@@ -39,7 +39,8 @@ pub(super) struct Relay {
 }
 
 impl Relay {
-    /// Ceph can rank monitors by port and address, so all get the same public port, and ascending addresses.
+    /// Starts the relay. Ceph can rank monitors by port and address, so all get the same public port and ascending
+    /// addresses.
     pub fn start(by_rank: &[MonId]) -> io::Result<Self> {
         let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let [network, subnet, ..] = getrandom::u32().map_err(io::Error::other)?.to_le_bytes();
@@ -58,7 +59,7 @@ impl Relay {
         Ok(Self { endpoints, cuts, _reserved_ports: reserved_ports, _runtime: runtime })
     }
 
-    /// Returns whether this changed the link.
+    /// Cuts or heals a link, and returns whether its state changed.
     pub fn set_cut(&self, one: MonId, other: MonId, is_cut: bool) -> bool {
         let link = Link::from([one, other]);
         self.cuts.send_if_modified(|cuts| if is_cut { cuts.insert(link) } else { cuts.remove(&link) })
@@ -77,7 +78,7 @@ impl Gate {
     }
 }
 
-/// Fails if a socket is listening on the address, but does not prevent one from doing so later.
+/// Binds `address` without listening. Fails if another socket is listening there, but lets one do so later.
 fn reserve(address: SocketAddr) -> io::Result<TcpSocket> {
     let socket = TcpSocket::new_v4()?;
     socket.set_reuseaddr(true)?;

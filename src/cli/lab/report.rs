@@ -14,7 +14,7 @@ use super::plan::Plan;
 use super::runner::{Step, Trial};
 use crate::output::{BAD, BOLD, GOOD, PLAIN, Report, WARNING};
 
-/// The text lists this many of the simulated outcomes, starting with the real one.
+/// The maximum number of simulated outcomes in the text report, starting with the one that matches the real run.
 const LISTED_OUTCOMES: usize = 3;
 
 pub(super) struct LabReport {
@@ -160,7 +160,8 @@ impl LabReport {
         Scenario { notes: self.notes(), ..scenario }
     }
 
-    /// Playback stops at each note. Two leaders can last only milliseconds, so every victory gets one.
+    /// Returns the replay's notes, at which playback stops. Every victory gets one, because two leaders may coexist for
+    /// only milliseconds.
     fn notes(&self) -> Vec<Note> {
         let Trial { real, steps, .. } = &self.trial;
         let introduction = "The same actions were applied to simulated and real monitors. The real run shows those \
@@ -180,7 +181,7 @@ impl LabReport {
             (settled.filter(is_shown).unwrap_or(*at), text + &rival.unwrap_or_default())
         });
         let all = [(Time::ZERO, introduction.to_owned())].into_iter().chain(actions).chain(victories);
-        // The recording has whole milliseconds. Of several notes in one, the last is shown.
+        // The recording has millisecond resolution. If several notes share a millisecond, keep the last.
         let all = all.take(limits::LINES_MAX - 1).chain([(real.end, self.conclusion())]);
         let by_time = BTreeMap::from_iter(all.map(|(at, text)| (Time::from_ms(at.0 / 1_000), text)));
         by_time.into_iter().map(|(at, text)| Note { at, text: text.chars().take(limits::NOTE_MAX).collect() }).collect()

@@ -15,9 +15,9 @@ use crate::progress::Progress;
 /// A quorum has settled when it has lasted this long. A new cluster's first quorums end sooner.
 pub(super) const SETTLE_TIME: Span = Span::from_secs(2);
 
-/// The actions that the scenario has at one time.
+/// The scenario's actions that share one time.
 pub(super) struct Step {
-    /// That time, plus the shift.
+    /// The scheduled time, including the trial's shift.
     pub due: Time,
     pub started: Time,
     pub finished: Time,
@@ -28,7 +28,7 @@ pub(super) struct Step {
 pub(super) struct Trial {
     pub real: RealRun,
     pub steps: Vec<Step>,
-    /// How much later everything after the boot happened, because the first quorum had not settled.
+    /// The delay added to all steps after the boot by waiting for the first quorum to settle.
     pub shift: Span,
     /// Why the run ended early.
     pub failure: Option<String>,
@@ -49,7 +49,7 @@ pub(super) fn run(ceph: &Ceph, plan: &Plan, out: Option<&Path>) -> Result<Trial>
     Ok(Trial { real, failure, warnings: cluster.warnings, ..trial })
 }
 
-/// Unless a scenario says `cluster new`, its monitors have been in a quorum before they boot at 0 s.
+/// Creates the cluster and, unless the scenario says `cluster new`, lets it form a quorum once before the run.
 fn prepare<'a>(ceph: &'a Ceph, plan: &'a Plan) -> Result<Cluster<'a>> {
     let _progress = Progress::start("Creating the cluster", None);
     let mut cluster = Cluster::create(ceph, plan)?;
@@ -99,7 +99,7 @@ fn play(cluster: &mut Cluster<'_>, plan: &Plan, trial: &mut Trial) -> Result<()>
     Ok(())
 }
 
-/// Leaves time for several rounds, even with a long election timeout.
+/// Returns how long to wait for a quorum: enough for several rounds, even with a long election timeout.
 pub(super) fn quorum_timeout(plan: &Plan) -> Span {
     STARTUP_TIMEOUT.max(plan.scenario.options.mon_election_timeout.times_milli(5_000))
 }

@@ -1,4 +1,4 @@
-//! The plan, the relay and the comparison, without Ceph. `tests/ceph/test_lab.py` uses real monitors.
+//! Tests of the plan, the relay and the comparison that need no Ceph. `tests/ceph/test_lab.py` uses real monitors.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::{IpAddr, SocketAddr, TcpListener, TcpStream};

@@ -77,7 +77,7 @@ pub(super) enum Theme {
     Dark,
 }
 
-/// In order of precedence when options ask for several.
+/// The kind of picture to draw. If the options request several, the earliest variant wins.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     Animation,
@@ -110,8 +110,8 @@ impl Args {
         self.dark || self.theme == Some(Theme::Dark)
     }
 
-    /// An option that does not apply causes a warning, not an error, because earlier versions of monscope accepted any
-    /// combination of options.
+    /// Returns a warning for each option that does not apply. These are not errors, because earlier releases accepted
+    /// any combination.
     pub(super) fn unused_options(&self) -> Vec<String> {
         use Kind::{Animation, Cluster, Sample, Sequence, Slides, Timeline, Whole};
         let kind = self.kind();

@@ -18,13 +18,13 @@ use crate::run::simulation::limit_warning;
 /// The assumed font width, relative to the widest common font.
 const FONT_SCALE: f32 = 0.9;
 const IMAGE_SIZE: (f32, f32) = (864.0, 564.0);
-/// Keeps the cluster legible when only a small width is given.
+/// The minimum height, which keeps the cluster legible when only a small width is given.
 const MIN_SCALED_HEIGHT: f32 = 280.0;
 const ANIMATION_WIDTH: u16 = 680;
 const SEQUENCE_WIDTH: u16 = 700;
 const PREVIEW_WIDTH: u16 = 760;
 
-/// The recorder keeps the position of every monitor's timer and every message at every step, so this bounds its memory.
+/// Bounds the memory of an animation, which stores every timer's and message's position at every step.
 const MAX_KEYFRAMES: usize = 20_000_000;
 
 pub(super) struct Renderer<'a> {
@@ -39,7 +39,7 @@ impl<'a> Renderer<'a> {
         Self { scenario, args, lang, warnings: Vec::new() }
     }
 
-    /// An animation or a still image.
+    /// Renders an animation, a sequence diagram or a static image as SVG.
     pub fn picture(&mut self) -> Result<String> {
         if self.args.kind() == Kind::Animation {
             return self.animation();

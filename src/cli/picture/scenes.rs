@@ -1,4 +1,4 @@
-//! Instants made by hand, for pictures and for tests of the layout.
+//! Synthetic scenes for sample pictures and layout tests.
 
 use monscope_core::mon::{Kind, MonId, Rank, RankSet, Span, Time, Timer};
 use monscope_core::scenario::{Action, By, StateName};
@@ -73,6 +73,7 @@ fn fly(scene: &mut Scene, kind: Kind, from: u8, to: u8, permille: u64, epoch: u3
     });
 }
 
+/// Builds the scene named `kind`. An unknown name gives an election.
 pub fn scene(kind: &str, n: u8) -> Scene {
     let mut scene = Scene { now: NOW, ..Scene::default() };
     scene.monitors = (0..n).map(|i| monitor(i, StateName::Probing, 4)).collect();
@@ -113,7 +114,7 @@ fn cut(scene: &mut Scene, n: u8) {
     }
 }
 
-/// As the logs of some monitors have it: the others are known by their names alone. One link loses large messages.
+/// Simulates incomplete logs, in which some monitors are known only by name. One link drops large messages.
 fn unknown(scene: &mut Scene, n: u8) {
     settle(&mut scene.monitors, 0, RankSet::below(n.into()), 4);
     for m in scene.monitors.iter_mut().skip(1).step_by(2) {

@@ -1,4 +1,4 @@
-//! The colours of the page, for pictures that are made without a browser.
+//! The page's colors, for pictures that are rendered without a browser.
 
 use monscope_core::view::draw::{HUES, Palette};
 use monscope_page::THEME_CSS;
@@ -10,6 +10,7 @@ fn value(name: &str) -> &'static str {
     declared.unwrap_or_else(|| panic!("the style sheet does not define --{name}")).0.trim()
 }
 
+/// Returns the default value of a color property in the light or dark theme.
 pub fn colour(name: &str, dark: bool) -> &'static str {
     let value = value(name);
     let Some(pair) = value.strip_prefix("light-dark(") else {
@@ -20,6 +21,7 @@ pub fn colour(name: &str, dark: bool) -> &'static str {
     if dark { other.trim_end_matches(')').trim() } else { light }
 }
 
+/// Returns the colors and font of the light or dark theme.
 pub fn palette(dark: bool) -> Palette {
     Palette {
         colours: HUES.map(|hue| colour(hue, dark).to_owned()).to_vec(),

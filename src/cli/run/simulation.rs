@@ -18,9 +18,9 @@ pub(super) enum Status {
     Failed,
     /// A recorded user action changed the run before the expectation was due.
     Void,
-    /// It is due after the requested end.
+    /// The expectation is due after the requested end.
     NotDue,
-    /// It is due by the requested end, but a limit stopped the run earlier.
+    /// The expectation is due by the requested end, but a limit stopped the run earlier.
     NotReached,
 }
 
@@ -31,7 +31,7 @@ pub(super) struct Outcome {
     pub warnings: Vec<String>,
 }
 
-/// Passes the events of each step to `observe` at once, because the player discards old events in a long run.
+/// Plays to `until`. Passes each step's events to `observe` immediately, because a long run discards old events.
 pub(super) fn play<E>(
     player: &mut Player,
     until: Time,
@@ -69,7 +69,8 @@ fn status(player: &Player, expect: &Expect, met: Met, until: Time) -> Status {
         Met::No => Status::Failed,
         Met::Void => Status::Void,
         Met::Open if player.is_full() => Status::NotReached,
-        // The player decides when time moves on, which it does not if the last event is exactly at `until`.
+        // The player evaluates expectations only when time advances, which it does not if the last event is exactly at
+        // `until`.
         Met::Open => {
             let is_true = expect.what.iter().all(|condition| holds(condition, until, player.world(), &Trace::off()));
             if is_true == expect.never { Status::Failed } else { Status::Met }

@@ -1,4 +1,4 @@
-//! JSON output is streamed, and is complete even when the player discards old events.
+//! Tests that JSON output is streamed, and is complete even when the player discards old events.
 
 use std::io::{self, Write};
 
@@ -10,14 +10,14 @@ use monscope_core::text::Lang;
 use super::json;
 use crate::progress::Progress;
 
-/// Five monitors that elect again and again: more events than are kept.
+/// A scenario whose repeated elections produce more events than the player retains.
 const LONG: &str = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s\nexpect at 9s leader 1";
 
 fn player() -> Player {
     Player::new(scenario::read(LONG).expect("a scenario"))
 }
 
-/// Reads so many bytes, then no more.
+/// A writer that accepts a fixed number of bytes, then fails with a broken pipe.
 struct Reader {
     left: usize,
 }
@@ -68,7 +68,7 @@ fn every_event_has_its_line() {
     let rest: Vec<&str> = lines.collect();
     assert_eq!(rest.len(), 2, "what was expected, and the snapshot");
     assert_eq!(rest[0], r#"{"expect":"expect at 9s leader 1","met":false}"#);
-    // The page gives the same.
+    // The page's export produces the same lines.
     let kept = player.lines().last().expect("the last piece");
     let last = kept.lines().last().expect("the last event");
     assert!(text.contains(last), "{last}");

@@ -1,4 +1,4 @@
-//! A run as a short readable account: actions, changes of leadership and the result.
+//! The text summary of a run: actions, changes of leadership and the result.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -20,7 +20,7 @@ use super::simulation::{self, Outcome, Status};
 use crate::output::{BAD, BOLD, GOOD, PLAIN, Report, WARNING};
 use crate::progress::Progress;
 
-/// A longer timeline loses its middle.
+/// The maximum number of timeline rows. Excess rows are omitted from the middle.
 const MAX_ROWS: usize = 40;
 
 #[derive(Default)]
@@ -93,8 +93,8 @@ pub(super) fn summarize(player: &mut Player, until: Time, lang: Lang, progress: 
     (outcome, report)
 }
 
-/// Everything above is about the first run of a comparison. This adds the outcomes of both, at the last time that both
-/// have reached. Returns the warnings about the comparison.
+/// Appends the outcomes of both runs of a comparison, at the last time that both reached. Returns the comparison's
+/// warnings.
 fn write_comparison(report: &mut Report, first: &Player, lang: Lang) -> Vec<String> {
     let Some(comparison) = Comparison::of(first) else { return Vec::new() };
     let end = if comparison.includes(first.now()) { first.now() } else { comparison.end() };

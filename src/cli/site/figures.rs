@@ -36,10 +36,10 @@ pub(super) fn write_element(folder: &Path, site: Site) -> Result<()> {
 /// Adds the files for Markdown sites and bundlers.
 pub(super) fn write_package(folder: &Path, site: Site) -> Result<()> {
     copy(folder, site, &["fences.js", "figure.d.ts", "figure.jsx", "monscope.d.ts"])?;
-    // Under this name, a site's configuration works with either kind of folder.
+    // Use the full package's file name, so that a site's configuration works with either package.
     output::write_file(&folder.join("monscope-blocks.js"), site.file("figure-blocks.js")?)?;
 
-    // The main export is `<mon-scope>`. It is removed as text: serde_json sorts keys, but their order matters here.
+    // Remove the main export, `<mon-scope>`, by editing the text: serde_json sorts keys, but their order matters here.
     let manifest = String::from_utf8_lossy(site.file("package.json")?);
     let lines = manifest.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("\".\":"));
     output::write_file(&folder.join("package.json"), lines.collect::<String>())

@@ -22,14 +22,15 @@ pub struct Site {
 }
 
 impl Site {
-    /// `files` holds relative paths and their contents. `optimized` says whether `wasm-opt` has processed the wasm.
+    /// Creates a site from relative paths and their contents. `optimized` is whether `wasm-opt` has processed the wasm.
     ///
     /// Previews of the built-in scenarios that are not among the files are drawn on demand.
     pub const fn embedded(files: &'static [(&'static str, &'static [u8])], optimized: bool) -> Self {
         Self { files: Ok(files), optimized, sphinx_extension: &[] }
     }
 
-    /// Commands that need the page fail with this message. Lines after the first are printed as advice.
+    /// Creates a site without the page. Commands that need the page fail with this message; lines after the first are
+    /// printed as advice.
     pub const fn omitted(reason_and_fix: &'static str) -> Self {
         Self { files: Err(reason_and_fix), optimized: false, sphinx_extension: &[] }
     }

@@ -28,7 +28,7 @@ pub(crate) struct Args {
     no_browser: bool,
 }
 
-/// Without `lang`, the page follows the browser's language.
+/// Serves the page with the given inputs. Without `lang`, the page follows the browser's language.
 pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<ExitCode> {
     if let Some(first) = args.inputs.first() {
         args::require_known(first)?;
@@ -49,7 +49,7 @@ pub(crate) fn execute(args: &Args, site: Site, lang: Option<Lang>) -> Result<Exi
     Server::bind(site, args.port, args.no_browser)?.serve(query, files, lang, output::print_line)
 }
 
-/// A server that has its port, but does not respond yet.
+/// A server that is bound to its port, but is not serving yet.
 pub(crate) struct Server {
     site: Files,
     listener: TcpListener,
@@ -97,7 +97,7 @@ impl Server {
     }
 }
 
-/// Checks the inputs as the page will, so that mistakes are reported in the terminal.
+/// Loads the inputs and validates them as the page will, so that errors are reported in the terminal.
 fn load(inputs: &[PathBuf], lang: Lang) -> Result<Vec<UserFile>> {
     let mut files = Vec::new();
     let mut has_logs = false;
@@ -142,7 +142,7 @@ fn buffer_pipe(path: &Path, lang: Lang) -> Result<Option<Vec<u8>>> {
     input::file_size(path).is_none().then(|| input::read(path, lang)).transpose()
 }
 
-/// 32 hexadecimal digits.
+/// Returns 32 random hexadecimal digits.
 pub(crate) fn random_token() -> Result<String> {
     let mut bytes = [0; 16];
     getrandom::fill(&mut bytes).map_err(|error| Error::new(format!("cannot generate random numbers: {error}")))?;

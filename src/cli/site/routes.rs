@@ -119,7 +119,7 @@ fn full(contents: impl Into<Bytes>) -> Body {
     Either::Left(Full::new(contents.into()))
 }
 
-/// Logs can be larger than memory.
+/// Streams a file in chunks, because logs can be larger than memory.
 fn stream(mut file: tokio::fs::File) -> Body {
     let (mut sender, body) = Channel::new(1);
     tokio::spawn(async move {

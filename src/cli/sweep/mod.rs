@@ -73,7 +73,7 @@ pub(crate) fn execute(args: &Args, lang: Lang) -> Result<ExitCode> {
     if sweep.ends_early() {
         output::note(lang.say(Phrase::CliSweepEndsEarly));
     }
-    // A table says this below its title.
+    // The table format prints this note below its title instead.
     if omits_second_run(&sweep) && !matches!(args.format, Format::Table) {
         output::note(lang.say(Strings::SweepFirstRunOnly));
     }
@@ -119,7 +119,7 @@ fn note_implied_settings(scenario: &Scenario, sweep: &Sweep, lang: Lang) {
     }
 }
 
-/// Every batch covers all variants, so they have the same number of runs after an interruption.
+/// Runs the sweep. Every batch covers all variants, so they have the same number of runs after an interruption.
 fn measure(sweep: &Arc<Sweep>, workers: &Workers) -> std::result::Result<Vec<Tally>, Said> {
     let progress = Progress::start("Simulating", Some(sweep.runs().into()));
     let (runs, sweep) = (sweep.runs(), Arc::clone(sweep));
@@ -147,7 +147,7 @@ fn measure_batch(sweep: &Sweep, runs: &Range<u32>) -> std::result::Result<Vec<Ta
 struct Results<'a> {
     title: &'a str,
     sweep: &'a Sweep,
-    /// One for each variant.
+    /// One tally per variant.
     tallies: Vec<Tally>,
 }
 
@@ -192,7 +192,7 @@ fn leaders<'a>(variant: &'a Variant, tally: &'a Tally) -> impl Iterator<Item = (
     tally.leaders().map(|(mon, runs)| (variant.scenario.monitors[mon.index()].name.as_str(), runs))
 }
 
-/// Milliseconds as seconds with one decimal.
+/// Formats milliseconds as seconds with one decimal.
 fn rounded_seconds(millis: u64) -> String {
     let tenths = (millis + 50) / 100;
     format!("{}.{}", tenths / 10, tenths % 10)

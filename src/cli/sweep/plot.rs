@@ -22,7 +22,7 @@ const MAX_TICKS: u64 = 8;
 /// The colors that the plot uses. Each is also the class of the elements that it fills.
 const HUES: [&str; 6] = ["panel", "ink", "ink-2", "edge", "fault", "electing"];
 
-/// A measurement, and the place and appearance of its histograms.
+/// A measurement, and the position and appearance of its histograms.
 struct Column {
     measurement: fn(&Tally) -> &Distribution,
     label: Phrase,
@@ -108,7 +108,8 @@ fn shorten_title(title: &str) -> String {
     overflow.map_or_else(|| title.to_owned(), |(end, _)| format!("{}…", &title[..end]))
 }
 
-/// The plot has its own background, so it is legible even where the page's theme differs from the system's.
+/// Returns the plot's CSS. The plot has its own background, so it is legible even if the page's theme differs from the
+/// system's.
 fn style() -> String {
     let fills = |dark| HUES.map(|hue| format!(".monscope-plot .{hue}{{fill:{}}}", theme::colour(hue, dark))).concat();
     format!(
@@ -141,7 +142,7 @@ impl Plot {
         self.header_height + ROW_HEIGHT * row as f32
     }
 
-    /// All histograms of a column share both axes.
+    /// Draws a column of histograms, which share both axes.
     fn column(&mut self, column: &Column, tallies: &[Tally]) {
         let distributions = || tallies.iter().map(column.measurement);
         let axis = HistogramAxis::fitting(distributions(), column.max_bins);

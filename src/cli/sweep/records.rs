@@ -1,4 +1,4 @@
-//! The results of a sweep for other programs: one line for each variant.
+//! The results of a sweep as CSV or JSON, with one line per variant.
 
 use monscope_core::experiment::{Distribution, Tally, Variant};
 use monscope_core::internal::lower_bounds;
@@ -53,7 +53,7 @@ fn lower_bound_names(tally: &Tally) -> Vec<&'static str> {
     statistics.filter_map(|(name, is_lower_bound)| is_lower_bound.then_some(name)).collect()
 }
 
-/// A leading apostrophe keeps spreadsheets from evaluating the text as a formula.
+/// Escapes a CSV field. A leading apostrophe keeps spreadsheets from evaluating it as a formula.
 fn csv_text(text: &str) -> String {
     let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
     let text = format!("{guard}{}", escape(text));

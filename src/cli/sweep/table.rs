@@ -69,7 +69,7 @@ fn widest<'a>(cells: impl Iterator<Item = &'a String>) -> usize {
     cells.map(|cell| width(cell)).max().unwrap_or_default()
 }
 
-/// The most frequent leader first.
+/// Lists the final leaders, most frequent first.
 fn leader_list((variant, tally): (&Variant, &Tally)) -> String {
     let mut leaders: Vec<_> = leaders(variant, tally).collect();
     leaders.sort_by_key(|(_, runs)| Reverse(*runs));

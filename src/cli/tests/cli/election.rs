@@ -1,4 +1,4 @@
-//! The scenarios and figures of `docs/election.md`. `make figures` redraws the figures.
+//! Checks the scenarios and figures of `docs/election.md`. `make figures` redraws the figures.
 
 use std::path::Path;
 use std::{fs, io};

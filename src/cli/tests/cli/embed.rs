@@ -1,4 +1,4 @@
-//! `monscope embed`.
+//! Tests of `monscope embed`.
 
 use std::fs;
 

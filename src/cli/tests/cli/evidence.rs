@@ -1,4 +1,4 @@
-//! Folders and unusual files as input to `why`.
+//! Tests of `monscope why` with folders and unusual files as input.
 
 use std::fs;
 use std::io::{self, Read};
@@ -66,7 +66,8 @@ fn an_unreadable_subfolder_does_not_discard_the_others() -> io::Result<()> {
     write(folder.path(), "logs/ceph-s.txt", HEALTHY);
     let locked = folder.path().join("logs/lost+found");
     fs::create_dir(&locked)?;
-    // Another user may not be able to reach the build folder. `cp` leaves no open handle that a parallel test inherits.
+    // Copy the binary, because another user may lack access to the build folder. `cp` leaves no open handle for a
+    // parallel test to inherit.
     let program = folder.path().join("monscope");
     assert!(Command::new("cp").arg(monscope("").get_program()).arg(&program).status()?.success());
     assert!(Command::new("chmod").args(["-R", "a+rX"]).arg(folder.path()).status()?.success());

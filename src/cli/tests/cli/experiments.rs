@@ -1,4 +1,4 @@
-//! `sweep` and `find`: behavior that a transcript cannot show.
+//! Tests of `sweep` and `find` behavior that snapshot transcripts cannot cover.
 
 use std::fs::{self, File};
 use std::io;
@@ -95,7 +95,7 @@ fn a_failed_sweep_leaves_the_plot_file_alone() -> io::Result<()> {
     let folder = tempfile::tempdir()?;
     let (old, new) = (folder.path().join("old.svg"), folder.path().join("new.svg"));
     fs::write(&old, "precious")?;
-    // The first is rejected at once, and the second during its first run.
+    // The first sweep is rejected immediately, and the second fails during its first run.
     for args in ["leader-dies --vary mon_lease=soon", "too-many-messages.txt --until 1000s --runs 1"] {
         for path in [&old, &new] {
             assert_eq!(capture(monscope(&format!("sweep {args} --plot")).arg(path)).status, 2, "{args}");
@@ -184,8 +184,8 @@ mod interruption {
         after_name.split(' ').nth(11).and_then(|field| field.parse().ok()).expect("a user time")
     }
 
-    /// Sends Ctrl-C once the command has printed its first note, which shows that it handles the signal, and has then
-    /// computed for as long as hundreds of runs take.
+    /// Sends Ctrl-C after the command's first note, which shows that its signal handler is installed, and enough CPU
+    /// time for hundreds of runs.
     fn interrupt(command: &mut Command) -> Output {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the CLI starts");
         let mut label = [0; 5];

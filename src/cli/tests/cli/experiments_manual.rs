@@ -1,4 +1,4 @@
-//! The commands, output and plots of `docs/experiments.md`. `make figures` redraws the plots.
+//! Checks the commands, output and plots of `docs/experiments.md`. `make figures` redraws the plots.
 
 use std::path::Path;
 use std::{env, fs, io};

@@ -1,4 +1,4 @@
-//! How `monscope lab` starts and stops processes, with a script in place of `ceph-mon`.
+//! Tests how `monscope lab` starts and stops processes, with a script in place of `ceph-mon`.
 
 use std::process::{Command, Stdio};
 use std::time::Duration;

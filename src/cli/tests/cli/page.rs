@@ -1,4 +1,4 @@
-//! The page and `monscope run --log` show the same report as `monscope why`.
+//! Tests that the page and `monscope run --log` show the same report as `monscope why`.
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! `monscope picture`.
+//! Tests of `monscope picture`.
 
 use std::{fs, io};
 

@@ -1,4 +1,4 @@
-//! The claims and figures of `docs/primer.md`. `make figures` redraws the images.
+//! Checks the claims and figures of `docs/primer.md`. `make figures` redraws the images.
 //!
 //! A figure loads `docs/primer/NAME.txt`. `NAME.claims` continues that scenario as a reader would: its `at` lines are
 //! the section's `data-do` links, and its `expect` lines are the results that the text describes, ending with the final
@@ -15,9 +15,9 @@ use monscope_core::scenario;
 use crate::figures::{DOCS, LANGUAGES, check_image, read, run_in};
 
 const EDITIONS: [&str; 2] = ["luminous", "modern"];
-/// These cover one lease renewal interval, including the moments when a lease or its ack is in flight.
+/// Delays that cover one lease renewal interval, including the moments when a lease or its ack is in flight.
 const CLICK_DELAYS_S: [f64; 8] = [0.0, 0.5, 1.0, 1.5, 2.0, 2.26, 2.3, 2.5];
-/// These put the next click into different phases of the election that the previous click caused.
+/// Intervals that put the next click into different phases of the election that the previous click caused.
 const CLICK_INTERVALS_S: [f64; 9] = [0.0, 0.06, 0.1, 0.14, 3.0, 7.0, 9.34, 11.0, 14.38];
 
 struct Section {

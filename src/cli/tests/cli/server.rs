@@ -1,4 +1,4 @@
-//! The local server.
+//! Tests of the local HTTP server.
 
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::TcpStream;
