@@ -11,9 +11,9 @@ use web_sys::File;
 
 use crate::{Host, examples, guides};
 
-/// Streams deliver smaller chunks, and take three times as long.
+/// The size of each file slice. The Streams API delivers smaller chunks, and takes three times as long.
 const CHUNK_BYTES: u64 = 4 << 20;
-/// Less than this is read before a progress report could be noticed.
+/// The input size above which progress is reported. Smaller inputs are read too quickly to need it.
 const MIN_PROGRESS_BYTES: u64 = 4_000_000;
 
 pub async fn files(files: &[File], known_files: usize, host: &Host, lang: Lang) -> Outcome {
@@ -52,7 +52,7 @@ fn session(lang: Lang) -> Session {
     Session::new(Date::new_0().get_utc_full_year().into(), lang)
 }
 
-/// Returns `false` if the job was cancelled before the end of the file.
+/// Feeds a file to the session. Returns `false` if the job was canceled before the end of the file.
 async fn read(file: &File, session: &mut Session, bytes_total: u64, host: &Host) -> Result<bool, JsValue> {
     let mut chunk = JsFuture::from(fetch(file, 0)?).await?;
     let reader = session.reader();

@@ -11,7 +11,7 @@ use wasm_bindgen_futures::JsFuture;
 
 use crate::Host;
 
-/// Shorter than a frame, because the job may be running on the page's thread.
+/// The length of a time slice. Shorter than a frame, because the job may be running on the page's thread.
 const SLICE_MS: f64 = 10.0;
 const REPORT_INTERVAL_MS: f64 = 200.0;
 

@@ -1,4 +1,4 @@
-//! Pictures of a whole run.
+//! Exports a whole run as an animation or as slides.
 
 use std::io::{Cursor, Write};
 
@@ -17,10 +17,10 @@ use zip::{CompressionMethod, ZipWriter};
 
 use crate::Host;
 
-/// The width of a film, as on a page of text, in pixels.
+/// The width of an animation in pixels, which suits a column of text.
 const WIDTH: f32 = 760.0;
 
-/// So many pixels of a slide for one of its layout: 1920 × 1080 in all.
+/// Slide pixels per layout unit, which gives 1920 × 1080.
 const FINE: f32 = 2.4;
 
 /// Parses the scenario, and chooses the part of its run to draw.
@@ -41,14 +41,14 @@ fn read(run: &Drawing, lang: Lang) -> Result<(Scenario, Shot), String> {
     Ok((scenario, shot))
 }
 
-/// An animated SVG, with colours for light and dark pages.
+/// Renders an animated SVG, with colors for light and dark pages.
 pub fn animation(run: &Drawing, light: Vec<String>, dark: Vec<String>, lang: Lang) -> Result<Vec<u8>, String> {
     let (scenario, shot) = read(run, lang)?;
     let [light, dark] = [light, dark].map(|colours| Palette { colours, font: run.font.clone() });
     Ok(svg(&film(&scenario, &shot), Colours::Own(&light, Some(&dark))).into_bytes())
 }
 
-/// A ZIP file with one PNG for each step of the run.
+/// Renders a ZIP file with one PNG for each step of the run.
 pub async fn slide_archive(
     run: &Drawing,
     colours: &[String],
