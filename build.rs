@@ -1,4 +1,4 @@
-//! Tells the packages that use this one where its files are.
+//! Exposes this package's root directory to the build scripts of dependent packages.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

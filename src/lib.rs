@@ -1,7 +1,7 @@
 //! monscope's page: an interactive view of Ceph monitor elections.
 //!
-//! Everything that knows about elections lives in [`monscope_core`]; this crate only draws it and passes on what
-//! people ask for. Its web parts are behind the feature `web`, which Trunk turns on.
+//! All election logic is in [`monscope_core`]; this crate only renders it and forwards user input. The web components
+//! require the `web` feature, which Trunk enables.
 
 #[cfg(feature = "web")]
 mod page;
@@ -16,6 +16,6 @@ pub mod internal {
     pub use crate::page::MountedFigure;
 }
 
-/// The style sheet that defines the themes. The CLI takes the colours of its pictures from it.
+/// The style sheet that defines the themes. The CLI takes the colors of its pictures from it.
 #[doc(hidden)]
 pub const THEME_CSS: &str = include_str!("../www/styles/monscope.css");

@@ -1,6 +1,7 @@
 //! The wasm module of `<mon-scope>` and of the JavaScript API.
 //!
-//! Every binary includes all the exports of the library. These two are here to keep the application out of the figure.
+//! Every binary includes all of the library's wasm exports, so `mount` and `create_run` are exported here to keep the
+//! application out of the figure's module.
 
 use monscope_page::{Kit, Mounted, Run};
 use wasm_bindgen::prelude::*;

@@ -1,4 +1,4 @@
-//! Finishes the site's HTML pages.
+//! Post-processes the site's HTML pages.
 
 use anyhow::{Result, ensure};
 

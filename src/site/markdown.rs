@@ -76,7 +76,7 @@ fn render_body(markdown: &str, root: &str) -> String {
     }
     let mut body = String::new();
     pulldown_cmark::html::push_html(&mut body, events.into_iter());
-    // Lets the keyboard scroll them.
+    // Make code blocks and tables focusable, so that the keyboard can scroll them.
     body.replace("<pre>", r#"<pre tabindex="0">"#).replace("<table>", r#"<table tabindex="0">"#)
 }
 

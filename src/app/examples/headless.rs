@@ -1,4 +1,4 @@
-//! The original name of `monscope run`. It requires `--until` or `--until-ms`.
+//! An alias of `monscope run`, kept for compatibility. Requires `--until` or `--until-ms`.
 
 fn main() -> std::process::ExitCode {
     monscope_cli::headless()

@@ -1,4 +1,4 @@
-//! The original name of `monscope picture`.
+//! An alias of `monscope picture`, kept for compatibility.
 
 fn main() -> std::process::ExitCode {
     monscope_cli::still()
