@@ -1,4 +1,4 @@
-//! Is it a log, or what a command printed about the cluster?
+//! Distinguishes logs from status output.
 
 use memchr::memmem;
 
@@ -6,27 +6,29 @@ use crate::input::decode::{Decoder, Problem, Sink};
 use crate::input::logs::parse::header;
 use crate::input::logs::reader::LogReader;
 
-/// So much of a file tells.
+/// How much of a file is examined.
 const ENOUGH: usize = 256 << 10;
 
-/// What only the output of a command has, in lines without a time.
+/// Text that identifies status output, if it is in a line without a timestamp.
 const OF_A_STATE: [&[u8]; 6] =
     [b"\"quorum\"", b"\"mons\"", b"\"election_epoch\"", b"\"monmap\"", b"dumped monmap", b"min_mon_release "];
-/// `ceph -w` begins with the cluster's status, and goes on with its log.
+/// Identifies `ceph status`. This does not rule out a log: `ceph -w` prints the status, and then the cluster log.
 const OF_THE_STATUS: &[u8] = b"daemons, quorum ";
 
-/// So many lines with a time, and hardly any without, are a log even if they say nothing of monitors.
+/// A file without monitor events needs this many timestamped lines, and few others, to count as a log.
 const QUIET: u64 = 20;
 
-/// True for a log, packed or not; what it says of monitors may come later. A log has `mons at {` in it, as
-/// `ceph mon stat` does; the state of a cluster may have some lines of a log around it.
+/// Whether the bytes start a log, which may be compressed and need not mention monitors yet.
+///
+/// Keywords alone cannot decide this: both logs and `ceph mon stat` contain `mons at {`, and status output may be
+/// surrounded by a few log lines.
 pub fn is_log(bytes: &[u8]) -> bool {
     let mut sample = Sample::default();
     let mut decoder = Decoder::new("", &mut sample);
     decoder.feed(&bytes[..bytes.len().min(ENOUGH)], &mut sample);
     decoder.finish(&mut sample);
     let Sample { logs, lines, entries, has_state, has_status } = sample;
-    // Mails break each line into two or three.
+    // Email clients wrap each line into two or three.
     let least = if has_status { lines / 2 } else { lines / 4 };
     let least = if logs.event_count() == 0 { (lines * 9 / 10).max(QUIET) } else { least };
     !has_state && entries >= least
@@ -35,7 +37,7 @@ pub fn is_log(bytes: &[u8]) -> bool {
 #[derive(Default)]
 struct Sample {
     logs: LogReader,
-    /// Lines that are not blank, and those of them that have a timestamp.
+    /// The number of nonblank lines. `entries` counts those with a timestamp.
     lines: u64,
     entries: u64,
     has_state: bool,
@@ -58,7 +60,7 @@ impl Sink for Sample {
         }
     }
 
-    /// The sample usually ends in the middle of a compressed file, so its problem means nothing.
+    /// Ignores the problem, because the sample usually ends in the middle of a compressed file.
     fn end(&mut self, _problem: Option<Problem>) {
         self.logs.end(None);
     }

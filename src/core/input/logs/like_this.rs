@@ -1,4 +1,4 @@
-//! A simulated run with the rhythm of a recorded one, to try cures on.
+//! Builds a scenario that follows the timing of the logs, for testing fixes.
 
 use super::analysis::incidents::Incident;
 use crate::input::logs::parse::instant::Instant;
@@ -11,17 +11,17 @@ use crate::scenario::{
 };
 use crate::text::{Lang, Phrase};
 
-/// By then the simulated monitors have a leader.
+/// The simulated time of the first incident. The monitors have elected a leader by then.
 const SETTLED: i64 = 12_000_000;
-/// The first release whose elections are those of today's.
+/// The first major release with the modern election logic.
 const MODERN: u32 = 15;
-/// How long a process of a crash loop is gone.
+/// How long a crash-looping monitor stays down each time.
 const GONE: Span = Span::from_ms(1_400);
-/// Long enough for all leases to run out.
+/// Long enough for all lease timeouts to fire.
 const BUSY: i64 = 11_000_000;
 const ACTIONS_MAX: usize = 500;
 
-/// The scenario in which the same happens to the same monitors; `None`: nothing was found that could be done to them.
+/// Returns a scenario that replays the run's incidents on the same monitors, or `None` if they cannot be simulated.
 pub fn like_this(run: &Run) -> Option<Scenario> {
     let mons = run.members();
     if mons.is_empty() || mons.len() > MONITORS_MAX {
@@ -34,7 +34,7 @@ pub fn like_this(run: &Run) -> Option<Scenario> {
     }
     let major = |release: &str| release.split('.').next().and_then(|major| major.parse::<u32>().ok());
     let releases = run.files.iter().map(|file| file.since).chain(run.release.as_deref());
-    // Zones are as new as today's elections.
+    // Ceph added time zones to its timestamps in the same release as the modern election logic.
     let has_zones = run.files.iter().any(|file| file.entries > 0 && !file.lacks_zone && !file.lacks_year);
     if has_zones || releases.filter_map(major).any(|major| major >= MODERN) {
         scenario.edition = Edition::Modern;
@@ -56,11 +56,11 @@ pub fn like_this(run: &Run) -> Option<Scenario> {
     play.script.sort_by_key(|scripted| scripted.at);
     play.script.truncate(ACTIONS_MAX);
     (scenario.script, scenario.every) = (play.script, play.every);
-    // Names in logs may be none that a document can have.
+    // Validate by parsing, because a name from a log may be invalid in a scenario.
     read(&scenario.to_text()).ok()
 }
 
-/// With the strategy `classic` the lowest rank of a quorum leads.
+/// Infers the election strategy. With `classic`, the lowest rank of a quorum always leads.
 fn strategy(run: &Run) -> Strategy {
     let is_lowest = |election: &super::Election| {
         let rank = |mon: &usize| run.monitors[*mon].rank;

@@ -5,7 +5,7 @@
 //! events --times, merge, clocks--> one sequence --> victories --> elections, incidents --> outages, states, findings
 //! ```
 //!
-//! The first line is the work of `parse`, the second that of `analysis`.
+//! `parse` implements the first line, and `analysis` the second.
 
 mod analysis;
 mod is_log;

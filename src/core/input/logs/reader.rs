@@ -46,9 +46,9 @@ impl Window {
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct LogLine<'a> {
     pub at: Instant,
-    /// Whether it is in the format of a Ceph log, and not that of another tool.
+    /// Whether the line is in the format of a Ceph log, and not that of another tool.
     pub is_ceph: bool,
-    /// What follows the timestamps, the thread and the level.
+    /// The text after the timestamps, the thread and the level.
     pub message: &'a [u8],
 }
 

@@ -4,7 +4,7 @@ use super::parse::instant::{HOUR, zone_name};
 use super::run::{Run, Trouble};
 use crate::text::{Phrase, Said, Strings};
 
-/// What the remarks need besides the run.
+/// Inputs to the remarks that are not stored in the run.
 pub(super) struct Notes {
     /// For files that are not text: the index, and the message that names the format.
     pub unsupported: Vec<(usize, Said)>,

@@ -19,47 +19,49 @@ use crate::input::timeline::ChangeRecord;
 use crate::mon::named;
 use crate::text::{Phrase, Said};
 
-/// A file as it was read.
+/// A summary of one input file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct File {
     pub name: String,
     pub lines: u64,
-    /// Lines that begin with a time.
+    /// The number of lines with a timestamp.
     pub entries: u64,
     pub from: Option<Instant>,
     pub to: Option<Instant>,
-    /// Its times name no zone, or no year: they were assumed.
+    /// Whether a time zone had to be assumed.
     pub lacks_zone: bool,
+    /// Whether a year had to be assumed.
     pub lacks_year: bool,
-    /// The highest `debug_mon` or `debug_paxos` that a line of it needs: 1 and less are the default.
+    /// The highest `debug_mon` or `debug_paxos` level that any line requires. The default level is 1.
     pub level: i8,
-    /// The first release that writes such lines: `12.2.3`; empty: all do.
+    /// The oldest release that can have written these lines, such as `12.2.3`. Empty if any release can.
     pub since: &'static str,
     pub trouble: Option<Trouble>,
 }
 
+/// Why a file could not be fully read as a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// No line of it begins with a time.
+    /// No line has a timestamp.
     NoLog,
-    /// It is packed, and stops in the middle.
+    /// The compressed file or archive is truncated.
     Cut,
-    /// It is packed, and can't be unpacked from some place on.
+    /// The compressed file or archive is corrupt.
     Damaged,
 }
 
-/// How something is known.
+/// The certainty of a fact.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sure {
-    /// A line says so.
+    /// Stated by a log line.
     InLog,
-    /// It follows from lines about something else.
+    /// Inferred from other log lines.
     Concluded,
     #[default]
     Unknown,
 }
 
-/// An instant, or the time in which it must lie.
+/// An exact instant, or the interval that must contain it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct When {
     pub from: Instant,
@@ -78,21 +80,21 @@ named! {
     pub enum Reason by name {
         /// A monitor's process started.
         Restart => "restart",
-        /// Peons had no lease from their leader any more.
+        /// The peons stopped receiving leases from the leader.
         Lease => "lease",
-        /// A peon didn't answer its leader any more.
+        /// A peon stopped acknowledging the leader's leases.
         PeonLost => "peon_lost",
-        /// The leader was there, but busy with a write for so long that all leases ran out.
+        /// The leader was blocked on a write for so long that all leases timed out.
         SlowStore => "slow_store",
         /// A peon didn't accept a write in time.
         AcceptTimeout => "accept_timeout",
         /// The new leader didn't get the state of all peons in time.
         CollectTimeout => "collect_timeout",
-        /// A monitor outside the quorum wanted in: after it was cut off, paused, or left out by the last election.
+        /// A monitor tried to rejoin the quorum after being cut off, paused, or left out by the last election.
         Outsider => "outsider",
         QuorumExit => "quorum_exit",
         QuorumEnter => "quorum_enter",
-        /// The monmap changed: a monitor joined or left, or somebody set how to elect.
+        /// The monmap changed: a monitor was added or removed, or an election setting was changed.
         Monmap => "monmap",
         #[default]
         Unknown => "unknown",
@@ -101,33 +103,33 @@ named! {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Election {
-    /// When the first monitor called it; of one that nobody called in the log, when it was won.
+    /// The time of the first call, or of the victory if no call was logged.
     pub at: Instant,
-    /// Who called it by itself, the first one first. Who only joined is left out.
+    /// The monitors that called the election independently, in order. Excludes those that only reacted to a call.
     pub called_by: Vec<usize>,
     pub reason: Reason,
     pub reason_is: Sure,
     pub won_by: Option<usize>,
-    /// In order of rank.
+    /// The members of the resulting quorum, in order of rank.
     pub quorum: Option<Vec<usize>>,
-    /// Of the victory; of the last round, if nobody won.
+    /// The epoch of the victory, or of the last round if there was no winner.
     pub epoch: Option<u32>,
     pub won_at: Option<Instant>,
-    /// The last call: it wasn't over before.
+    /// The time of the last call. The election lasted at least until then.
     pub tried_at: Instant,
-    /// How often somebody began anew because votes were missing.
+    /// The number of rounds. A round that gets too few votes is followed by another.
     pub rounds: u32,
-    /// Its first call and its victory.
+    /// The log lines of the first call and the victory.
     pub lines: Vec<u32>,
 }
 
 impl Election {
-    /// No election: who led before the first one.
+    /// Whether this entry is a placeholder for the quorum before the first logged election.
     pub(in crate::input) const fn is_reign(&self) -> bool {
         self.won_at.is_none() && self.rounds == 0
     }
 
-    /// Victories have even epochs, rounds odd ones.
+    /// Whether the epoch is even, which indicates a victory.
     pub(in crate::input) fn is_settled(&self) -> bool {
         self.epoch.is_some_and(|epoch| epoch.is_multiple_of(2))
     }
@@ -139,16 +141,16 @@ impl Election {
     }
 }
 
-/// A time in which no map could be updated.
+/// A period in which map updates were blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outage {
-    /// From when on at the latest.
+    /// The latest time at which the outage can have begun.
     pub from: Instant,
-    /// `None`: it hadn't ended when the logs did.
+    /// The end of the outage, or `None` if it outlasts the logs.
     pub to: Option<Instant>,
 }
 
-/// What a monitor was for a while.
+/// A period that a monitor spent in one state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     pub from: Instant,
@@ -163,7 +165,7 @@ named! {
         Leader => "leader",
         Peon => "peon",
         Electing => "electing",
-        /// It runs, but is in no quorum.
+        /// Running, but out of quorum.
         Outside => "outside",
         Down => "down",
         #[default]
@@ -179,32 +181,32 @@ named! {
         Elections => "elections",
         /// The last election has no winner.
         NoMajority => "no_majority",
-        /// A process starts again and again.
+        /// A process restarts repeatedly.
         CrashLoop => "crash_loop",
-        /// A monitor hears those of another cluster only.
+        /// A monitor receives probes from another cluster.
         OtherCluster => "other_cluster",
-        /// Two monitors run, but don't hear each other.
+        /// Two monitors are running, but cannot reach each other.
         BrokenLink => "broken_link",
-        /// Monitors run, but the majority doesn't hear them.
+        /// Monitors are running, but cannot reach the majority.
         CutOff => "cut_off",
-        /// A monitor runs, and looks for a quorum.
+        /// A monitor is running and searching for a quorum.
         Outside => "outside",
-        /// A monitor leaves the quorum and comes back, again and again.
+        /// A monitor flaps: it repeatedly leaves and rejoins the quorum.
         ComesAndGoes => "comes_and_goes",
-        /// A monitor runs, starts elections, and is left out of their quorum.
+        /// A monitor calls elections, but is left out of the resulting quorum.
         LeftOut => "left_out",
-        /// A process ended without a word.
+        /// A process ended without logging a reason.
         Stop => "stop",
-        /// A process ended by itself.
+        /// A process crashed.
         Crash => "crash",
         DiskFull => "disk_full",
-        /// The kernel ended a process to get memory.
+        /// The kernel's OOM killer ended a process.
         OutOfMemory => "out_of_memory",
-        /// Somebody ended a process.
+        /// A process was shut down on request.
         Shutdown => "shutdown",
-        /// A process stood still, and went on.
+        /// A process hung, and later resumed.
         Freeze => "freeze",
-        /// A monitor is missing; nothing says why.
+        /// A monitor left the quorum for an unknown reason.
         Lost => "lost",
         /// The leader was busy with a write for too long.
         SlowStore => "slow_store",
@@ -213,13 +215,13 @@ named! {
         ClockSkew => "clock_skew",
         /// A process started.
         Restart => "restart",
-        /// A monitor that was missing is there again.
+        /// A missing monitor rejoined the quorum.
         Back => "back",
         QuorumExit => "quorum_exit",
         QuorumEnter => "quorum_enter",
-        /// Somebody changed the monmap, or what it says of elections.
+        /// The monmap's members or election settings changed.
         Monmap => "monmap",
-        /// Many commands that write, at once.
+        /// A burst of write commands.
         Writes => "writes",
     }
 }
@@ -227,20 +229,20 @@ named! {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub kind: Kind,
-    /// Whom it is about.
+    /// The affected monitors.
     pub monitors: Vec<usize>,
     pub when: When,
     pub is: Sure,
-    /// How often, where it happened again and again.
+    /// The number of occurrences, for a repeated incident.
     pub count: u32,
     pub text: Said,
     /// What to check next.
     pub next: Option<Said>,
-    /// The lines that prove it, the first ones of many.
+    /// The log lines that are evidence for the finding. A long list is truncated.
     pub lines: Vec<u32>,
 }
 
-/// All that the logs say.
+/// The timeline that was reconstructed from a set of logs.
 #[derive(Debug, Default)]
 pub struct Run {
     pub files: Vec<File>,
@@ -249,25 +251,25 @@ pub struct Run {
     pub to: Option<Instant>,
     pub elections: Vec<Election>,
     pub outages: Vec<Outage>,
-    /// Of each monitor, in order of time, without a gap.
+    /// Each monitor's states, in chronological order and without gaps.
     pub states: Vec<Vec<Stretch>>,
-    /// In order of time.
+    /// The votes in chronological order.
     pub votes: Vec<Vote>,
-    /// The most serious first. Only the public `finish` methods of the readers fill this in.
+    /// The findings, most serious first. Only the public `finish` methods of the readers fill this in.
     pub findings: Vec<Finding>,
-    /// In order of time.
+    /// The incidents in chronological order.
     incidents: Vec<Incident>,
     pub clocks: Vec<Clock>,
-    /// The newest release that a monitor named when it started: `16.2.15`.
+    /// The release that was logged at the latest start of a monitor, such as `16.2.15`.
     pub release: Option<String>,
-    /// What was assumed, and what couldn't be read.
+    /// Remarks on assumptions and unreadable files.
     pub remarks: Vec<Said>,
     kept: Kept,
     pub(in crate::input) changes: Vec<ChangeRecord>,
-    /// The incidents with crash loops and flapping summed up, in order of time.
+    /// The incidents in chronological order, with each crash loop and each flapping monitor merged into one.
     pub(super) episodes: Vec<Incident>,
     pub(super) times: Times,
-    /// Minutes east of UTC, for times in sentences.
+    /// Minutes east of UTC, for displaying times.
     pub(crate) zone: i64,
     window: Window,
 }
@@ -298,7 +300,7 @@ impl Run {
         let is_moved = !times.zone_offsets.is_empty() || clocks.iter().any(Clock::is_far_off);
         let periods = files.iter().filter_map(|file| window.clip(file.from?, file.to?));
         let (from, to) = match (merged.acts.first(), merged.acts.last()) {
-            // The files' own times are those of several clocks.
+            // The files' periods come from clocks that disagree, so use the aligned events.
             (Some(first), Some(last)) if is_moved => (Some(first.at), Some(last.at)),
             _ => extent(periods).unzip(),
         };
@@ -345,7 +347,7 @@ impl Run {
         self.window
     }
 
-    /// What was assumed about the times in the logs, and which period was kept.
+    /// Returns the remarks about assumed times and about the period that was kept.
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = &Said> {
         self.remarks.iter().filter(|remark| !self.is_empty() && remark.value("file").is_none())
     }
@@ -355,14 +357,14 @@ impl Run {
         self.outages.last().filter(|outage| outage.to.is_none()).map(|outage| outage.from)
     }
 
-    /// The places of those that a map has, in order of rank; those without a known one last.
+    /// Returns the indexes of the monmap's members in order of rank, with unknown ranks last.
     pub fn members(&self) -> Vec<usize> {
         let mut members: Vec<usize> = (0..self.monitors.len()).filter(|mon| self.monitors[*mon].is_member()).collect();
         members.sort_by_key(|mon| (self.monitors[*mon].rank.unwrap_or(u8::MAX), self.name(*mon)));
         members
     }
 
-    /// `mon.c, mon.d and mon.e`
+    /// Formats a list of monitors as `mon.c, mon.d and mon.e`.
     pub fn names(&self, monitors: &[usize]) -> Said {
         let name = |mon: &usize| format!("mon.{}", self.name(*mon));
         match monitors {
@@ -375,7 +377,7 @@ impl Run {
         }
     }
 
-    /// All that happened besides elections, in order of time: what the findings sum up.
+    /// Returns the incidents that the findings summarize, in chronological order. Elections are not included.
     pub fn incidents(&self) -> impl Iterator<Item = (Kind, &[usize], When)> {
         self.incidents.iter().map(|incident| (incident.kind, &incident.monitors[..], incident.when))
     }
@@ -391,12 +393,12 @@ impl Run {
         self.times.of_line(file, line, at)
     }
 
-    /// A line that proves something.
+    /// Returns the log line that an election or finding refers to.
     pub fn line(&self, place: u32) -> Line {
         self.kept.line(place)
     }
 
-    /// Was there anything about monitors in it?
+    /// Whether the logs mention no monitors.
     pub fn is_empty(&self) -> bool {
         self.monitors.is_empty()
     }
@@ -406,7 +408,7 @@ impl Run {
         u64::try_from(ended.sum::<i64>() / 1_000).unwrap_or_default()
     }
 
-    /// Who leads at the end, with which quorum; `None`: nobody, or the log doesn't say.
+    /// Returns the leader and quorum at the end of the logs, or `None` if there is no quorum or it is unknown.
     pub fn last_quorum(&self) -> Option<(usize, &[usize])> {
         let last = self.elections.last().filter(|_| self.quorum_lost_at().is_none())?;
         Some((last.won_by?, last.quorum.as_deref()?))

@@ -1,8 +1,8 @@
-//! Brings the clocks of several hosts together, by what the monitors told each other.
+//! Aligns the hosts' clocks, using the messages that the monitors exchanged.
 //!
-//! A message that both sides logged is received after it was sent. Of many in both directions the quickest leave little
-//! room for how far one clock is ahead. Default levels have no messages. There, simultaneous rounds
-//! show that clocks agree, but rounds at different times prove nothing: monitors reach an epoch at different times.
+//! A message is received after it was sent, so the fastest message in each direction bounds the clock offset. Messages
+//! are not logged at the default debug levels. In that case, simultaneous rounds show that clocks agree, but rounds at
+//! different times prove nothing: monitors reach an epoch at different times.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -12,25 +12,26 @@ use crate::input::logs::analysis::skew;
 use crate::input::logs::analysis::victories::{Victory, round};
 use crate::input::logs::parse::event::{EventKind, Seen};
 
-/// Two monitors, the first one's clock being compared with the second's.
+/// Two monitors whose clocks are compared.
 type Pair = (usize, usize);
 
-/// What is less may be the time that messages take.
+/// A smaller offset may just be message latency.
 const LEAST: i64 = 20_000;
-/// Monitors hear of an election that late.
+/// Monitors can start the same round this far apart, so a smaller offset is not significant.
 const LEAST_BY_ROUNDS: i64 = 2_000_000;
 
 /// Skew that Ceph tolerates, and delays in logging, displace a line by less than this.
 const MAX_DISPLACEMENT: i64 = 1_000_000;
 
-/// How far a monitor's clock is ahead of the first one's.
+/// The offset of a monitor's clock from that of the reference monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Clock {
-    /// The place of the monitor among those of the run.
+    /// The monitor's index in the run.
     pub monitor: usize,
-    /// In microseconds; `None`: nothing says so.
+    /// How far the clock is ahead, in microseconds, if known.
     pub ahead: Option<i64>,
-    /// By messages, to some milliseconds; else by calls or by Ceph's own check, to about a second.
+    /// Whether the offset comes from messages, and is accurate to milliseconds. An offset from election calls or from
+    /// Ceph's own check is accurate to about a second.
     pub is_exact: bool,
 }
 
@@ -40,7 +41,7 @@ impl Clock {
     }
 }
 
-/// Sets all clocks by that of one monitor, which comes first in the answer.
+/// Aligns all clocks with that of a reference monitor, which is first in the result.
 pub(in crate::input) fn align(merged: &mut Merged) -> Vec<Clock> {
     let measured = skew::compensate(merged);
     let offset = |monitor: usize| measured.get(&monitor).copied().unwrap_or_default();
@@ -53,7 +54,7 @@ pub(in crate::input) fn align(merged: &mut Merged) -> Vec<Clock> {
     clocks
 }
 
-/// Moves each call near a victory to the side of it that its epoch shows. Returns whether any moved.
+/// Moves each call that is close to a victory before or after it, according to its epoch. Returns whether any moved.
 pub(in crate::input) fn order_by_epochs(merged: &mut Merged, victories: &[Victory]) -> bool {
     let mut moves = Vec::new();
     for victory in victories.iter().filter(|victory| victory.is_timed) {
@@ -88,7 +89,7 @@ fn align_by_messages(merged: &mut Merged) -> Vec<Clock> {
     own.sort_unstable();
     let exact = by_messages(&merged.acts);
     let rough = by_rounds(&merged.acts);
-    // The one that most others can be compared with.
+    // The reference is the monitor that can be compared with the most others.
     let compared = |mon: &&usize| {
         let pairs = exact.keys().chain(rough.keys());
         (pairs.filter(|(one, other)| one == *mon || other == *mon).count(), Reverse(**mon))
@@ -96,7 +97,7 @@ fn align_by_messages(merged: &mut Merged) -> Vec<Clock> {
     let first = own.iter().max_by_key(compared).copied();
     let Some(first) = first.filter(|_| own.len() > 1) else { return Vec::new() };
     let mut ahead: BTreeMap<usize, (i64, bool)> = BTreeMap::from([(first, (0, true))]);
-    // From those whose clock is known to those who talked with them.
+    // Propagate offsets from monitors with a known offset to their peers.
     for (found, is_exact) in [(&exact, true), (&rough, false)] {
         let mut grows = true;
         while grows {
@@ -139,9 +140,9 @@ fn align_by_messages(merged: &mut Merged) -> Vec<Clock> {
     clocks
 }
 
-/// How much later than the first one's the second one's clock was at most when it heard from it.
+/// Estimates how far the first clock of each pair is ahead of the second, from messages that both monitors logged.
 fn by_messages(acts: &[Act]) -> BTreeMap<Pair, i64> {
-    // Sender, receiver, epoch: when each message was sent.
+    // Send times, keyed by sender, receiver (for acks) and epoch.
     let mut acks = BTreeMap::new();
     let mut victories = BTreeMap::new();
     for act in acts.iter().filter(|act| act.seen == Seen::Own) {
@@ -172,7 +173,7 @@ fn by_messages(acts: &[Act]) -> BTreeMap<Pair, i64> {
     let both = least.iter().filter(|((one, other), _)| one < other);
     both.filter_map(|((one, other), there)| {
         let back = least.get(&(*other, *one))?;
-        // Only what arrives before it was sent proves that the clocks differ: a cut link may hold messages for long.
+        // Only a negative latency proves that the clocks differ: a cut link can delay messages for a long time.
         let is_possible = *there >= 0 && *back >= 0;
         Some(((*one, *other), if is_possible { 0 } else { (there - back) / 2 }))
     })

@@ -25,7 +25,7 @@ pub(in crate::input) fn is_call(act: &Act) -> bool {
     matches!(act.what, EventKind::Calls | EventKind::Round | EventKind::RoundBumped | EventKind::FirstBoot)
 }
 
-/// All elections. If `reign` is known, the first entry is the quorum at the start of the logs.
+/// Returns all elections. If `initial` is known, the first entry is the quorum at the start of the logs.
 pub(in crate::input) fn find(merged: &Merged, reign: Option<&Victory>, victories: &[Victory]) -> Vec<Election> {
     let known = |reign: &Victory| Election {
         at: reign.at,
@@ -55,7 +55,7 @@ pub(in crate::input) fn find(merged: &Merged, reign: Option<&Victory>, victories
 /// The events of one election.
 struct ElectionEvents<'a> {
     merged: &'a Merged,
-    /// Everything between the victory before and this one.
+    /// The events between the previous victory and this one.
     acts: &'a [Act],
     before: Option<&'a Victory>,
     /// `None` if the election has no winner yet.
@@ -63,7 +63,7 @@ struct ElectionEvents<'a> {
 }
 
 impl ElectionEvents<'_> {
-    /// Also true if the previous quorum is unknown.
+    /// Whether `mon` was in the previous quorum, or that quorum is unknown.
     fn was_member(&self, mon: usize) -> bool {
         self.before.is_none_or(|before| before.quorum.is_empty() || before.quorum.contains(&mon))
     }
@@ -147,7 +147,7 @@ impl ElectionEvents<'_> {
         };
         let peer = self.acts.iter().rev().skip_while(|act| act.at > first.at).take_while(near).find(heard)?.peer?;
         self.merged.mons[peer].log.is_none().then_some(peer).filter(|peer| {
-            // Its calls may be in the cluster log.
+            // The peer's calls may be in the cluster log.
             !self.acts.iter().any(|act| is_call(act) && act.mon == *peer && act.at <= first.at)
         })
     }
@@ -200,7 +200,7 @@ impl ElectionEvents<'_> {
         if near.any(|act| act.what == EventKind::OldProposal && act.mon == first.mon) || !self.was_member(first.mon) {
             return in_log(Reason::Outsider);
         }
-        // Its own log would have a timeout, if there had been one.
+        // The caller's own log would show a timeout if one had fired.
         let own = self
             .acts
             .iter()
@@ -212,7 +212,7 @@ impl ElectionEvents<'_> {
             Some(_) if self.before.is_some_and(|before| before.epoch == Some(FIRST_EPOCH)) => {
                 (Reason::Monmap, Sure::Concluded)
             }
-            // Its election timer fired, so it had not received the victory.
+            // The caller's election timer fired, so it had not received the victory.
             Some(_) if first.what != EventKind::Calls && self.is_retry(first) => (Reason::Outsider, Sure::Concluded),
             Some(_) => match self.reason_from_quorums(first) {
                 (Reason::Outsider, sure) => (Reason::Outsider, sure),
@@ -221,13 +221,13 @@ impl ElectionEvents<'_> {
         }
     }
 
-    /// Every change of the monmap causes an election, even if the command is in another log.
+    /// Whether the monmap epoch rose by one. Every monmap change causes an election, even if its command is not logged.
     fn has_next_monmap(&self) -> bool {
         let epoch = |victory: Option<&Victory>| Some(self.merged.monmap_after(victory?.at)?.number);
         epoch(self.before).zip(epoch(self.victory)).is_some_and(|(old, new)| new.checked_sub(old) == Some(1))
     }
 
-    /// Whether it also called shortly before. Otherwise its log begins here, or lacks lines.
+    /// Whether the caller also called shortly before. Otherwise its log begins here, or lacks lines.
     fn is_retry(&self, first: &Act) -> bool {
         let acts = &self.merged.acts;
         let earlier = acts[..acts.partition_point(|act| act.at < first.at)].iter().rev();
@@ -235,7 +235,7 @@ impl ElectionEvents<'_> {
         earlier.any(|act| act.mon == first.mon && is_call(act))
     }
 
-    /// The leader kept the lead and this peon, but lost another: it sent no leases while it waited for that one.
+    /// Whether the leader won again with `peon` but lost another peon. It sent no leases while waiting for that one.
     fn lost_other_peon(&self, peon: usize) -> bool {
         let (Some(before), Some(victory)) = (self.before, self.victory) else { return false };
         before.winner == victory.winner
@@ -243,7 +243,7 @@ impl ElectionEvents<'_> {
             && before.quorum.iter().any(|mon| !victory.quorum.contains(mon))
     }
 
-    /// All peons timed out during a write, and the same leader then won with the same quorum.
+    /// Whether all peons timed out during a write, and the same leader then won with the same quorum.
     fn was_leader_busy(&self) -> bool {
         let (Some(victory), mut timeouts) =
             (self.victory, self.acts.iter().filter(|act| act.what == EventKind::LeaseTimeout).peekable())
@@ -277,7 +277,7 @@ impl ElectionEvents<'_> {
 }
 
 impl Election {
-    /// Whether it is known to have had a winner.
+    /// Whether the election is known to have had a winner.
     pub(super) fn is_decided(&self) -> bool {
         self.won_by.is_some() || self.is_settled()
     }

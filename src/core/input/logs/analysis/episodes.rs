@@ -53,12 +53,12 @@ pub(crate) enum EpisodeDetail {
 
 /// What caused the elections.
 pub(crate) enum Assessment {
-    /// At least one followed a timeout, or an outage did not end.
+    /// At least one election followed a timeout, or an outage did not end.
     Abnormal,
-    /// None is known to be abnormal, but an incident is a fault.
+    /// No election is known to be abnormal, but an incident is a fault.
     OtherFault,
     Unexplained,
-    /// Each followed a start, a stop or a command. The `absent` monitors are not in the last quorum.
+    /// Every election followed a start, a stop or a command. The `absent` monitors are not in the last quorum.
     Maintenance {
         absent: Vec<usize>,
     },

@@ -21,7 +21,7 @@ pub(in crate::input) const JOINS: u32 = u32::MAX;
 pub(in crate::input) const REMOVED: u32 = u32::MAX - 1;
 pub(in crate::input) const NOT_IN_MAP: u32 = u32::MAX - 2;
 
-/// This many starts, at most `MAX_LOOP_GAP` apart, are a crash loop.
+/// This many starts, at most `MAX_LOOP_GAP_US` apart, are a crash loop.
 const MIN_LOOP_STARTS: usize = 4;
 const MAX_LOOP_GAP: i64 = 600 * SECOND;
 /// Lines about one command are at most this far apart.
@@ -38,7 +38,7 @@ const MAX_CONNECT_DELAY: i64 = 30 * SECOND;
 const MIN_WRITE_BURST: u32 = 30;
 /// Signs of one problem that are further apart belong to separate incidents.
 const MAX_INCIDENT_GAP: i64 = 600 * SECOND;
-/// A round times out after 5 s. An election that has not been retried twice may just be under way.
+/// A round times out after 5 s. An election that has not been retried twice may still be in progress.
 pub(super) const MIN_FAILED_ELECTION: i64 = 9 * SECOND;
 /// The new monmap is logged after the election that its change causes.
 const MAP_CHANGE_DELAY: i64 = 30 * SECOND;
@@ -52,12 +52,12 @@ pub(in crate::input) struct Incident {
     pub(in crate::input) lines: Vec<u32>,
     /// A count, or the index of a command, depending on `kind`.
     pub(in crate::input) number: u32,
-    /// When its effect ended.
+    /// When the incident's effect ended.
     pub(in crate::input) until: Option<Instant>,
     pub(in crate::input) skew: Option<Skew>,
 }
 
-/// Some of the incidents, sorted by the end of their `when`.
+/// A subset of the incidents, sorted by end time.
 pub(in crate::input) struct Timeline<'a>(Vec<&'a Incident>);
 
 impl<'a> Timeline<'a> {
@@ -67,13 +67,13 @@ impl<'a> Timeline<'a> {
         Self(selected)
     }
 
-    /// Those that end in a period, both ends included.
+    /// Returns the incidents that end in `from..=to`.
     pub(in crate::input) fn ending(&self, from: Instant, to: Instant) -> &[&'a Incident] {
         let until = &self.0[..self.0.partition_point(|incident| incident.when.to <= to)];
         &until[until.partition_point(|incident| incident.when.to < from)..]
     }
 
-    /// The latest ones that end by `at`, newest first. An incident that still lasts has few successors.
+    /// Returns the latest incidents that end by `at`, newest first. Few can follow one that is still in effect.
     pub(in crate::input) fn recent(&self, at: Instant) -> impl Iterator<Item = &'a Incident> {
         self.ending(Instant(i64::MIN), at).iter().rev().take(200).copied()
     }

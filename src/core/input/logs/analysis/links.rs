@@ -1,4 +1,4 @@
-//! Pairs of monitors that both run, but don't hear each other.
+//! Detects broken links: pairs of running monitors that cannot reach each other.
 
 use crate::input::logs::analysis::incidents::{Incident, SECOND, is_alive};
 use crate::input::logs::analysis::merge::Merged;
@@ -7,9 +7,9 @@ use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::run::{Election, Kind, Reason, Sure, When};
 
-/// Two that take the lead from each other do so that soon.
+/// Two monitors that alternate as leader do so within this time.
 const TURN: i64 = 30 * SECOND;
-/// How long before the first lease ran out the link was cut: as for a lost leader, or a lost peon.
+/// The longest and shortest time from a link failure to the first lease timeout, on either a peon or the leader.
 const BROKEN: (i64, i64) = (13_700_000, 6_300_000);
 /// Monitors react to a proposal within this time, skew included.
 const REACTION: i64 = 100_000;
@@ -34,7 +34,7 @@ pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Inc
             known.lines.extend(&election.lines);
             continue;
         }
-        // The election in which it showed first: the one before, when two take turns.
+        // Find the first affected election. If two leaders alternate, that is the previous one.
         let first = if is_storm {
             let lacks_one = |it: &&&Election| apart.iter().any(|mon| !it.quorum.iter().flatten().any(|m| m == mon));
             let storm = won[..=place].iter().rev().take(10).take_while(lacks_one).take_while(|it| !it.is_reign());
@@ -66,14 +66,14 @@ pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Inc
     found
 }
 
-/// Peers may refuse a process for a while after its start: that is no broken link.
+/// Whether one of `endpoints` just started. Peers may refuse a new process for a while, which is not a broken link.
 fn is_starting(merged: &Merged, apart: &[usize], before: &Election, election: &Election) -> bool {
     let since = merged.acts.partition_point(|act| act.at < before.at.plus(-TURN));
     let mut acts = merged.acts[since..].iter().take_while(|act| act.at <= election.won_at.unwrap_or(election.at));
     acts.any(|act| act.what == EventKind::Starts && apart.contains(&act.mon))
 }
 
-/// Was it won with somebody missing?
+/// Whether a timeout caused the election.
 fn is_short(election: &Election) -> bool {
     matches!(election.reason, Reason::Lease | Reason::PeonLost | Reason::CollectTimeout | Reason::AcceptTimeout)
 }
@@ -87,7 +87,7 @@ fn first_timeout(merged: &Merged, election: &Election) -> Option<Instant> {
     acts.filter(timeout).last().map(|act| act.at)
 }
 
-/// Each leads without the other, although both run.
+/// Returns two running monitors that each won a quorum without the other.
 fn by_turns(merged: &Merged, before: &Election, election: &Election) -> Option<Vec<usize>> {
     let (one, other) = (before.won_by?, election.won_by?);
     let at = election.won_at?;
@@ -95,13 +95,13 @@ fn by_turns(merged: &Merged, before: &Election, election: &Election) -> Option<V
         && !before.quorum.as_ref()?.contains(&other)
         && !election.quorum.as_ref()?.contains(&one)
         && at.since(before.won_at?) <= TURN;
-    // Both took part each time: the second one called already when the first one won.
+    // The second leader must already have been active when the first one won.
     let since = merged.acts.partition_point(|act| act.at < before.at.plus(-SECOND));
     let mut then = merged.acts[since..].iter().take_while(|act| before.won_at.is_some_and(|won_at| act.at <= won_at));
     if !is_apart || !then.any(|act| act.mon == other && is_alive(act)) {
         return None;
     }
-    // The first one goes on calling, and didn't start anew.
+    // The first leader must still be active, without having restarted.
     let after = merged.acts.partition_point(|act| act.at <= at);
     let after = merged.acts[after..].iter().take_while(|act| act.at.since(at) <= TURN);
     let next = after.filter(|act| act.mon == one).find(|act| is_alive(act) || act.what == EventKind::Starts);
@@ -130,7 +130,7 @@ fn reaches_only_peons(merged: &Merged, elections: &[&Election]) -> Option<Vec<us
     (Some(opening(third)?.number) > round(opening(second)?)).then(|| vec![leader, outsider])
 }
 
-/// Only one peon misses its leader, who is there; the others heard it all the time.
+/// Returns the leader and a peon, if only that peon's lease timed out and the leader is still in the quorum.
 fn missed_by_one(merged: &Merged, before: &Election, election: &Election) -> Option<Vec<usize>> {
     let leader = before.won_by?;
     let (members, quorum) = (before.quorum.as_ref()?, election.quorum.as_ref()?);
@@ -145,7 +145,7 @@ fn missed_by_one(merged: &Merged, before: &Election, election: &Election) -> Opt
             missed.push(act.mon);
         }
     }
-    // The others' own logs would have it, too.
+    // Only their own logs can show that the other peons did not time out.
     let has_log = |mon: &usize| merged.mons[*mon].log.is_some();
     let [peon] = missed[..] else { return None };
     if !members.contains(&peon) {

@@ -172,7 +172,7 @@ impl Tracker<'_> {
         // Without a timeout in the logs, a peon may have been there until the election began.
         let delay = if sign.is_some() { delay } else { (PEON_LOST.0, if may_have_led { LEADER_LOST.1 } else { 0 }) };
         let when = if sign.is_none() && election.called_by == [mon] {
-            // It was there until it called.
+            // The monitor was running until it called the election.
             When::at(election.at)
         } else {
             let [from, to] = [delay.0, delay.1].map(|before| missed.plus(-before).max(since.plus(1)));
@@ -208,13 +208,13 @@ impl Tracker<'_> {
         let from = gone.when.from.plus(-SECOND);
         let acts = &self.merged.acts;
         let all = &acts[acts.partition_point(|act| act.at < from)..];
-        // `ceph mon remove` ends it, too.
+        // `ceph mon remove` also stops the monitor.
         let is_removed =
             |act: &Act| act.what == EventKind::Commands && REMOVE.contains(&act.number) && act.peer == Some(gone.mon);
         self.acts(gone.mon, from, until).any(says) || all.iter().take_while(|act| act.at <= until).any(is_removed)
     }
 
-    /// Its own lease timeout fired at about the same time, and it then reached no majority.
+    /// Whether the absent monitor's own lease timeout fired at about the same time, and it then reached no majority.
     fn is_isolated(&self, gone: &Absence) -> bool {
         let mut near = self.acts(gone.mon, gone.missed.plus(-MAX_TIMEOUT_SPREAD), gone.missed.plus(MAX_TIMEOUT_SPREAD));
         let missed = near.find(|act| act.what == EventKind::LeaseTimeout).map(|act| act.at);
@@ -327,7 +327,7 @@ impl Tracker<'_> {
                     .filter(|at| before == Instant(i64::MIN) && (log_start..start.plus(-SECOND)).contains(at));
                 let Some(member) = earlier.find(was_in).map(at).or(ranked_at) else { continue };
                 let from = logged.map_or(member, |logged| logged.max(member));
-                // Had it still been running when the leases stopped, it would have logged a timeout or a call too.
+                // A monitor that was still running when the leases stopped would have logged a timeout or a call too.
                 let silence = self.merged.between(from.plus(LEASE_INTERVAL), start);
                 let timeout = silence.iter().find(|act| act.what == EventKind::LeaseTimeout);
                 let to = timeout

@@ -1,4 +1,4 @@
-//! The events of all files as one sequence: each monitor by one name, each event once.
+//! Merges the events of all files into one sequence, resolving ranks to monitors and removing duplicates.
 
 use std::collections::BTreeMap;
 
@@ -7,54 +7,55 @@ use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::names::Names;
 use crate::scenario::addr_key;
 
-/// The clocks of a log's two lines about one event may differ by so much.
+/// The largest difference between the timestamps of two lines about the same event.
 const SAME: i64 = 60_000;
-/// The journal stamps a line this much later than the daemon, or with whole seconds this much earlier.
+/// A journal timestamp can be this much later than the daemon's, or this much earlier if it has whole seconds.
 const RELAY_TOLERANCE: i64 = 1_100_000;
-/// What arrives in the cluster's log is that late at most.
+/// The longest time that an entry takes to reach the cluster log.
 const LATE: i64 = 60_000_000;
 /// A new leader logs the monmap within this time.
 const MAX_MONMAP_DELAY: i64 = 2_000_000;
 
-/// No cluster has more monitors.
+/// An upper bound on the number of monitors in a cluster.
 const RANKS_MAX: u8 = 31;
-/// So many events around one are searched for its copies.
+/// How many neighboring events are searched for duplicates or for a monmap.
 const NEAR: usize = 200;
 
-/// An event whose monitors are known.
+/// An event whose monitor references are resolved to indexes.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::input) struct Act {
     pub(in crate::input) at: Instant,
     pub(in crate::input) what: EventKind,
-    /// The place of the monitor in [`Merged::mons`].
+    /// An index into [`MergedLog::mons`], or `usize::MAX` for a cluster-wide event with an unknown writer.
     pub(in crate::input) mon: usize,
     pub(in crate::input) peer: Option<usize>,
     pub(in crate::input) seen: Seen,
     precision: Precision,
     pub(in crate::input) is_writing: bool,
     pub(in crate::input) number: u32,
-    /// The place of its list in [`Merged::lists`].
+    /// An index into [`MergedLog::lists`].
     pub(in crate::input) list: usize,
     pub(in crate::input) line: u32,
 }
 
+/// A monitor that appears in the logs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mon {
-    /// Without the `mon.` in front; its rank, if no line names it.
+    /// The name without the `mon.` prefix, or the rank if no line names the monitor.
     pub name: String,
-    /// Its last known rank.
+    /// The last known rank.
     pub rank: Option<u8>,
-    /// Its first one: maps change.
+    /// The first known rank. Ranks can change with the monmap.
     pub(in crate::input) first_rank: Option<u8>,
-    /// When a line first shows it with a rank, and so in the monmap.
+    /// When a line first shows the monitor with a rank, and so in the monmap.
     pub(in crate::input) ranked_at: Option<Instant>,
     pub address: Option<String>,
-    /// From when to when its own log goes, if it is there.
+    /// The period that the monitor's own log covers, if that log was read.
     pub log: Option<(Instant, Instant)>,
 }
 
 impl Mon {
-    /// Does a map have it? Commands and files may name others.
+    /// Whether the monitor is in a monmap. Commands and file names can also mention nonmembers.
     pub(in crate::input) const fn is_member(&self) -> bool {
         self.rank.is_some() || self.address.is_some()
     }
@@ -91,12 +92,12 @@ impl Merged {
     }
 }
 
-/// Who is who, at an instant that moves on.
+/// Resolves names and ranks to monitors as the events are replayed in order.
 struct Roster<'a> {
     names: &'a Names,
     mons: Vec<Mon>,
     known: BTreeMap<MonitorRef, usize>,
-    /// Who has this rank now.
+    /// The current holder of each rank.
     ranks: BTreeMap<u8, MonitorRef>,
 }
 
@@ -126,7 +127,7 @@ impl Roster<'_> {
         Some(place)
     }
 
-    /// There are monitors below the highest rank, and as many as the health counts, even if no line names them.
+    /// Adds the monitors that no line names, but that the highest rank or a health check's count implies.
     fn add_nameless(&mut self, events: &[Event]) {
         let highest = self.mons.iter().filter_map(|mon| mon.rank).max().map_or(0, |rank| u32::from(rank) + 1);
         let counted = events.iter().filter(|event| matches!(event.what, EventKind::Lacked | EventKind::Lacks));
@@ -239,7 +240,7 @@ fn pair_up(list: &[MonitorRef], names: &[MonitorRef], ranks: &mut BTreeMap<u8, M
     }
 }
 
-/// A quorum of ranks follows from those who found each other, and a map names all ranks.
+/// Infers ranks by matching a quorum's ranks with the monitors found by probing, and from monmaps.
 fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, MonitorRef>) {
     let (mut outside, mut skewed): (&[MonitorRef], MonitorRef) = (&[], MonitorRef::Nobody);
     for event in events {
@@ -269,7 +270,7 @@ fn guess_ranks(events: &[Event], names: &Names, ranks: &mut BTreeMap<u8, Monitor
     }
 }
 
-/// The same event stands in a monitor's own log, and in the cluster's, and the cluster's log in each of several files.
+/// Removes duplicates: an event can be in a monitor's own log and in several copies of the cluster log.
 fn without_copies(acts: &mut Vec<Act>) {
     let is_same = |one: &Act, other: &Act| {
         // Quorums by name and by rank are the same lists here.
@@ -311,9 +312,9 @@ fn without_copies(acts: &mut Vec<Act>) {
     });
 }
 
-/// A call that arrived in the cluster's log after the victory was made before it.
+/// Backdates calls that reached the cluster log only after the victory that they led to.
 fn retime_late(merged: &mut Merged) {
-    // The last two victories that have times of their own, and the first call for the last one.
+    // The last two victories in the winners' own logs, and the first call of the latest election.
     let (mut won, mut previous): (Option<Act>, Option<Act>) = (None, None);
     let (mut first, mut next_first) = (None, None);
     let mut moved = false;

@@ -1,11 +1,11 @@
-//! Monitors that run, and look for a quorum all the time.
+//! Finds monitors that are running but keep searching for a quorum.
 
 use crate::input::logs::analysis::incidents::{Incident, SECOND};
 use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::parse::event::{EventKind, Seen};
 use crate::input::logs::run::{Kind, Sure, When};
 
-/// Who has just started may look for so long.
+/// A shorter search is normal for a monitor that has just started.
 const LEAST: i64 = 20 * SECOND;
 
 pub(in crate::input) fn find(merged: &Merged, known: &[Incident]) -> Vec<Incident> {

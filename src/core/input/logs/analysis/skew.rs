@@ -18,7 +18,7 @@ pub(in crate::input) struct Skew {
     /// Positive if the clock is ahead, or if the direction is unknown.
     pub micros: i64,
     pub has_direction: bool,
-    /// The monitor that it was compared with; `None` for all of the others.
+    /// The monitor whose clock is the reference; `None` for all other monitors.
     pub reference: Option<usize>,
 }
 

@@ -31,7 +31,7 @@ impl Stall {
     }
 }
 
-/// In order of time.
+/// Returns the stalls in chronological order.
 pub(in crate::input) fn find(merged: &Merged, elections: &[Election]) -> Vec<Stall> {
     let election_at = |at: Instant| elections[..elections.partition_point(|election| election.at <= at)].last();
     let was_member = |monitor: usize, at: Instant| {

@@ -50,7 +50,7 @@ fn participants(merged: &Merged, election: &Election) -> Vec<usize> {
     electing
 }
 
-/// When a monitor had no process, in order.
+/// Returns the periods in which a monitor was not running, in order.
 fn downtimes(mon: usize, incidents: &[Incident], to: Instant) -> Vec<(Instant, Instant)> {
     let mut changes: Vec<(Instant, bool)> = Vec::new();
     for incident in incidents.iter().filter(|incident| incident.monitors.contains(&mon)) {
@@ -112,8 +112,8 @@ fn overlay_downtimes(states: Vec<Stretch>, down: &[(Instant, Instant)]) -> Vec<S
     found
 }
 
-/// `joined` has the indices of the elections that the monitor took part in. `own` is the certainty of a state that only
-/// its own log can confirm.
+/// Returns the states that the elections imply. `joined` has the indices of the elections that the monitor took part
+/// in. `certainty` applies to a state that only the monitor's own log can confirm.
 fn roles(
     mon: usize,
     own: Sure,

@@ -129,7 +129,7 @@ fn zone_difference(own: &Landmarks, other: &Landmarks) -> Option<i64> {
     (has_match && zone.abs() <= MAX_ZONE_DIFFERENCE).then_some(zone)
 }
 
-/// With equal times, only the order of the lines shows that an event followed a victory. It gets a microsecond more.
+/// Adds a microsecond to events that follow a victory with the same timestamp, so that sorting keeps the line order.
 fn order_simultaneous(events: &mut [Event]) {
     for group in events.chunk_by_mut(|event, next| (event.at, event.segment) == (next.at, next.segment)) {
         let mut victories = 0;

@@ -1,4 +1,4 @@
-//! Who won, when, with whom, and in which epoch.
+//! Finds the winner, time, quorum and epoch of each election victory.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,21 +7,21 @@ use crate::input::logs::analysis::merge::{Act, Merged};
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
-/// Lines about one victory are that close.
+/// Lines about one victory are at most this far apart.
 const TOGETHER: i64 = 500_000;
-/// The cluster's health follows an election that soon.
+/// A health update follows an election within this time.
 const SOON: i64 = 60_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::input) struct Victory {
-    /// Where it stands among the others; the instant itself only if a line has it.
+    /// The time of the victory. Unless `is_timed`, this is only an estimate for sorting.
     pub(in crate::input) at: Instant,
     pub(in crate::input) is_timed: bool,
     pub(in crate::input) winner: Option<usize>,
-    /// In order of rank; empty: not known.
+    /// The members in order of rank, or empty if unknown.
     pub(in crate::input) quorum: Vec<usize>,
     pub(in crate::input) epoch: Option<u32>,
-    /// Does the winner say so itself, or its cluster's log?
+    /// Whether the winner announced the victory, in its own log or in the cluster log.
     pub(in crate::input) is_told: bool,
     pub(in crate::input) line: Option<u32>,
 }
@@ -66,15 +66,15 @@ pub(in crate::input) fn find(merged: &Merged) -> Vec<Victory> {
 fn won(merged: &Merged, act: &Act, rounds: &mut BTreeMap<usize, u32>, found: &mut Vec<Victory>) {
     let quorum = merged.list(act).to_vec();
     let told = (act.what == EventKind::WinsEpoch).then_some(act.number);
-    // A round of its own comes before each victory: none since the last line means that this is about the same one.
+    // The winner starts a round before each victory. Without a new round, this line repeats the previous victory.
     let round = rounds.remove(&act.mon);
-    // One that is alone needs no votes: its epochs go up by one.
+    // A standalone monitor needs no votes, so its epoch rises by only one per election.
     let more = u32::from(merged.mons.len() > 1 || round == Some(1));
     let epoch = told.or(round.map(|round| round.saturating_add(more)));
     let recent = found.iter_mut().rev().take_while(|victory| act.at.since(victory.at) < TOGETHER);
     let mut recent = recent.filter(|victory| victory.winner == Some(act.mon));
     let is_same = |victory: &&mut Victory| {
-        // Peons may have heard of it before the winner wrote it down.
+        // Peons may log the victory before the winner does.
         let is_heard = !victory.is_told && epoch.is_none_or(|epoch| victory.epoch.is_none_or(|known| known == epoch));
         is_heard || victory.quorum == quorum && round.is_none()
     };
@@ -97,7 +97,7 @@ fn won(merged: &Merged, act: &Act, rounds: &mut BTreeMap<usize, u32>, found: &mu
     });
 }
 
-/// A peon's log tells who won, too.
+/// Records a victory that a peon logged.
 fn heard(merged: &Merged, act: &Act, found: &mut Vec<Victory>) {
     let Some(winner) = act.peer else { return };
     // The elector may still have the epoch of the round, which is odd.
@@ -124,7 +124,7 @@ fn heard(merged: &Merged, act: &Act, found: &mut Vec<Victory>) {
     });
 }
 
-/// Where a monitor calls after a settled epoch that it hadn't seen when it called before, somebody had won.
+/// Infers victories from epochs: a new even epoch between two rounds of a monitor means that an election was won.
 fn between(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
     let mut epochs: BTreeSet<u32> = found.iter().filter_map(|victory| victory.epoch).collect();
     let mut called: BTreeMap<usize, (Instant, u32)> = BTreeMap::new();
@@ -151,7 +151,7 @@ fn between(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
     more
 }
 
-/// Whoever is a peon after it called heard of a victory, even if no line tells whose.
+/// Infers victories from monitors that are in a quorum after their call, even if no line names the winner.
 fn settled(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
     let mut called: BTreeMap<usize, (Instant, Option<u32>)> = BTreeMap::new();
     let mut epochs: BTreeSet<u32> = found.iter().filter_map(|victory| victory.epoch).collect();
@@ -198,10 +198,11 @@ fn committed(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
     more
 }
 
-/// Without rounds and victories, as `grep calling` leaves it: whoever goes on trying does so every few seconds.
+/// Infers victories from gaps between calls, for logs without rounds or victories, such as `grep calling` output. An
+/// undecided election is retried every few seconds.
 fn unsaid(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
     let calls: Vec<&Act> = merged.acts.iter().filter(|act| is_call(act)).collect();
-    // Where others have a leader, one that is cut off may call for nothing.
+    // If victories are logged, further calls may come from an isolated monitor and prove nothing.
     if !found.is_empty() || calls.iter().any(|act| round(act).is_some()) {
         return Vec::new();
     }
@@ -218,7 +219,7 @@ fn unsaid(merged: &Merged, found: &[Victory]) -> Vec<Victory> {
     calls.windows(2).filter(is_pause).map(victory).collect()
 }
 
-/// Who was in the map at a victory: the leader writes that down at once, and the health counts them.
+/// Returns the monmap's members at a victory, from the monmap or health check that is logged right after it.
 pub(in crate::input) fn members(merged: &Merged, at: Instant) -> Vec<usize> {
     let later = &merged.acts[merged.acts.partition_point(|act| act.at < at)..];
     let mut soon = later.iter().take_while(|act| act.at.since(at) <= SOON).take(1_000);
@@ -231,7 +232,7 @@ pub(in crate::input) fn members(merged: &Merged, at: Instant) -> Vec<usize> {
     (0..merged.mons.len()).filter(|mon| merged.mons[*mon].is_member()).filter(is_in).collect()
 }
 
-/// The epoch that everybody has seen before the next election is that of the last victory.
+/// Fills in missing epochs from the last seen epoch that a quorum member logs in the next election.
 fn name_epochs(merged: &Merged, found: &mut [Victory]) {
     for place in 0..found.len() {
         if found[place].epoch.is_some() {
@@ -244,7 +245,7 @@ fn name_epochs(merged: &Merged, found: &mut [Victory]) {
         let members = &found[place].quorum;
         let seen = until.filter(settled).find(|act| members.contains(&act.mon)).map(|act| act.number);
         found[place].epoch = seen.or_else(|| {
-            // Or the round that one of its members began, if the winner's own log is missing.
+            // Fall back on the last round that a member started, in case the winner's own log is missing.
             let since = place.checked_sub(1).map(|before| found[before].at);
             let earlier = merged.acts[..first].iter().rev().take_while(|act| since.is_none_or(|since| act.at > since));
             let rounds = earlier.filter(|act| members.contains(&act.mon)).filter_map(round);
@@ -253,7 +254,7 @@ fn name_epochs(merged: &Merged, found: &mut [Victory]) {
     }
 }
 
-/// Who led before the first victory that a log has, as far as it tells.
+/// Infers the leader and quorum from before the first logged victory.
 pub(in crate::input) fn before(merged: &Merged, found: &[Victory]) -> Option<Victory> {
     let first = found.first()?;
     let acts = &merged.acts;
@@ -265,7 +266,7 @@ pub(in crate::input) fn before(merged: &Merged, found: &[Victory]) -> Option<Vic
     let mut all = members(merged, first.at);
     all.retain(|mon| !early.iter().any(|act| act.what == EventKind::Joins && act.mon == *mon));
     all.sort_by_key(|mon| merged.mons[*mon].rank.unwrap_or(u8::MAX));
-    // With the usual strategy the lowest rank leads: who is below it was out already.
+    // With the classic strategy the lowest rank leads, so any lower rank was already out of quorum.
     if let Some(leader) = leader.and_then(|act| merged.mons.get(act.mon)) {
         all.retain(|mon| merged.mons[*mon].rank.is_none_or(|rank| Some(rank) >= leader.rank));
     }

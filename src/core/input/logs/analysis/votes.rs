@@ -1,10 +1,10 @@
-//! Who voted for whom: only monitors that log more than usual say it.
+//! Extracts votes, which are logged only at `debug_mon = 5` or higher.
 
 use super::merge::Merged;
 use crate::input::logs::parse::event::EventKind;
 use crate::input::logs::parse::instant::Instant;
 
-/// Places in [`crate::input::logs::Run::monitors`].
+/// One monitor's vote for another. Both are indexes into [`crate::input::logs::Run::monitors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Vote {
     pub at: Instant,
@@ -12,7 +12,7 @@ pub struct Vote {
     pub to: usize,
 }
 
-/// All votes, in order of time. One may be there twice: as it was given, and as it came.
+/// Returns all votes in chronological order. A vote appears twice if both sender and receiver logged it.
 pub(in crate::input) fn find(merged: &Merged) -> Vec<Vote> {
     let vote = |act: &super::merge::Act| {
         let (from, to) = match act.what {

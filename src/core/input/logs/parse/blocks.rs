@@ -10,11 +10,11 @@ use super::origin::{self, Origin, Source};
 use super::tally::Tally;
 use crate::input::observation::{Fact, Message, Observation};
 
-/// Stands in `Observation::monitors` for a monitor whose name is unknown.
+/// The placeholder in `Observation::monitors` for a monitor whose name is unknown.
 pub(super) const UNNAMED: &str = "";
-/// The same for a daemon that may not be a monitor.
+/// The placeholder for a daemon that may not be a monitor.
 pub(super) const ANY_DAEMON: &str = "?";
-/// Damaged input can name any number of monitors and containers.
+/// Bounds memory for damaged input, which can name any number of monitors and containers.
 const MAX_WRITERS: usize = 256;
 const MAX_TAGS: usize = 32;
 
@@ -26,7 +26,7 @@ struct Block {
     /// The monitor in the last line that named one, unless a process has started since.
     writer: Option<String>,
     writers: BTreeSet<String>,
-    /// The heading is a `ceph` command. With a subject, it uses that monitor's admin socket.
+    /// Whether the heading is a `ceph` command. With a subject, it uses that monitor's admin socket.
     is_client_command: bool,
     is_starting: bool,
     has_monitor_crash: bool,
@@ -46,9 +46,9 @@ pub(super) struct Blocks {
     last_writer: String,
     /// Whether a command used an admin socket, so that the session is on a monitor's host.
     is_on_monitor_host: bool,
-    /// Changes to an earlier writer while time moves on, as in merged logs.
+    /// How often an earlier writer reappeared while time advanced, as in merged logs.
     returns: u64,
-    /// Changes of writer at which time goes back, as in concatenated logs.
+    /// How often the writer changed while time went backward, as in concatenated logs.
     rewinds: u64,
     /// Observations from blocks that have no single monitor.
     unattributed: Tally,
@@ -121,7 +121,7 @@ impl Blocks {
             match only(if is_local && is_reply(&observation) { &self.writers } else { &block.writers }) {
                 Some(name) => self.attributed.add(assign(observation, name)),
                 None if self.tag.is_empty() => self.unattributed.add(observation),
-                // Another container runs another monitor than the rest of the file.
+                // A tagged container runs a different monitor from the rest of the file.
                 None if observation.is_about(UNNAMED) => self.attributed.add(observation),
                 None => {}
             }
@@ -141,7 +141,7 @@ impl Blocks {
         self.last_writer = self.last_named().unwrap_or_default().to_owned();
     }
 
-    /// A process starts. Its lines are anonymous until it logs its name.
+    /// Records the start of a process, whose lines are anonymous until it logs its name.
     pub fn start_process(&mut self) {
         self.end_process();
         self.current.is_starting = true;
@@ -238,7 +238,7 @@ fn only(names: &BTreeSet<String>) -> Option<&str> {
     names.first().filter(|_| names.len() == 1).map(String::as_str)
 }
 
-/// Whether it is the answer to a command, and so concerns the monitor that the command named.
+/// Whether the observation is the reply to a command, and so concerns the monitor that the command named.
 fn is_reply(observation: &Observation) -> bool {
     use Message::{ContainerFailed, Exited, RestartLoop, SocketMissing, SocketRefused};
     observation.period.is_none()

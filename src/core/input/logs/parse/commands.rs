@@ -1,4 +1,4 @@
-//! What people told the cluster to do, as far as elections feel it.
+//! Parses the logged commands that can affect elections.
 
 /// Commands that change the monmap: every monitor probes again after them.
 pub(in crate::input) const OF_THE_MAP: [&str; 14] = [
@@ -18,15 +18,15 @@ pub(in crate::input) const OF_THE_MAP: [&str; 14] = [
     "mon feature set",
 ];
 
-/// Those of them that take a monitor out, by their places.
+/// The indexes in `MONMAP_COMMANDS` of the commands that remove a monitor.
 pub(in crate::input) const REMOVE: [u32; 2] = [1, 2];
 
-/// What such a command is: `{"prefix": "mon remove", "name": "e"}`, `[{prefix=config-key set, key=field/0}]`.
+/// A logged command, such as `{"prefix": "mon remove", "name": "e"}` or `[{prefix=config-key set, key=field/0}]`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::input) enum Command<'a> {
-    /// The place of its words in the list above, and the monitor that it names.
+    /// A monmap change: its index in `MONMAP_COMMANDS`, and the monitor that it names.
     Map(usize, &'a [u8]),
-    /// Another that writes, by its words.
+    /// Any other write command, with its prefix.
     Write(&'a [u8]),
 }
 

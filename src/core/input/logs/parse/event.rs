@@ -1,28 +1,28 @@
-//! What a line says, once it is understood.
+//! The events that log lines are parsed into.
 
 use crate::input::logs::parse::instant::Instant;
 use crate::input::logs::parse::timebase::LineTime;
 
-/// Whom a line names.
+/// A log line's reference to a monitor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::input) enum MonitorRef {
     #[default]
     Nobody,
-    /// The place of its name among all names.
+    /// An index into the interned names.
     Name(u16),
     Rank(u8),
-    /// Whoever writes this log.
+    /// The monitor that wrote this log.
     Owner,
 }
 
-/// What the table of forms makes of a line.
+/// The type of an event, usually assigned by the pattern table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::input) enum EventKind {
-    /// The last line before a silence.
+    /// The last line before a gap in the log.
     Silent,
 
     Starts,
-    /// Systemd starts it.
+    /// systemd started the monitor's unit.
     Launched,
     FirstBoot,
     Terminated,
@@ -32,11 +32,11 @@ pub(in crate::input) enum EventKind {
     Enters,
     Absent,
     Commands,
-    /// Commands that write, many at a time.
+    /// A burst of write commands.
     Writes,
     Joins,
     Removed,
-    /// It had been removed before it started.
+    /// The monitor was removed from the monmap before it started.
     NotInMap,
 
     LeaseTimeout,
@@ -56,33 +56,35 @@ pub(in crate::input) enum EventKind {
     Follows,
     Victory,
 
-    /// This monitor has this rank from here on.
+    /// The monitor has the rank in `peer` from now on.
     Ranked,
     Map,
     Outside,
-    /// Another one answers, and says who is in the quorum.
+    /// A peer answered a probe with the current quorum.
     Probed,
-    /// The quorum was this one until now; it is this one, and was whole before.
+    /// The `MON_DOWN` health check cleared; `list` is the previous quorum.
     Lacked,
+    /// The `MON_DOWN` health check failed; `list` is the new quorum.
     Lacks,
     /// The leader found a clock skewed; `number` is the amount in milliseconds, if the line has it.
     Skewed,
     /// The leader wrote a map or a health summary, so there is a quorum.
     Commits,
-    /// This monitor is a peon, or leads, for the first time since it called.
+    /// The monitor is a peon or the leader for the first time since its call.
     Settled,
-    /// It runs, and looks for a quorum.
+    /// The monitor is probing, synchronizing or electing.
     Seeks,
-    /// The monitors that it hears belong to another cluster.
+    /// The monitor received a probe from another cluster.
     Foreign,
-    /// What another one sent came from the future, by `number` milliseconds.
+    /// A peer's message had a timestamp `number` milliseconds in the future.
     Future,
-    /// A lease was over when it came.
+    /// A lease had already expired when it arrived.
     LateLease,
-    /// The kernel ended the process to get memory; systemd saw it end.
+    /// The kernel's OOM killer ended the process.
     OutOfMemory,
+    /// systemd reported that the process exited.
     Ended,
-    /// A sign of life: what else it says doesn't matter here.
+    /// The line only shows that the monitor is running.
     Runs,
 }
 
@@ -91,7 +93,7 @@ impl EventKind {
         matches!(self, Self::LeaseTimeout | Self::LeaseAckTimeout | Self::CollectTimeout | Self::AcceptTimeout)
     }
 
-    /// Does a process end with it?
+    /// Whether the event ends the monitor's process.
     pub(in crate::input) const fn ends(self) -> bool {
         matches!(
             self,
@@ -106,15 +108,15 @@ impl EventKind {
     }
 }
 
-/// Where a line about an event stood.
+/// The kind of log in which an event was found.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::input) enum Seen {
-    /// In the log of the monitor itself, with its clock.
+    /// The monitor's own log.
     #[default]
     Own,
-    /// In the log of the cluster, with its clock.
+    /// The cluster log, with the original timestamp.
     Copy,
-    /// The same, but with the time at which it arrived there.
+    /// The cluster log, with the time at which the entry arrived there.
     Late,
 }
 
@@ -124,7 +126,7 @@ pub(in crate::input) enum Precision {
     Daemon,
     /// The time at which the journal or the cluster log received the line.
     Relayed,
-    /// The same, in whole seconds.
+    /// Like `Relayed`, but in whole seconds.
     Seconds,
 }
 
@@ -133,20 +135,20 @@ pub(in crate::input) struct Event {
     pub(in crate::input) at: Instant,
     pub(in crate::input) segment: u32,
     pub(in crate::input) precision: Precision,
-    /// The writer according to this line alone; `who` may come from the lines around it.
+    /// The writer according to this line alone; `mon` may come from the surrounding lines.
     pub(in crate::input) named: MonitorRef,
     pub(in crate::input) what: EventKind,
     pub(in crate::input) who: MonitorRef,
-    /// Whom else it names: who proposed, who leads.
+    /// The other monitor that the line names, such as a proposer or leader.
     pub(in crate::input) peer: MonitorRef,
     pub(in crate::input) seen: Seen,
-    /// Was Paxos in the middle of a write?
+    /// Whether Paxos was in the middle of a write.
     pub(in crate::input) is_writing: bool,
-    /// The epoch, or whatever number the form has; 0: none.
+    /// The epoch or other number that the pattern captured, or 0.
     pub(in crate::input) number: u32,
-    /// The place of the quorum, or of whatever list the form has, among all lists; 0: none.
+    /// The index of the interned quorum or other list that the pattern captured, or 0.
     pub(in crate::input) list: u32,
-    /// The place of its line among those that were kept.
+    /// The index of the event's line in the `LineStore`.
     pub(in crate::input) line: u32,
 }
 

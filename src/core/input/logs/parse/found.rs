@@ -16,7 +16,7 @@ const MAX_ZONE_CORRECTION: i64 = 27 * HOUR;
 
 #[derive(Default)]
 pub(in crate::input) struct EventStore {
-    /// In the order of reading, with provisional times. Each has its line in `kept`.
+    /// The events in the order read, with provisional times. Each has its line in `lines`.
     pub events: Vec<Event>,
     pub names: Names,
     pub kept: Kept,

@@ -14,17 +14,18 @@ pub(super) struct Entry<'a> {
     pub stamp: Stamp,
     /// The timestamp of the tool that relayed the line: `Jan 18 03:42:09 hv4 bash[90411]: debug 2022-01-18T02:42:09…`
     pub outer: Option<Stamp>,
-    /// Whether it has a thread ID, as in the log that a Ceph program writes itself.
+    /// Whether the line has a thread ID, as in the log that a Ceph program writes itself.
     pub is_native: bool,
     pub level: Option<i8>,
-    /// What follows the timestamps, the thread and the level.
+    /// The text after the timestamps, the thread and the level.
     pub message: &'a [u8],
     /// `None` if no pattern of the table can apply.
     pub body: Option<Body<'a>>,
 }
 
 impl Entry<'_> {
-    /// Faults are logged at level 1 or below, except RocksDB's. The messenger's trace has level 1 too.
+    /// Whether this is a debug line. Faults are logged at level 1 or below, except RocksDB's. The messenger's trace has
+    /// level 1 too.
     pub fn is_debug(&self) -> bool {
         match self.level {
             None | Some(..=0) => false,
@@ -34,12 +35,12 @@ impl Entry<'_> {
         }
     }
 
-    /// Commands and status output have times within their lines: `Active: failed since Tue 2026-03-01 10:00:00 UTC`.
+    /// Whether the timestamp starts the line, unlike in `Active: failed since Tue 2026-03-01 10:00:00 UTC`.
     pub fn starts_line(&self) -> bool {
         self.front == b"debug " || !self.front.iter().any(u8::is_ascii_alphabetic)
     }
 
-    /// Whether the daemon wrote it, to its log file or to the journal.
+    /// Whether the daemon wrote the line, to its log file or to the journal.
     pub fn is_from_daemon(&self) -> bool {
         self.is_native || journal_prefix(self.message).is_some_and(|journal| journal.program == "ceph-mon")
     }
@@ -140,7 +141,7 @@ pub(super) fn parse(line: &[u8]) -> Option<Entry<'_>> {
     }
     let line = unquoted(line);
     // `-- Logs begin at Mon 2022-10-03 06:11:01 CEST, end at …`
-    // The second is a field in `ceph log last -f json-pretty`, whose records span several lines.
+    // `"stamp":` is a field in `ceph log last -f json-pretty`, whose records span several lines.
     if line.starts_with(b"-- ") || line.starts_with(b"\"stamp\":") {
         return None;
     }
@@ -200,7 +201,7 @@ pub(super) fn year_of_journal(line: &[u8]) -> Option<i64> {
     Some(next_stamp(&line[end..])?.1.at.year())
 }
 
-/// Mails quote with `> `, and crash reports number their lines backwards: `   -9> `.
+/// Strips leading whitespace and the `>` markers of quoted email.
 pub(in crate::input::logs) fn unquoted(line: &[u8]) -> &[u8] {
     let mut line = line.trim_ascii_start();
     while let Some(rest) = line.strip_prefix(b">") {
@@ -352,7 +353,8 @@ fn split_at_level(line: &[u8]) -> Option<(&[u8], &[u8])> {
     Some((&line[..at], &line[at + 6..]))
 }
 
-/// `box7 ceph-mon[29621]: …`: since 17 monitors write to the journal themselves, without a time of their own.
+/// Parses `box7 ceph-mon[29621]: …`. Since Ceph 17, monitors write to the journal directly, without their own
+/// timestamp.
 fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
     let start = &line[..line.len().min(MAX_FRONT_BYTES)];
     for writer in [&b"systemd[1]: "[..], b" kernel: "] {
@@ -376,7 +378,7 @@ fn parse_journal(line: &[u8]) -> Option<Body<'_>> {
         b"error: ",
         b"*** ",
     ];
-    // `mon.a@0(leader) …` is its own, `mon.a@0 won leader election …` the cluster's.
+    // `mon.a@0(leader) …` is from the monitor's own log, and `mon.a@0 won leader election …` from the cluster log.
     let has_state = || text.iter().take_while(|byte| **byte != b' ').any(|byte| *byte == b'(');
     if own.iter().any(|start| text.starts_with(start)) || text.starts_with(b"mon.") && has_state() {
         return parse_native(text);

@@ -8,7 +8,7 @@ use jiff::tz::Offset;
 
 use super::stamp;
 
-/// Microseconds since 1970 began in UTC.
+/// Microseconds since the Unix epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Instant(pub i64);
 
@@ -18,7 +18,7 @@ pub(in crate::input) const HOUR: i64 = 60 * MINUTE;
 pub(in crate::input) const DAY: i64 = 24 * HOUR;
 
 impl Instant {
-    /// How many microseconds after `earlier` this is; negative when it is before it.
+    /// Returns the microseconds since `earlier`, which are negative if `earlier` is later.
     pub const fn since(self, earlier: Self) -> i64 {
         self.0.saturating_sub(earlier.0)
     }
@@ -60,12 +60,12 @@ impl Instant {
         format!("{} {} {}", local.civil().date(), local.time_of_day(), zone_name(zone_minutes))
     }
 
-    /// `2026-12-25`
+    /// Formats the UTC date as `2026-12-25`.
     pub(crate) fn date(self) -> String {
         self.civil().date().to_string()
     }
 
-    /// `09:14:24`
+    /// Formats the UTC time as `09:14:24`.
     pub fn time_of_day(self) -> String {
         format!("{:.0}", self.civil().time())
     }
@@ -90,7 +90,7 @@ impl Instant {
     }
 }
 
-/// `UTC` or `+02:00`
+/// Formats an offset as `UTC` or `+02:00`.
 pub(in crate::input) fn zone_name(minutes: i64) -> String {
     let (sign, size) = (if minutes < 0 { '-' } else { '+' }, minutes.unsigned_abs());
     if minutes == 0 { "UTC".to_owned() } else { format!("{sign}{:02}:{:02}", size / 60, size % 60) }

@@ -5,11 +5,11 @@ const LINE_MAX: usize = 400;
 /// A line of a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
-    /// The place of its file among those that were read.
+    /// The index of the line's file, in the order read.
     pub file: usize,
-    /// From 1.
+    /// The line number, starting at 1.
     pub number: u64,
-    /// Its beginning. Text of a log: never markup.
+    /// The start of the line. This is raw log text, and must never be treated as markup.
     pub text: String,
 }
 

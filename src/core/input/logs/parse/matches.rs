@@ -74,7 +74,7 @@ fn find_general(line: &str, is_error: bool) -> Option<MessageMatch> {
     (!is_harmless).then_some(MessageMatch { fact: Fact::Message(message, None), about, offset: 0, keywords: "" })
 }
 
-/// What a message that daemons log too means in a client's output.
+/// Returns the meaning of a daemon's message when it appears in a client's output instead.
 pub(super) const fn for_client(fact: &Fact) -> Option<Message> {
     match fact {
         Fact::Message(Message::AuthFailed, _) => Some(Message::ClientDenied),

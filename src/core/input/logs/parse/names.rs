@@ -1,10 +1,10 @@
-//! The monitors that logs name, and lists of them.
+//! Interns the monitor names and lists of monitors that appear in logs.
 
 use std::collections::BTreeMap;
 
 use crate::input::logs::parse::event::MonitorRef;
 
-/// More names than any cluster has: damaged logs invent them.
+/// Bounds memory for damaged logs, which can contain any number of names.
 const NAMES_MAX: usize = 1_000;
 const NAME_LENGTH_MAX: usize = 64;
 const LISTS_MAX: usize = 100_000;
@@ -14,11 +14,11 @@ pub(in crate::input) struct Names {
     names: Vec<String>,
     lists: Vec<Vec<MonitorRef>>,
     known: BTreeMap<Vec<u8>, u32>,
-    /// The rank that each had last.
+    /// The last known rank of each monitor.
     ranks: BTreeMap<MonitorRef, u8>,
-    /// Do ranks follow the addresses?
+    /// Whether ranks are in address order, as in old releases.
     pub(in crate::input) are_ranks_old: bool,
-    /// The addresses that a map gave them.
+    /// The address of each monitor, from a logged monmap.
     pub(in crate::input) addresses: BTreeMap<MonitorRef, String>,
 }
 
@@ -52,7 +52,7 @@ impl Names {
         MonitorRef::Name(self.names.len() as u16 - 1)
     }
 
-    /// Notes which rank a monitor has; true: it had another, or none.
+    /// Records a monitor's rank, and returns whether it is new or has changed.
     pub(in crate::input) fn is_new_rank(&mut self, who: MonitorRef, rank: u8) -> bool {
         self.ranks.insert(who, rank) != Some(rank)
     }
@@ -65,7 +65,8 @@ impl Names {
         self.names.get(usize::from(place)).map_or("", String::as_str)
     }
 
-    /// The place of a list: `a,b,c`, `0,1,2`, `mon.b, mon.c`.
+    /// Interns a list such as `a,b,c`, `0,1,2` or `mon.b, mon.c`. Returns its index, or 0 if it is empty or over the
+    /// limit.
     pub(in crate::input) fn list(&mut self, text: &[u8], are_ranks: bool) -> u32 {
         let key = [if are_ranks { b"#" } else { b"=" }, text].concat();
         if let Some(known) = self.known.get(&key) {
@@ -75,7 +76,7 @@ impl Names {
         let mut list: Vec<MonitorRef> = Vec::new();
         for word in words {
             match if are_ranks { rank(word) } else { self.name(word) } {
-                // What follows is no part of the list any more.
+                // The list ends at the first word that is not a name or rank.
                 MonitorRef::Nobody => break,
                 who if list.contains(&who) => {}
                 who => list.push(who),
@@ -94,7 +95,7 @@ impl Names {
         self.lists.get(list as usize).map_or(&[], Vec::as_slice)
     }
 
-    /// `{a=10.0.0.1:6789/0,b=[v2:10.0.0.2:3300/0,v1:10.0.0.2:6789/0]} removed_ranks: {}`
+    /// Interns the members of `{a=10.0.0.1:6789/0,b=[v2:10.0.0.2:3300/0,v1:10.0.0.2:6789/0]} removed_ranks: {}`.
     pub(in crate::input) fn map(&mut self, text: &[u8]) -> u32 {
         let Some(text) = text.strip_prefix(b"{") else { return 0 };
         let text = String::from_utf8_lossy(text.split(|byte| *byte == b'}').next().unwrap_or_default());
@@ -113,7 +114,7 @@ impl Names {
     }
 }
 
-/// Commas within brackets are part of it: `[v2:[2001:db8::1]:3300/0,v1:[2001:db8::1]:6789/0],b=…`
+/// Returns the length of the leading address, which can have commas in brackets: `[v2:[::1]:3300/0,v1:[::1]:6789/0]`.
 fn address_length(text: &str) -> usize {
     let mut open = 0_usize;
     let mut is_end = |letter: char| {
@@ -127,7 +128,7 @@ fn address_length(text: &str) -> usize {
     text.find(&mut is_end).unwrap_or(text.len())
 }
 
-/// Of several addresses the older protocol's, without its nonce.
+/// Returns the v1 address, or else the first one, without its protocol and nonce.
 fn plain(address: &str) -> &str {
     let address = if address.starts_with("[v") { address.trim_start_matches('[') } else { address };
     let one = address.split(',').find_map(|one| one.strip_prefix("v1:"));
@@ -144,13 +145,13 @@ pub(in crate::input) fn rank(text: &[u8]) -> MonitorRef {
     u8::try_from(number).map_or(MonitorRef::Nobody, MonitorRef::Rank)
 }
 
-/// The number with which a text begins; 0 if with none.
+/// Parses the number at the start of `text`, or returns 0.
 pub(in crate::input) fn number(text: &[u8]) -> u32 {
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit());
     digits.fold(0_u32, |number, digit| number.saturating_mul(10).saturating_add(u32::from(digit - b'0')))
 }
 
-/// The seconds with which a text begins, such as `0.341207`, in milliseconds.
+/// Parses leading seconds, such as `0.341207`, into milliseconds.
 pub(in crate::input) fn millis(text: &[u8]) -> u32 {
     let length = text.iter().take_while(|byte| matches!(byte, b'0'..=b'9' | b'.' | b'e' | b'+')).count();
     let seconds = str::from_utf8(&text[..length]).ok().and_then(|text| text.parse::<f64>().ok());

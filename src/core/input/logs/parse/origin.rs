@@ -77,7 +77,7 @@ pub(super) fn of_mention(text: &str) -> Origin<'_> {
     }
 }
 
-/// The same for a command, or the name of a container or program, where a word such as `mon1` is enough.
+/// Like `from_mention`, for a command or the name of a container or program, where a word such as `mon1` is enough.
 pub(super) fn of_label(text: &str) -> Origin<'_> {
     let words = || text.split(|c: char| !c.is_ascii_alphabetic());
     of_mention(text).or_else(|| {
@@ -102,7 +102,7 @@ pub(super) fn of_program(program: &str) -> Option<Source> {
     }
 }
 
-/// What the start of a message shows. `is_native` is true for a line in the format of Ceph's own logs.
+/// Infers the origin from the start of a message. `is_native` is true for a line in the format of Ceph's own logs.
 pub(super) fn of_content(text: &str, is_native: bool) -> Origin<'_> {
     const CLIENT: [&str; 3] = ["monclient", "librados", "[errno "];
     const OTHER: [&str; 8] = ["osd.", "mds.", "mgr ", "mgr.", "mgr[", "bluestore(", "bluefs ", "bdev("];

@@ -26,9 +26,9 @@ use crate::input::observation::{self, Fact, Message, Observation, Period};
 
 /// The timestamps and prefixes of a record fit into this.
 const MAX_HEADER_BYTES: usize = 1_000;
-/// When time goes back so far, another log begins: the files were concatenated.
+/// A larger backward step in time marks the start of another, concatenated log.
 const MIN_REWIND: i64 = 5 * SECOND;
-/// In wrapped text, the lines without a timestamp are at most so far apart.
+/// In wrapped text, the lines without a timestamp are at most this far apart.
 const MAX_UNWRAPPED_LINES: u64 = 20;
 
 /// A line, after wrapped lines have been joined and those that ran together have been split.
@@ -62,7 +62,7 @@ impl<'a> Record<'a> {
     }
 }
 
-/// What a file states, apart from the events of the timeline.
+/// The results of parsing a file, apart from its timeline events.
 #[derive(Default)]
 pub(in crate::input) struct ParsedFile {
     pub observations: Vec<Observation>,
@@ -346,7 +346,7 @@ impl FileParser {
         }
     }
 
-    /// What the line itself shows about its origin. Begins a new block if that contradicts the current one.
+    /// Infers the origin from the line alone, and begins a new block if that contradicts the current one.
     fn find_origin<'a>(
         &mut self,
         record: &Record<'a>,
@@ -402,7 +402,7 @@ impl FileParser {
         origin
     }
 
-    /// Makes `source` that of the current block, or of a new one.
+    /// Sets the source of the current block, or begins a new block if the sources conflict.
     fn enter(&mut self, source: Source, found: &mut EventStore) {
         match self.blocks.source() {
             current if current == source => {}
@@ -427,7 +427,7 @@ impl FileParser {
         }
     }
 
-    /// `origin` is what the line shows, and `source` falls back on its block.
+    /// Records a match as an observation. `origin` comes from the line alone; `source` falls back on its block.
     fn observe(&mut self, found: MessageMatch, record: &Record<'_>, text: &str, origin: Origin<'_>, source: Source) {
         let MessageMatch { mut fact, about, offset, keywords } = found;
         let (placeholder, others) = match (about, source) {

@@ -10,7 +10,7 @@ use super::table::{EventSpec, ROWS};
 /// The text that the placeholders of a pattern stand for.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Captures<'a> {
-    /// Names.
+    /// The names of the monitor and its peer.
     pub mon: &'a [u8],
     pub peer: &'a [u8],
     /// The ranks of `mon` and `peer`.

@@ -10,12 +10,12 @@ use super::parser::Record;
 use super::pattern::{Captures, EventMatch};
 use super::timebase::LineTime;
 
-/// A monitor that logs nothing for so long may have been paused.
+/// A monitor that logs nothing for this long may have been paused.
 const MIN_SILENCE: i64 = 4 * SECOND;
-/// Commands that follow each other so soon are counted as one event.
+/// Commands that are less than this far apart are counted as one event.
 const MAX_BURST_GAP: i64 = 2 * SECOND;
 
-/// A section is a run of lines by one process.
+/// Records the events of one file by section: a run of lines from one process.
 #[derive(Default)]
 pub(super) struct Recorder {
     file: usize,
@@ -106,7 +106,7 @@ impl Recorder {
         }
     }
 
-    /// Records the writer's rank for a line that is no event.
+    /// Records the writer's rank for a line that is not an event.
     fn push_rank(&mut self, blank: &Event, body: &Body<'_>, found: &mut EventStore) {
         let (who, peer) = (found.names.name(body.name), rank(body.rank));
         let MonitorRef::Rank(number) = peer else { return };
@@ -259,7 +259,7 @@ impl Recorder {
         }
     }
 
-    /// Records a command that writes. Those that follow at once are only counted.
+    /// Records a write command. Immediate repetitions only increment its count.
     fn push_write(&mut self, mut event: Event, words: &[u8], found: &mut EventStore) {
         event.list = found.names.list(words, false);
         if let Some((index, last)) = &mut self.burst

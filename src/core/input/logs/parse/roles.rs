@@ -1,7 +1,7 @@
 //! Every change of one monitor's state, epoch and vote, from its own log at `debug_mon = 10`.
 //!
-//! The timeline infers states from elections, because most logs have no more. This infers nothing, so it can show two
-//! leaders at once.
+//! The timeline infers states from elections, because most logs have no further detail. This module infers nothing, so
+//! it can show two leaders at once.
 
 use super::event::EventKind;
 use super::instant::Instant;
@@ -15,7 +15,7 @@ pub struct LoggedRole {
     pub state: State,
     /// 0 until the process has logged its election epoch.
     pub epoch: u32,
-    /// The monitor that it votes for or follows. A candidate and a leader support themselves.
+    /// The rank that this monitor votes for or follows. A candidate and a leader support themselves.
     pub supports: Option<Rank>,
 }
 

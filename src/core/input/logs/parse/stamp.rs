@@ -1,4 +1,4 @@
-//! Timestamps as each Ceph release and each tool writes them.
+//! Parses the timestamp formats of Ceph releases and logging tools.
 
 use std::cell::Cell;
 
@@ -21,33 +21,32 @@ const MONTHS: [&[&str]; 12] = [
 ];
 pub(in crate::input) const MAX_MONTH_BYTES: usize = 6;
 
-/// A time stamp as it stands there.
+/// A timestamp as written in a log, before any correction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::input) struct Stamp {
-    /// In UTC if the zone is known, else in whatever zone the host had.
+    /// The time in UTC if the zone is known, or else in the host's local time.
     pub(in crate::input) at: Instant,
     pub(in crate::input) has_zone: bool,
-    /// Syslog names neither year nor zone.
+    /// Whether the year is given. Syslog omits both year and zone.
     pub(in crate::input) has_year: bool,
     pub(in crate::input) has_fraction: bool,
-    /// How many bytes it takes.
+    /// The length of the timestamp's text in bytes.
     pub(in crate::input) length: usize,
 }
 
-/// The stamp with which these bytes begin: `2026-11-23T03:24:04.374524+0000`, `2017-09-02 15:17:13.687831`,
-/// `Oct 03 23:16:21`, `1795404296.454687`.
+/// Parses a leading timestamp: `2026-11-23T03:24:04.374524+0000`, `2017-09-02 15:17:13.687831`, `Oct 03 23:16:21` or
+/// `1795404296.454687`.
 #[inline]
 pub(in crate::input) fn read(bytes: &[u8]) -> Option<Stamp> {
     full(bytes).or_else(|| unix(bytes)).or_else(|| syslog(bytes))
 }
 
-/// Two digits.
 fn pair(bytes: &[u8], at: usize) -> Option<i64> {
     let (tens, ones) = (bytes.get(at)?.wrapping_sub(b'0'), bytes.get(at + 1)?.wrapping_sub(b'0'));
     (tens < 10 && ones < 10).then(|| i64::from(tens * 10 + ones))
 }
 
-/// `23:16:21`, in microseconds.
+/// Parses `23:16:21` into microseconds since midnight.
 fn clock(bytes: &[u8], at: usize) -> Option<i64> {
     let (hours, minutes, seconds) = (pair(bytes, at)?, pair(bytes, at + 3)?, pair(bytes, at + 6)?);
     let is_clock = bytes[at + 2] == b':' && bytes[at + 5] == b':' && hours < 24 && minutes < 60 && seconds < 61;
@@ -69,7 +68,7 @@ fn full(bytes: &[u8]) -> Option<Stamp> {
     Some(Stamp { at: Instant(at), has_zone: zone.is_some(), has_year: true, has_fraction: digits > 0, length })
 }
 
-/// `2026-11-23T03:24:04`. The last one is cached, because a busy log has many lines in each second.
+/// Parses `2026-11-23T03:24:04`. The last result is cached, because a busy log has many lines in each second.
 #[inline]
 fn date_and_time(text: &[u8; 19]) -> Option<Instant> {
     thread_local!(static LAST: Cell<([u8; 19], Instant)> = const { Cell::new((*b"1970-01-01T00:00:00", Instant(0))) });
@@ -86,7 +85,7 @@ fn date_and_time(text: &[u8; 19]) -> Option<Instant> {
     Some(at)
 }
 
-/// `journalctl -o short-unix`
+/// Parses the format of `journalctl -o short-unix`.
 pub(in crate::input) fn unix(bytes: &[u8]) -> Option<Stamp> {
     if bytes.get(10) != Some(&b'.') || bytes.get(17) != Some(&b' ') {
         return None;
@@ -97,7 +96,7 @@ pub(in crate::input) fn unix(bytes: &[u8]) -> Option<Stamp> {
     Some(Stamp { at, has_zone: true, has_year: true, has_fraction: true, length: 17 })
 }
 
-/// `.374524`: in microseconds, and how long that is.
+/// Parses `.374524`. Returns the microseconds and the bytes consumed.
 fn fraction(bytes: &[u8]) -> (i64, usize) {
     let [b'.' | b',', rest @ ..] = bytes else { return (0, 0) };
     const SCALES: [i64; 7] = [1_000_000, 100_000, 10_000, 1_000, 100, 10, 1];
@@ -107,7 +106,7 @@ fn fraction(bytes: &[u8]) -> (i64, usize) {
     (value * SCALES[significant.len()], 1 + digits.len())
 }
 
-/// `+0200`, `-05:00` or `Z`: minutes east of Greenwich, and how long that is.
+/// Parses `+0200`, `-05:00` or `Z`. Returns the minutes east of UTC and the bytes consumed.
 pub(super) fn zone(bytes: &[u8]) -> Option<(i64, usize)> {
     let sign = match bytes.first()? {
         b'Z' => return Some((0, 1)),

@@ -13,9 +13,9 @@ use crate::input::logs::Instant;
 use crate::input::observation::{Fact, Observation, Period, Source};
 use crate::mon::State;
 
-/// An election that goes on logs a line every 5 s. After a longer gap it has ended: a peon does not log that.
+/// An ongoing election logs a line every 5 s. A longer gap means that it has ended, which a peon does not log.
 const MAX_ELECTION_GAP_US: i64 = 15_000_000;
-/// Damaged logs can name any number of monitors.
+/// Bounds memory for damaged logs, which can name any number of monitors.
 const MAX_MONITORS: usize = 256;
 
 #[derive(Clone, Copy)]
@@ -161,7 +161,7 @@ impl States {
         }
     }
 
-    /// The monitor's next state is a new one, even if it has the same name.
+    /// Ends the monitor's current state, so that the next one starts a new period even if it is the same state.
     fn interrupt(&mut self, name: &str) {
         self.current.remove(name).into_iter().for_each(|ended| self.past.add(ended));
     }

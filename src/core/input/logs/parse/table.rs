@@ -1,4 +1,4 @@
-//! Every line that is understood, as Ceph, systemd, the kernel, container runtimes and Rook print it.
+//! The table of recognized log lines, as Ceph, systemd, the kernel, container runtimes and Rook print them.
 //!
 //! A row gives an event of the timeline, a message for the diagnosis, or both.
 //!
@@ -22,9 +22,9 @@ pub(super) struct Row {
 
 pub(super) struct EventSpec {
     pub component: Component,
-    /// The debug level at which it is logged. The default for `debug_mon` and `debug_paxos` is 1.
+    /// The debug level at which the line is logged. The default for `debug_mon` and `debug_paxos` is 1.
     pub level: i8,
-    /// The releases that log it: `12.2.3..`, `..12.2.2`, or `..` for all.
+    /// The releases that log the line: `12.2.3..`, `..12.2.2`, or `..` for all.
     pub releases: &'static str,
     pub kind: E,
 }
@@ -32,9 +32,9 @@ pub(super) struct EventSpec {
 /// Which monitor a message is about.
 #[derive(Clone, Copy)]
 pub(super) enum Subject {
-    /// The monitor that logged it. Only monitors log it, so it counts even if that monitor is not named.
+    /// The monitor that logged the message. Only monitors log it, so it counts even if that monitor is not named.
     Writer,
-    /// The same, but other programs log it too, so it counts only in a monitor's block.
+    /// Like `Writer`, but other programs log the message too, so it counts only in a monitor's block.
     Daemon,
     /// No monitor: it is a client's error.
     Client,
@@ -65,7 +65,7 @@ impl EventSpec {
         self.releases == "..12.2.2"
     }
 
-    /// Empty if all releases log it.
+    /// Returns the first release that logs the line, or an empty string if there is no lower bound.
     pub fn first_release(&self) -> &'static str {
         self.releases.split("..").next().unwrap_or_default()
     }

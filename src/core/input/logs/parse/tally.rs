@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::input::observation::{Fact, Message, Observation};
 
-/// Damaged logs can name any number of monitors.
+/// Bounds memory for damaged logs, which can name any number of monitors.
 const MAX_ENTRIES: usize = 2_000;
 
 /// Observations with equal keys are repetitions.

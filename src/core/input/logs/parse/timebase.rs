@@ -82,7 +82,8 @@ impl FileClock {
         self.backward_steps > 2 * self.forward_steps + 1
     }
 
-    /// `outer` is the timestamp that a tool such as the journal put in front of `stamp`.
+    /// Returns a line's provisional time. `outer` is the timestamp that a tool such as the journal put before
+    /// `timestamp`.
     pub fn read(&mut self, stamp: &Stamp, outer: Option<&Stamp>, line: u64, timebase: &mut Timebase) -> LineTime {
         if let Some(zone) = outer.and_then(|outer| zone_between(outer, stamp))
             && self.zone.replace(zone).is_none()
@@ -168,7 +169,7 @@ impl FileClock {
 }
 
 impl Timebase {
-    /// Chooses the years that are still open. Call it once, after the last file.
+    /// Chooses the years that are still unknown. Call once, after the last file.
     pub fn finish(&mut self, assumed: Assumed) {
         let (dated, undated): (Vec<&Segment>, Vec<_>) = self.segments.iter().partition(|it| it.years.is_some());
         let dated = extent(dated.iter().map(|it| (it.corrected(it.range.0), it.corrected(it.range.1))));
@@ -204,7 +205,7 @@ impl Timebase {
         let (Some(hour), [Some(summer), Some(winter)]) = (self.repeated_hour, self.passes) else { return false };
         match at.since(hour) {
             ..0 => true,
-            // A file that does not step back itself goes with the nearest lines of those that do.
+            // If this file shows no clock change, use the nearest lines of the files that do.
             0..HOUR => segment.is_summer.unwrap_or_else(|| distance(at, summer) < distance(at, winter)),
             _ => false,
         }

@@ -6,7 +6,7 @@ use crate::input::detail::Check;
 use crate::input::observation::{Fact, Message, Quorum, unnamed};
 use crate::input::status;
 
-/// A line in which the words of a row were found.
+/// A line in which the keywords of a table row were found.
 pub(super) struct Hit<'a> {
     /// The line without its timestamps.
     pub line: &'a str,
@@ -26,11 +26,11 @@ pub(super) enum About {
     Writer {
         peers: Vec<String>,
     },
-    /// The same, but the line is dropped unless it is known to come from a monitor.
+    /// Like `Writer`, but the line is dropped unless it is known to come from a monitor.
     Daemon,
     /// The monitor that a command tried to reach.
     Target,
-    /// The same, but only if the command names it.
+    /// Like `Target`, but only if the command names the monitor.
     Subject,
     Client,
     Monitors(Vec<String>),
@@ -207,7 +207,7 @@ pub(super) fn access_error(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
 pub(super) fn ignored_peer(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let peer = hit.before.rsplit_once(" peer ").map_or(hit.after, |(_, rest)| rest);
     let address = Some(status::plain_address(first_word(peer))).filter(|it| it.parse::<std::net::SocketAddr>().is_ok());
-    // With these words, it is the writer that is too old.
+    // `require release` means that the writer is too old, not the peer.
     (!hit.before.contains("require release"))
         .then_some(Parsed { fact: Fact::Message(message, address), about: writer() })
 }
@@ -234,7 +234,7 @@ pub(super) fn store_path(hit: &Hit<'_>, _: Message) -> Option<Parsed> {
     Some(plain(message, writer()))
 }
 
-/// The words alone, outside a log, may be prose.
+/// Accepts `scrub mismatch` only in a log or on a line of its own. Elsewhere it may be prose.
 pub(super) fn scrub_mismatch(hit: &Hit<'_>, message: Message) -> Option<Parsed> {
     let is_alone = hit.before.trim().is_empty() && hit.after.trim().is_empty();
     cluster(hit, message).filter(|_| hit.is_logged || is_alone || hit.before.contains("[ERR]"))

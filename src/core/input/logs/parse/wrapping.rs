@@ -10,7 +10,7 @@ use crate::input::detail::SlowOps;
 /// Mail programs wrap lines at about these lengths.
 const WRAPPED_LENGTHS: RangeInclusive<usize> = 40..=132;
 const MAX_JOINED_BYTES: usize = 2_000;
-/// These begin a line of a crash report or of a command's output.
+/// Prefixes that begin a new line of a crash report or of a command's output.
 const LINE_STARTS: [&str; 9] = [
     "[errno ",
     "[exit status ",
@@ -27,7 +27,7 @@ pub(super) fn may_continue(line: &[u8]) -> bool {
     WRAPPED_LENGTHS.contains(&line.len())
 }
 
-/// Whether a line without a timestamp goes on in the next line.
+/// Whether a line without a timestamp continues on the next line.
 pub(super) fn is_unfinished(text: &str) -> bool {
     let is_list = text.ends_with(',') && text.contains(" mon.") && !text.starts_with('"');
     let is_assertion = text.contains(": FAILED ") && text.matches('(').count() > text.matches(')').count();
