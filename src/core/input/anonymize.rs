@@ -26,7 +26,8 @@ impl Numbering {
         *fsid = format!("00000000-0000-0000-0000-{:012}", self.of(fsid) + 1);
     }
 
-    /// Loopback and unspecified addresses identify nothing, and the diagnosis depends on them.
+    /// Replaces the host with one in the given network. Keeps loopback and unspecified addresses: they identify
+    /// nothing, and the diagnosis depends on them.
     fn address(&mut self, address: &mut String, [a, b, c]: [u8; 3]) {
         *address = match address.parse::<SocketAddr>() {
             Ok(socket) if socket.ip().is_loopback() || socket.ip().is_unspecified() => return,
@@ -93,7 +94,8 @@ impl Evidence {
         names.0
     }
 
-    /// A test cluster may be in one of the example networks, where a placeholder could be another monitor's address.
+    /// Returns an example network that no monitor uses. A test cluster may be in one of them, where a placeholder could
+    /// be another monitor's address.
     fn unused_network(&self) -> [u8; 3] {
         let members = || self.observations.iter().filter_map(|it| it.monmap()).flat_map(|monmap| &monmap.members);
         let is_unused = |[a, b, c]: &[u8; 3]| {

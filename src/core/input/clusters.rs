@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::observation::{Evidence, Fact, Message, Observation};
 use crate::shell::is_uuid;
 
-/// Damaged input can name any number of monitors.
+/// Bounds the work on damaged input, which can name any number of monitors.
 const MAX_CLAIMS: usize = 256;
 
 /// A monitor's fsid, according to one file.
@@ -16,7 +16,7 @@ struct Claim<'a> {
     is_logged: bool,
 }
 
-/// Two files that belong to different clusters.
+/// Returns the indexes of two files that belong to different clusters.
 pub(super) fn find_mixed(evidence: &Evidence) -> Option<[usize; 2]> {
     by_folder(evidence).or_else(|| by_fsid(evidence))
 }
@@ -35,7 +35,7 @@ fn by_folder(evidence: &Evidence) -> Option<[usize; 2]> {
     })
 }
 
-/// Status output is kept apart by its fsid, unless the names are the same. Logs are always merged.
+/// Finds conflicting fsids. Status output can be separated by fsid unless monitor names collide; logs never can.
 fn by_fsid(evidence: &Evidence) -> Option<[usize; 2]> {
     let claims = claims(evidence);
     let is_mixed = |one: &Claim<'_>, other: &Claim<'_>| {

@@ -37,9 +37,9 @@ pub(super) struct Collector {
     file: OpenFile,
     pub evidence: Evidence,
     ranks: BTreeMap<String, u8>,
-    /// Observations about the monitor that the name of a file or host may or may not stand for.
+    /// Observations whose monitor is guessed from a file or host name. Kept only if that monitor is otherwise known.
     tentative: Vec<Observation>,
-    /// These are not evidence by themselves, and introduce no monitor.
+    /// Output of suggested next steps. It is not evidence by itself, and introduces no monitor.
     step_results: Vec<Observation>,
     /// The files whose monitor is known only from their name, in order, each with that name.
     guesses: Vec<(usize, String)>,
@@ -58,12 +58,12 @@ pub(super) struct Collector {
 struct OpenFile {
     lines: u64,
     timed_lines: u64,
-    /// Even spaces show that a command has answered.
+    /// Whether any line is nonempty. Even spaces show that a command has answered.
     has_output: bool,
     has_text: bool,
     has_ceph_log: bool,
     is_other_daemons: bool,
-    /// The last log entry continues on the following lines.
+    /// Whether the last log entry continues on the following lines.
     is_in_entry: bool,
     /// The lines that are not entries of a Ceph log.
     status: StatusText,
@@ -89,7 +89,7 @@ impl Sink for Collector {
         file.lines += 1;
         file.has_output |= !line.is_empty();
         file.has_text = file.has_text || !line.trim_ascii().is_empty();
-        // An empty line keeps the numbering.
+        // Replace a skipped line with an empty one to preserve line numbers.
         let line = if file.reports.skips(file.lines, line) { &[] } else { line };
         let mut restored = None;
         if file.lines <= HEAD_LINES && line.len() < MAX_LOG_LINE_BYTES {
@@ -152,14 +152,14 @@ impl Sink for Collector {
                 }
             }
             match opened {
-                // What is left of the file is not the document that it was.
+                // Lines were dropped, so the remaining text is not a complete document.
                 _ if file.status.is_thinned && outputs.is_empty() => error = Some(refusal(Strings::InputLongText)),
                 Ok(Found::Written(scenario)) => {
                     observations = facts::of_scenario(&scenario);
                     observations.iter_mut().for_each(|observation| observation.source.file = index);
                     error = Some(refusal(Phrase::InputScenario));
                     self.scenario.get_or_insert(scenario);
-                    // Its notes may quote Ceph's messages.
+                    // A scenario's notes may quote Ceph's messages.
                     found.clear();
                 }
                 Ok(Found::Derived(_)) => {}
@@ -290,7 +290,7 @@ impl Collector {
         explained.extend(problems.iter().map(|(file, _)| *file));
         problems.extend(unusable.into_iter().filter(|(file, _)| !explained.contains(file)));
         problems.sort_by_key(|(file, _)| *file);
-        // Status output is not a log, and need not be.
+        // Drop the "not a log" remark for files that were used as status output.
         let is_used = |file: &usize| {
             run.files[*file].trouble == Some(Trouble::NoLog) && observations.iter().any(|it| it.source.file == *file)
         };

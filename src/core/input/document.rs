@@ -1,4 +1,4 @@
-//! Opens one text: a scenario, or status output with anything around it.
+//! Parses a single document: a scenario, or status output with any surrounding text.
 
 use super::decode::{encoding, keys, signs, strip_colours};
 use super::status::import::{self, hint};
@@ -46,13 +46,13 @@ pub(crate) fn parse_own_format(document: &str) -> Result<Scenario, DocError> {
         .map_err(|error| without_keys(document).and_then(|masked| scenario::parse(&masked).err()).unwrap_or(error))
 }
 
-/// `None` if masking changes nothing.
+/// Returns the document with its keys masked, or `None` if it has none.
 pub(crate) fn without_keys(document: &str) -> Option<String> {
     let masked = keys::mask(document.as_bytes());
     (masked != document.as_bytes()).then(|| String::from_utf8_lossy(&masked).into_owned())
 }
 
-/// Whether a document is meant as a scenario, so that its mistakes are reported as such.
+/// Whether a document is meant as a scenario, so that its errors are reported as scenario errors.
 fn is_scenario(document: &str) -> bool {
     let document = document.trim_start_matches('\u{feff}');
     let Some(first) = scenario::first_statement(document) else { return true };
@@ -74,7 +74,7 @@ fn has_scenario_fields(json: &str) -> bool {
     ["\"monscope\"", "\"monitors\"", "\"script\""].iter().any(|field| json.contains(field))
 }
 
-/// Reads a document that a program made: a scenario in its JSON form, or Ceph's JSON.
+/// Reads an already parsed document: a scenario in its JSON form, or Ceph's JSON output.
 pub fn read_value(value: &Value) -> Result<Scenario, DocError> {
     if import::recognise(value) == import::Kind::Scenario {
         return scenario::parse_value(value);
@@ -102,7 +102,8 @@ pub(super) enum Found {
     Derived(Scenario),
 }
 
-/// Also returns the outputs of commands in the document. Some are informative although they describe no cluster.
+/// Finds or derives the document's scenario. Also returns its command outputs, which can be evidence even if they
+/// describe no cluster.
 pub(super) fn find(document: &str) -> (Result<Found, DocError>, Outputs) {
     if document.len() > FILE_MAX {
         return (refusal::refuse(Phrase::GivenLong), Outputs::default());

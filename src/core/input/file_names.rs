@@ -88,9 +88,9 @@ impl KnownNames {
     }
 }
 
-/// Gives a file's observations about `guess` to `name`. Without a name, only those that do not need one are kept.
+/// Reassigns a file's observations from `guess` to `name`. If `name` is `None`, drops those that require a name.
 pub(super) fn rename(observations: &mut Vec<Observation>, file: usize, guess: &str, name: Option<&str>) {
-    // The timeline combines the files, so its source can be another one.
+    // Timeline observations combine all files, so they may cite a different file.
     let is_affected = |it: &Observation| {
         it.source.file == file || matches!(it.fact, Fact::Election(_) | Fact::Incident(_) | Fact::Change(_))
     };
@@ -105,7 +105,7 @@ pub(super) fn rename(observations: &mut Vec<Observation>, file: usize, guess: &s
     }
 }
 
-/// A command that succeeds leaves such a file empty.
+/// Whether the file holds a command's standard error, which is empty on success.
 pub(super) fn is_standard_error(path: &str) -> bool {
     base_name(path).split(SEPARATORS).skip(1).any(|part| ["err", "stderr"].contains(&part))
 }

@@ -1,4 +1,4 @@
-//! Reads what users bring: scenarios, status output and logs, in any number of files.
+//! Reads user input: scenarios, status output and logs, in any number of files.
 //!
 //! ```text
 //!                          +-- status -- observations, cluster to simulate

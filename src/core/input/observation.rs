@@ -1,4 +1,4 @@
-//! What the input states: who reported what, when, and on which line of which file.
+//! Observations: the facts in the input, each with its reporter, time, file and line.
 
 use super::detail::{Detail, SlowOps};
 use super::logs::{Instant, Kind};
@@ -32,7 +32,7 @@ impl Evidence {
         self.observations.iter().any(Observation::is_status)
     }
 
-    /// Whether it has a message of Ceph or of a host, with or without a timestamp.
+    /// Whether the input has a log message from Ceph or a host, with or without a timestamp.
     pub fn has_log_messages(&self) -> bool {
         self.observations.iter().any(|it| matches!(it.fact, Fact::Message(..) | Fact::State(_)))
     }
@@ -58,7 +58,7 @@ pub(crate) struct Source {
     /// Counted from 1; 0 stands for the whole file.
     pub line: u64,
     pub text: String,
-    /// The same with fixed words only, so that it can be published.
+    /// A version of `text` with only fixed keywords, which is safe to publish.
     pub summary: &'static str,
 }
 
@@ -94,7 +94,7 @@ pub(crate) enum Fact {
     State(State),
     /// The period that the monitor's own log covers.
     Log,
-    /// A list of hosts, services or endpoints has the monitor.
+    /// The monitor appears in a list of hosts, services or endpoints.
     Listed,
     /// A process list or service manager says whether the monitor is running.
     Process { is_running: bool },
@@ -110,7 +110,7 @@ pub(crate) enum Fact {
     Message(Message, Option<String>),
     /// An election in the logs. The monitors are its quorum, if that is known.
     Election(Election),
-    /// Something that the timeline of the logs shows.
+    /// An incident in the timeline of the logs.
     Incident(Kind),
     /// A change of the quorum or the monmap that the timeline shows.
     Change(Change),
@@ -161,7 +161,7 @@ pub(crate) struct Quorum {
     pub epoch: Option<u64>,
     pub age_secs: Option<u64>,
     pub monmap: Option<Monmap>,
-    /// It comes from a health check, which can lag behind the last election.
+    /// Whether the source is a health check, which can lag behind the last election.
     pub is_from_health: bool,
 }
 
@@ -169,7 +169,7 @@ pub(crate) struct Quorum {
 pub(crate) struct Answer {
     pub state: State,
     pub epoch: Option<u64>,
-    /// The monitors that it has reached while probing, including itself.
+    /// The monitors that this monitor has reached while probing, including itself.
     pub reached: Vec<String>,
     pub monmap: Monmap,
 }
@@ -178,11 +178,11 @@ pub(crate) struct Answer {
 pub(crate) struct Election {
     pub leader: Option<String>,
     pub epoch: Option<u64>,
-    /// It was caused by a start, a command or a change of the monmap.
+    /// Whether a start, a command or a monmap change caused the election.
     pub is_requested: bool,
 }
 
-/// The meaning of a message. `logs/parse/table.rs` has the words of each.
+/// The meaning of a message. `logs/parse/table.rs` lists the keywords of each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Message {
     // The process.
@@ -235,7 +235,7 @@ pub(crate) enum Message {
     QuorumExit,
     QuorumEnter,
     LeaseTimeout,
-    /// These two give the address of a peer that the monitor has ignored.
+    /// This message and `PeerUnknown` carry the address of a peer that the monitor has ignored.
     PeerTooOld,
     PeerUnknown,
     /// The monitor has found that it or a peer is behind, and corrects that itself.
@@ -310,7 +310,7 @@ impl Observation {
         }
     }
 
-    /// Whether it is known to be later than `other`. Files without timestamps have no order among each other.
+    /// Whether this observation is known to be later than `other`. Files without timestamps are unordered.
     pub fn is_after(&self, other: &Self) -> bool {
         match (self.at(), other.at()) {
             (Some(own), Some(its)) if own != its => own > its,
@@ -351,7 +351,7 @@ impl Observation {
     }
 }
 
-/// Stands for a monitor whose name is unknown. No real name contains a space.
+/// Returns the placeholder for a monitor that is known only by rank. No real name contains a space.
 pub(crate) fn unnamed(rank: impl std::fmt::Display) -> String {
     format!("rank {rank}")
 }

@@ -40,7 +40,7 @@ static LABELS: LazyLock<Vec<String>> = LazyLock::new(|| {
     Lang::ALL.iter().flat_map(|lang| labels.map(|label| format!("{}: ", lang.say(label)))).collect()
 });
 
-/// The fixed parts of what can follow a label. Other tools print `error: ` too.
+/// The fixed parts of the titles that can follow a label. Other tools print `error: ` too.
 static TITLES: LazyLock<Vec<Vec<String>>> = LazyLock::new(|| {
     let phrases = PHRASES.iter().filter(|(table, _)| TITLE_TABLES.contains(table)).flat_map(|(_, phrases)| *phrases);
     let subjects = [Phrase::verbatim("mon.{name}"), Phrase::ReportRank, Phrase::ReportUnnamed];
@@ -59,7 +59,7 @@ fn fixed_parts(headline: &Said, lang: Lang) -> Vec<String> {
     parts
 }
 
-/// Follows the lines of one file.
+/// Tracks which lines of a file belong to a report.
 #[derive(Default)]
 pub(super) struct ReportFilter {
     is_in_report: bool,

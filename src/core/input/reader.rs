@@ -11,7 +11,7 @@ use crate::scenario::DocError;
 /// How much has been read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Before decompression.
+    /// The bytes read, before decompression.
     pub bytes: u64,
     pub lines: u64,
     /// Log lines that describe an election or a monitor's process.

@@ -6,10 +6,9 @@ use super::decode::encoding;
 use super::status::{FILE_MAX, Outputs, surroundings};
 use crate::scenario::limits::DOCUMENT_MAX;
 
-/// Other tools' logs may quote status output. Only so much of their text is searched for it.
+/// How much of another tool's log is searched for quoted status output.
 const MAX_FOREIGN_LOG_BYTES: usize = 1 << 20;
-/// A document that must be read whole and can be longer than a window has one of these: it is Ceph's JSON about
-/// monitors, or a saved run.
+/// Markers of documents that can exceed a window but must be parsed whole: Ceph's JSON about monitors, and saved runs.
 const LARGE_OUTPUT_FIELDS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengine ", "\"engine\""];
 
 /// Parsing takes many times the memory of the text, so a long file is searched in windows, and only the windows that
@@ -18,14 +17,14 @@ const LARGE_OUTPUT_FIELDS: [&str; 4] = ["\"monmap\"", "\"daemon_type\"", "\nengi
 pub(super) struct StatusText {
     text: Vec<u8>,
     lines: u64,
-    /// Including the windows that were dropped.
+    /// The bytes seen so far, including dropped windows.
     total_bytes: usize,
     /// Pairs of a line in `text` and the same line in the file, after each gap.
     line_map: Vec<(u64, u64)>,
     /// The bytes and lines before the current window.
     window_start: (usize, u64),
     has_large_output: bool,
-    /// The file is too long to be a scenario, and parts without status output were dropped.
+    /// Whether parts without status output were dropped, because the file is too long to be a scenario.
     pub is_thinned: bool,
     pub is_too_long: bool,
 }

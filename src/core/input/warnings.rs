@@ -23,7 +23,7 @@ pub fn file_warnings(problems: &[(String, DocError)], lang: Lang) -> Vec<String>
     named.chain(rest).map(|(files, problem)| format!("{}: {problem}", list(files, lang))).collect()
 }
 
-/// The remarks about the logs, where those about many files are only counted.
+/// Returns the remarks about the logs. Per-file remarks beyond the limit are replaced by a count.
 pub fn log_warnings(input: &Reading, lang: Lang) -> Vec<String> {
     let (of_files, others): (Vec<&Said>, Vec<&Said>) =
         input.run.remarks.iter().partition(|remark| remark.value("file").is_some());

@@ -1,4 +1,4 @@
-//! The one choice of monmap and quorum among the observations, and the scenario that simulates that choice.
+//! Chooses one monmap and one quorum from the observations, and derives the scenario that simulates them.
 
 mod monmap;
 mod quorum;

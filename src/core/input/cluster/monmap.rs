@@ -19,7 +19,7 @@ pub(crate) fn is_own_cluster(monmap: &Monmap, all: &[Observation]) -> bool {
 }
 
 /// Whether this is the `mon_status` of a monitor in another cluster, rather than of one created with the wrong fsid.
-/// The latter's monmap has only itself, or members of ours, or the `noname-` placeholders made from `mon_host`.
+/// The latter's monmap lists only itself, members of `ours`, or the `noname-` placeholders made from `mon_host`.
 pub(crate) fn is_unrelated(observation: &Observation, ours: Option<&Monmap>) -> bool {
     let (Fact::Answer(answer), Some(ours)) = (&observation.fact, ours) else { return false };
     let theirs = &answer.monmap;

@@ -4,7 +4,7 @@ use memchr::memchr2;
 
 pub(super) const ESCAPE: u8 = 0x1b;
 
-/// Also removes colour codes whose escape character was lost in a paste: `[01;31m`.
+/// Removes escape sequences, and color codes whose escape character was lost in a paste: `[01;31m`.
 pub(in crate::input) fn strip_colours(text: &str) -> String {
     // Only ASCII is removed, so the rest is still UTF-8.
     String::from_utf8(strip(text.as_bytes())).unwrap_or_default()

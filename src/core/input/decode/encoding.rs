@@ -108,7 +108,7 @@ mod tests {
         }
         let title = "title 主节点宕机\nmonitors 3\n";
         assert_eq!(decode(&GBK.encode(title).0).as_deref(), Ok(title));
-        // A log whose disk lost a few bytes is still UTF-8.
+        // A log with a few corrupt bytes is still read as UTF-8.
         let damaged = [TEXT.as_bytes(), b"\xff\0\0\0"].concat();
         assert_eq!(decode(&damaged), Ok([TEXT, "\u{fffd}"].concat()));
     }

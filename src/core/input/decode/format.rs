@@ -27,7 +27,7 @@ pub(super) enum Format {
     Unsupported(Said),
 }
 
-/// `is_complete`: `head` is the whole file.
+/// Detects the format from `head`, which is the whole file if `is_complete`.
 pub(super) fn detect(head: &[u8], is_complete: bool) -> Format {
     if head.starts_with(b"\x1f\x8b") {
         return Format::Gzip;

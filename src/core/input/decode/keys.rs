@@ -9,7 +9,7 @@ use std::ops::Range;
 use memchr::memchr3_iter;
 
 const MASK: &[u8] = b"KEY_REDACTED";
-/// Whatever follows `key` and one of these is a key, however malformed. Each has the bytes that end the value.
+/// Contexts in which any value is a key, however malformed: the label, the separator, and the bytes that end the value.
 const LABELS: [(&str, &str, &[u8]); 5] = [
     ("type=key", " val=", b":"),
     ("decode key", " '", b"'"),
@@ -54,7 +54,7 @@ fn by_prefix(text: &[u8], start: usize) -> Option<Range<usize>> {
     let letters = rest[..length].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
     let mut words = before[start.saturating_sub(16)..].split(|byte| !byte.is_ascii_alphabetic());
     let is_labelled = words.any(|word| word.eq_ignore_ascii_case(b"key") || word.eq_ignore_ascii_case(b"secret"));
-    // Host names and paths can begin like a key, so a short one needs a label. It has no part of the secret.
+    // Host names and paths can begin like a key, so a short match needs a label. It is too short to leak the secret.
     let is_long = if is_exact { length } else { letters } >= HEADER_CHARS || length >= 2 * HEADER_CHARS;
     (is_long || is_labelled && length > 3).then(|| start..end_of_key(text, start))
 }
@@ -69,7 +69,7 @@ fn by_length_field(text: &[u8], at: usize) -> Option<Range<usize>> {
     (secret > 0 && header + secret >= HEADER_CHARS - 1).then(|| at - header..end_of_key(text, at))
 }
 
-/// Includes the padding, the letters of URL-safe base64, and characters that JSON or a URL has escaped.
+/// Returns the end of the key, including padding, URL-safe base64, and characters escaped for JSON or a URL.
 fn end_of_key(text: &[u8], from: usize) -> usize {
     let is_part =
         |at: &usize| is_base64(text[*at]) || matches!(text[*at..], [b'%' | b'-' | b'_', ..] | [b'\\', b'/' | b'u', ..]);
@@ -87,7 +87,7 @@ fn by_label(text: &[u8], at: usize) -> Option<Range<usize>> {
     (length > 0).then_some(start..start + length)
 }
 
-/// The end of a key that was wrapped, or whose start was cut off.
+/// Matches the end of a key that was wrapped, or whose start was cut off.
 fn by_padding(text: &[u8], at: usize) -> Option<Range<usize>> {
     const MIN_CHARS: usize = 8;
     let end = if text[at..].starts_with(b"==") { at + 2 } else { at + 1 };

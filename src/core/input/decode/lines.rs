@@ -115,7 +115,7 @@ pub(super) fn mask<'a>(line: &'a [u8], sink: &mut impl Sink) -> Cow<'a, [u8]> {
     masked
 }
 
-/// Removes colours and a byte order mark, and replaces non-breaking spaces.
+/// Removes colors and a byte order mark, and replaces non-breaking spaces.
 fn clean(line: &[u8]) -> Cow<'_, [u8]> {
     let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
     let line = if memchr(ESCAPE, line).is_some() { colours::strip(line).into() } else { Cow::Borrowed(line) };

@@ -1,5 +1,5 @@
-//! Turns the bytes of a file into lines of text: decompression, archives, encodings and terminal colours. Secret
-//! keys are masked here, before any reader sees them.
+//! Turns the bytes of a file into lines of text: decompression, archives, encodings and terminal colors. Secret keys
+//! are masked here, before any reader sees them.
 //!
 //! Input is pushed in chunks and nothing here does I/O, so the same code runs in the CLI and in a browser's worker.
 
@@ -33,7 +33,7 @@ pub(super) trait Sink {
     fn unterminated_line(&mut self, line: &[u8]) {
         self.line(line);
     }
-    /// The next line had a key, which is masked.
+    /// Called before a line in which a key was masked.
     fn key_masked(&mut self) {}
     fn end(&mut self, problem: Option<Problem>);
 }

@@ -1,6 +1,6 @@
-//! Signs that look like others, or like nothing: line ends of other systems, blanks of word processors.
+//! Normalizes line breaks, Unicode spaces and invisible characters.
 
-/// The same text with `\n` between lines, plain blanks, and nothing that can't be seen.
+/// Converts line breaks to `\n` and spaces and hyphens to ASCII, and removes invisible characters.
 pub(in crate::input) fn plain(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -9,7 +9,7 @@ pub(in crate::input) fn plain(text: &str) -> String {
         out.push_str(before);
         let sign = from.chars().next().unwrap_or_default();
         rest = &from[sign.len_utf8()..];
-        // Windows ends a line with two signs.
+        // Treat CRLF as one line break.
         let is_half = sign == '\r' && rest.starts_with('\n');
         out.push_str(instead_of(sign).filter(|_| !is_half).unwrap_or_default());
     }
@@ -23,7 +23,7 @@ const fn instead_of(sign: char) -> Option<&'static str> {
         '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => Some("\n"),
         '\t' | '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}' => Some(" "),
         '\u{2010}' | '\u{2011}' => Some("-"),
-        // Soft hyphens, joiners, marks of direction.
+        // Soft hyphens, joiners and directional marks.
         '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}' => Some(""),
         _ => None,
     }

@@ -1,3 +1,5 @@
+//! Tests of decompression, archives and line splitting.
+
 use std::io::Write;
 
 use flate2::Compression;
@@ -38,7 +40,7 @@ fn in_chunks(bytes: &[u8], size: usize) -> String {
     sink.0
 }
 
-/// Also checks that the size of the chunks makes no difference.
+/// Decodes `bytes`, and checks that the chunk size makes no difference.
 fn transcript(bytes: &[u8]) -> String {
     let whole = in_chunks(bytes, usize::MAX);
     for size in [1, 7, 512, 9_973] {

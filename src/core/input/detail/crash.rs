@@ -1,8 +1,8 @@
-//! The lines of a crash report.
+//! Parses the lines of a crash report.
 
 use super::{after, value};
 
-/// The name in Ceph's crash report, and systemd's.
+/// Each signal's name in Ceph's crash reports and in systemd's messages.
 const SIGNALS: [(&str, &str); 5] = [
     ("Aborted", "SIGABRT"),
     ("Segmentation fault", "SIGSEGV"),

@@ -1,4 +1,4 @@
-//! Classifies the health checks that are not about monitors. `ceph status` prints no codes, so the words decide.
+//! Classifies the health checks that are not about monitors. `ceph status` prints no codes, so keywords are matched.
 
 use super::{after, leading_number};
 
@@ -82,7 +82,7 @@ impl Check {
         Some(Self { code: code.map(str::to_owned), topic, count: leading_number(summary), slow_osds, host: None })
     }
 
-    /// For a text that is certainly a check. `None` only if the message table reads it.
+    /// Parses a summary that is known to be a health check. Returns `None` only if the message table handles it.
     pub fn from_summary(summary: &str) -> Option<Self> {
         let unknown = Self { code: None, topic: Topic::Unknown, count: None, slow_osds: Vec::new(), host: None };
         Self::new(None, summary).or((!MONITOR_CHECKS.iter().any(|words| summary.contains(words))).then_some(unknown))

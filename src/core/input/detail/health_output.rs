@@ -4,9 +4,9 @@ use super::{Check, Detail};
 use crate::input::excerpt::excerpt;
 use crate::input::observation::{Fact, Message, Observation, Source};
 
-/// These end the list of checks in `ceph status`.
+/// Section headings that end the list of checks in `ceph status`.
 const SECTIONS: [&str; 8] = ["services:", "data:", "mon:", "mgr:", "osd:", "monmap ", "osdmap ", "pgmap "];
-/// Damaged input can have any number of checks.
+/// Bounds memory for damaged input, which can have any number of checks.
 const MAX_CHECKS: usize = 500;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -43,7 +43,7 @@ pub(super) fn observe(text: &str, file: usize) -> Vec<Observation> {
         } else if ends_list(line) {
             section = Section::Outside;
         } else if section == Section::Summaries && !line.starts_with("(muted") {
-            // Only if the output continues with another check or section is this line neither cut off nor wrapped.
+            // The line may be truncated or wrapped, unless another check or section follows it.
             let next = lines.clone().map(|(next, _)| next.trim_start_matches('>')).find(|next| !next.trim().is_empty());
             let is_whole = is_indented && next.is_some_and(|next| next.starts_with("  "));
             checks.extend(if is_whole { certain_summary(line) } else { summary(line) });
@@ -95,7 +95,7 @@ fn json_messages<'a>(line: &'a str, previous: &'a str) -> impl Iterator<Item = (
     })
 }
 
-/// `[WRN] OSD_DOWN: 1 osds down`; before Octopus, `OSD_DOWN 1 osds down`.
+/// Splits `[WRN] OSD_DOWN: 1 osds down` (before Octopus, `OSD_DOWN 1 osds down`) into code and summary.
 fn coded(line: &str, section: Section) -> Option<(&str, &str)> {
     let parts = match line.strip_prefix("[WRN] ").or_else(|| line.strip_prefix("[ERR] ")) {
         Some(rest) => rest.split_once(": "),

@@ -50,7 +50,7 @@ impl Detail {
         Some(Box::new(detail))
     }
 
-    /// Messages with different keys are not repetitions of each other.
+    /// Returns the deduplication key: messages with different keys are not repetitions.
     pub fn key(&self) -> String {
         match self {
             Self::Crash(crash @ (Crash::Frame { .. } | Crash::Signal(_))) => crash.text().to_owned(),

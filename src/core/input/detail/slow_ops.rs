@@ -6,11 +6,11 @@ use crate::input::logs::Instant;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SlowOps {
     pub count: u64,
-    /// How long the oldest has been blocked, according to the health check.
+    /// How long the oldest operation has been blocked, according to the health check.
     pub age_secs: Option<u64>,
-    /// When the oldest was created, according to the monitor's log.
+    /// When the oldest operation was created, according to the monitor's log.
     pub since: Option<Instant>,
-    /// The message type of the oldest, such as `osd_failure`.
+    /// The message type of the oldest operation, such as `osd_failure`.
     pub operation: Option<String>,
     /// Whether the count and the age cover other daemons too.
     pub is_shared: bool,

@@ -48,10 +48,10 @@ const PATH_DELIMITERS: [char; 10] = [' ', '\'', '"', '[', ']', '(', ')', ',', 'â
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SystemError {
-    /// `cannot set permissions`
+    /// The failed operation, such as `cannot set permissions`.
     pub operation: Option<String>,
     pub path: Option<String>,
-    /// `Operation not permitted`
+    /// The `strerror` text, such as `Operation not permitted`.
     pub reason: &'static str,
     pub class: ErrorClass,
 }
@@ -68,7 +68,7 @@ impl SystemError {
         Some(Self { operation: operation.map(|it| value(it.trim_end_matches(PATH_DELIMITERS))), path, reason, class })
     }
 
-    /// What the error means if it concerns a monitor's data directory.
+    /// Returns the store fault that this error indicates, if it concerns a monitor's data directory.
     pub(super) fn store_fault(&self) -> Option<Message> {
         let path = self.path.as_ref()?;
         // A user who is not root gets the same error from `ls` and `du`.

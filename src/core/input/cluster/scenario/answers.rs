@@ -8,7 +8,7 @@ use crate::scenario::format::read::check_name;
 use crate::scenario::{Led, MonSpec, Origin, Scenario, Starts, addr_key, default_addr, limits};
 use crate::text::{Phrase, Said};
 
-/// `monmap` is that of the scenario, without placeholder addresses.
+/// Applies the answers to `scenario`. `monmap` is the scenario's monmap, without placeholder addresses.
 pub(super) fn apply(model: &Model<'_>, monmap: &Monmap, scenario: &mut Scenario) {
     if model.answers.len() > 1 {
         add_remarks(model, scenario);
@@ -52,7 +52,7 @@ fn apply_answer(scenario: &mut Scenario, index: usize, answer: &Answer, common: 
     scenario.monitors[index].state = Some(answer.state).filter(|state| has_own_monmap || !state.in_quorum());
 }
 
-/// For a monitor whose own monmap keeps it out of the simulated quorum too.
+/// Starts `mon` running but out of quorum. Its own monmap keeps it out of the simulated quorum too.
 fn run_out_of_quorum(scenario: &mut Scenario, mon: MonId) {
     scenario.monitors[mon.index()].starts = Starts::Up;
     if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
@@ -69,7 +69,7 @@ fn address<'a>(monmap: &'a Monmap, name: &str) -> Option<&'a String> {
     monmap.member(name)?.address.as_ref()
 }
 
-/// `None` if the scenario is full or the name is invalid.
+/// Returns the id of `name`, adding the monitor if needed. `None` if the scenario is full or the name is invalid.
 fn find_or_add(scenario: &mut Scenario, name: &str, monmap: &Monmap) -> Option<MonId> {
     let (known, index) = (find(scenario, name), scenario.monitors.len());
     if known.is_some() || index as u64 >= limits::MONS_MAX || check_name(name).is_err() {
@@ -101,7 +101,7 @@ fn add_remarks(model: &Model<'_>, scenario: &mut Scenario) {
     }
 }
 
-/// Two disjoint groups of probing monitors.
+/// Returns a remark if the probing monitors form two disjoint groups.
 fn partition(model: &Model<'_>) -> Option<Said> {
     let mut groups = model.answers.iter().filter_map(|(_, name, Answer { reached, .. })| {
         (reached.len() > 1 && reached.iter().any(|it| it == name)).then_some(reached)

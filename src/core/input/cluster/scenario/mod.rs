@@ -1,4 +1,4 @@
-//! Derives the scenario from the chosen monmap and quorum. Listings only add what the observations leave open.
+//! Derives the scenario from the chosen monmap and quorum. Listings only supply details that the observations lack.
 
 mod answers;
 mod members;
@@ -14,7 +14,7 @@ use crate::mon::Release;
 use crate::scenario::{Edition, Scenario, Strategy, limits};
 use crate::text::{Phrase, Said, Strings};
 
-/// Damaged input can name any number of monitors.
+/// Bounds the work on damaged input, which can name any number of monitors.
 const MAX_ANSWERS: usize = 64;
 
 /// The monitors that one command listed, with the observations from the same output.
@@ -30,7 +30,7 @@ struct Model<'a> {
     answers: Vec<(&'a Observation, &'a str, &'a Answer)>,
 }
 
-/// `None` if no listing describes the chosen monmap well enough to simulate it.
+/// Returns `None` if no listing describes the chosen monmap well enough to simulate it.
 pub(in crate::input) fn derive_scenario(all: &[Observation], outputs: Vec<Output<'_>>) -> Option<Scenario> {
     let model = Model::new(all, outputs);
     let mut listing = model.best_listing()?.clone();
@@ -103,7 +103,7 @@ impl<'a> Model<'a> {
         )
     }
 
-    /// Adds what the listing omits and other outputs show.
+    /// Fills in the details that the listing omits from the other outputs.
     fn complete(&self, listing: &mut Listing) {
         if listing.is_summary && self.all.iter().any(|it| it.fact == Fact::StretchMode) {
             (listing.edition, listing.strategy, listing.stretch) = (Edition::Modern, Strategy::Connectivity, true);
@@ -112,7 +112,7 @@ impl<'a> Model<'a> {
         }
         let Some(ours) = self.monmap else { return };
         listing.fsid = ours.fsid.clone().or_else(|| self.monmaps().find_map(|it| it.fsid.clone()));
-        // Otherwise a monitor with an outdated monmap would impose it on the simulated cluster.
+        // Default to an epoch above all answers, or a monitor's outdated monmap would replace the simulated cluster's.
         let after_answers = self.answers.iter().filter_map(|(.., answer)| answer.monmap.epoch).max();
         let after_answers = after_answers.map(|epoch| epoch.min(limits::EPOCH_MAX - 1) + 1);
         listing.monmap_epoch = ours.epoch.or(listing.monmap_epoch).or(after_answers);
@@ -152,7 +152,7 @@ impl<'a> Model<'a> {
         (count > 1 && !fsids.is_empty()).then(|| Phrase::GivenClusters.with("count", count))
     }
 
-    /// Releases matter only if they differ, or if the monmap requires a newer one.
+    /// Sets the monitors' releases, but only if they differ or the monmap requires a newer one.
     fn set_releases(&self, scenario: &mut Scenario) {
         let release_of = |name: &str| {
             self.all.iter().rev().find_map(|it| match it.fact {

@@ -30,7 +30,7 @@ pub(super) fn apply(model: &Model<'_>, scenario: &mut Scenario) {
         mon.epoch = epoch.map(|epoch| epoch as u32).or(mon.epoch);
         let is_running = match answer {
             Some(_) if led == Led::Nobody => true,
-            // Whatever keeps it out of the quorum is not simulated, so it would join immediately.
+            // The fault that keeps the monitor out of quorum is not simulated, so it would join immediately.
             Some(answer) if !answer.state.in_quorum() => false,
             None if led == Led::Nobody && model.answers.len() > 1 => {
                 model.answers.iter().any(|(.., answer)| answer.reached.contains(&mon.name))
@@ -49,7 +49,7 @@ fn from_quorum<'a>(model: &Model<'a>, scenario: &mut Scenario) -> Option<Start<'
     let claims = StatusClaims { all: model.all, monmap: model.monmap };
     let newest = claims.newest().filter(|claim| !claim.members.is_empty())?;
     let is_same = |it: &Claim<'_>| it.has_same_members(&newest) && (it.epoch.is_none() || it.epoch == newest.epoch);
-    // A scenario records only a leader that was printed, and the command that printed the most.
+    // A scenario records the leader only if an output names it, and the command with the most detail.
     let leader = newest.leader.or_else(|| claims.iter().filter(is_same).find_map(|it| it.leader));
     let observation = claims.iter().filter(is_same).max_by_key(|it| (it.epoch, it.leader.is_some()))?.observation;
     let output = model.outputs.iter().find(|(_, all)| all.iter().any(|it| std::ptr::eq(it, observation)));
