@@ -1,10 +1,10 @@
-//! The page, sorted by what people see.
+//! The web interface, with one module for each visible area.
 //!
-//! * [`app`] puts it together; [`state`] is the run that is shown, and what is open, selected or armed.
-//! * [`stage`]: the ring of monitors. [`timeline`]: when what happened. [`panels`]: why, and what a monitor knows.
-//! * [`controls`] act on the cluster and on time; [`dialogs`] are the windows over the page.
-//! * [`figure`]: a small alternative to `app`. [`element`]: the custom elements around both, and the JavaScript API.
-//! * [`widgets`]: what several of these are made of. [`browser`]: what yew leaves to us.
+//! * [`app`] is the root component. [`state`] holds the current run and the UI state.
+//! * [`stage`] draws the cluster, [`timeline`] draws its history, and [`panels`] explain events and monitor state.
+//! * [`controls`] inject faults and control playback. [`dialogs`] share, export and show help.
+//! * [`figure`] is a small alternative to `app`. [`element`] wraps both as custom elements with a JavaScript API.
+//! * [`widgets`] has shared components, and [`browser`] wraps the browser APIs that yew does not cover.
 
 mod app;
 mod browser;

@@ -1,4 +1,4 @@
-//! Keeps the focus inside the page, so that its keys go on working.
+//! Keeps the focus inside the page, so that keyboard shortcuts keep working.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, ShadowRoot, window};
@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::page::widgets::focus;
 
-/// Where a keyboard user goes on when a control in one of these parts disappears.
+/// Pairs of selectors: a container, and the element to focus when a focused control in that container disappears.
 const SUCCESSORS: [(&str, &str); 5] = [
     (".hint", ".tools .row [tabindex='0']"),
     (".summary, .fold", "[role=tab].on"),

@@ -1,4 +1,4 @@
-//! The page: everything inside one `<mon-scope>`. `www/styles/layout.css` arranges it by the root's data attributes.
+//! The root component of `<mon-scope>`. `www/styles/layout.css` chooses the layout from its data attributes.
 
 mod focus;
 mod transfer;
@@ -38,19 +38,19 @@ use super::story::{self, Course, Story, TimelineCover};
 use super::timeline::{Timeline, has_phase_axis};
 use super::troubleshoot::{self, SimulationBanner, Troubleshoot};
 
-/// What a page begins with.
+/// The state that the page starts with.
 pub struct Opening {
     pub run: RunHandle,
     pub ring: Ring,
     pub ui: Ui,
     pub plays: bool,
-    /// Does it have the window to itself?
+    /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
     /// Whether the run comes from storage rather than from the URL.
     pub restored: bool,
     /// The run to offer to a returning visitor.
     pub last_run: Option<Rc<SavedRun>>,
-    /// The way to change the page's state, once it is there.
+    /// Dispatches UI changes from outside yew. Set on the first render.
     pub dispatch: OnceCell<UseReducerDispatcher<Ui>>,
 }
 
@@ -65,7 +65,7 @@ pub struct AppProps {
     pub opening: Rc<Opening>,
 }
 
-/// What the text column holds. This decides the layout.
+/// The content of the text column, which determines the layout.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Column {
     /// The panels alone.
@@ -150,12 +150,12 @@ pub fn App(props: &AppProps) -> Html {
     use_reveal(&root, ".tools", page.all_tools);
     use_reveal(&root, ".transport", page.time_controls);
     use_reveal(&root, ".stops", page.stops);
-    // An element that opens on this panel must not scroll its host page.
+    // An embedded element that starts with one of these panels open must not scroll its host page.
     use_reveal(&root, ".body", standalone && (panels::shows_sequence(&page) || shows_editor));
     let first_load = *use_memo((), |()| loads);
     let last_run = opening.last_run.clone().filter(|_| loads == first_load && quiet);
 
-    // The style sheet gives the background a transition, because nothing else tells a canvas that colours changed.
+    // The style sheet gives the background a transition, as there is no other event for a change of colors.
     let ontransitionend = page.on(|page, event: TransitionEvent| {
         let target = event.target_dyn_into::<Element>();
         if target.is_some_and(|target| target.matches(".monscope").unwrap_or_default()) {
@@ -172,7 +172,7 @@ pub fn App(props: &AppProps) -> Html {
         _ => "panels",
     };
     let by_phase = has_phase_axis(&page);
-    // A story's own loops are not the user's to end.
+    // A story hides the button that ends its loops until the time controls are expanded.
     let is_folded = quiet && !page.time_controls;
     let flag = |on: bool| on.then_some("");
     let content = html! {
@@ -299,7 +299,7 @@ fn on_link(page: &PageHandle, (a, b, x, y): (MonId, MonId, f32, f32)) {
     }
 }
 
-/// Without it, a run that has not started looks like an outage.
+/// Renders the Start button, without which a run that has not started would look like an outage.
 fn start_button(page: &PageHandle) -> Html {
     html! {
         <button type="button" class="solid start-run" onclick={page.on(|page, _| page.run.set_playing(true))}>
@@ -308,7 +308,7 @@ fn start_button(page: &PageHandle) -> Html {
     }
 }
 
-/// Scrolls to controls when they unfold. On a small screen they would open below its edge.
+/// Scrolls controls into view when they expand, because on a small screen they open below the viewport.
 #[hook]
 fn use_reveal(root: &NodeRef, selector: &'static str, is_open: bool) {
     use_element(root, is_open, move |root: Element| {
@@ -320,11 +320,11 @@ fn use_reveal(root: &NodeRef, selector: &'static str, is_open: bool) {
 #[hook]
 fn use_playback(opening: &Opening, root: &NodeRef) {
     let (run, root) = (opening.run.clone(), root.clone());
-    // The list focuses its own search field.
+    // The lesson list focuses its own search field.
     let (plays, takes_focus) = (opening.plays, opening.standalone && opening.ui.view != View::Lessons);
     use_effect_with((), move |()| {
         if takes_focus && let Some(root) = root.cast::<HtmlElement>() {
-            // The page has the window to itself: its keys work at once.
+            // Make keyboard shortcuts work without an initial click.
             let _can_always_be_focused = root.focus();
         }
         if plays && !prefers_less_motion() {

@@ -1,4 +1,4 @@
-//! Drop and paste, anywhere on the page.
+//! Handles files and text that are dropped or pasted anywhere on the page.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -15,7 +15,7 @@ pub fn on_drag_over(page: &PageHandle, event: DragEvent) {
 }
 
 pub fn on_drag_leave(page: &PageHandle, event: DragEvent) {
-    // It also fires between two parts of the page.
+    // `dragleave` also fires when the pointer moves between two elements of the page.
     if event.related_target().is_none() {
         page.dispatch(Change::Dragging(false));
     }

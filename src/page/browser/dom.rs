@@ -1,4 +1,4 @@
-//! The few things of the browser that yew leaves to us, each ended by `Drop`.
+//! DOM helpers. Observers and event listeners disconnect when dropped.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ pub struct SizeWatch {
 }
 
 impl SizeWatch {
-    /// Calls `callback` whenever the size of `element` has changed, and once at the beginning.
+    /// Calls `callback` once initially, and then whenever `element` is resized.
     pub fn new(element: &Element, callback: impl FnMut() + 'static) -> Option<Self> {
         let closure = Closure::new(callback);
         let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
@@ -39,7 +39,7 @@ pub struct SightWatch {
 }
 
 impl SightWatch {
-    /// Calls `callback` with whether `element` can be seen, whenever that changes.
+    /// Calls `callback` with the new visibility whenever `element` enters or leaves the viewport.
     pub fn new(element: &Element, callback: impl Fn(bool) + 'static) -> Option<Self> {
         let closure = Closure::new(move |entries: Array| {
             let last = entries.iter().last().and_then(|e| e.dyn_into::<IntersectionObserverEntry>().ok());
@@ -59,8 +59,8 @@ impl Drop for SightWatch {
     }
 }
 
-/// Listens to an element itself, past yew, as long as what is given back is kept: to many events
-/// a frame, or to such as may keep the browser from what it does by itself.
+/// Adds listeners directly to `element`, until the result is dropped. This bypasses yew, for events that fire many
+/// times per frame or need `prevent_default`.
 pub fn listen(element: &Element, types: &[&'static str], act: impl Fn(&Event) + 'static) -> Vec<EventListener> {
     let act = Rc::new(act);
     let one = |name: &&'static str| {
@@ -70,8 +70,8 @@ pub fn listen(element: &Element, types: &[&'static str], act: impl Fn(&Event) + 
     types.iter().map(one).collect()
 }
 
-/// Does something with an element when it is there, and again whenever `deps` have changed. What comes of it is kept
-/// until then.
+/// Runs `effect` once the element is mounted, and again when `deps` change. Its result is kept alive until the next
+/// run.
 #[hook]
 pub fn use_element<T, D, A, K>(node: &NodeRef, deps: D, act: A)
 where
@@ -87,7 +87,7 @@ where
     });
 }
 
-/// The time of the one who watches, in milliseconds since the page was opened.
+/// Returns the wall-clock time since the page was opened, in milliseconds.
 pub fn now_ms() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
 }
@@ -96,7 +96,7 @@ pub fn prefers_less_motion() -> bool {
     LESS_MOTION.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
 
-/// Does a thumb or the like point at things?
+/// Whether the primary pointer is imprecise, as on a touchscreen.
 pub fn has_coarse_pointer() -> bool {
     COARSE.with(|query| query.as_ref().is_some_and(MediaQueryList::matches))
 }
@@ -110,32 +110,32 @@ thread_local! {
     static COARSE: Option<MediaQueryList> = media("(pointer: coarse)");
 }
 
-/// Scrolls as little as it takes to see an element.
+/// Scrolls by the shortest distance that makes `element` visible.
 pub fn into_sight(element: &Element) {
     let nearest = ScrollIntoViewOptions::new();
     nearest.set_block(ScrollLogicalPosition::Nearest);
     element.scroll_into_view_with_scroll_into_view_options(&nearest);
 }
 
-/// Puts a text into the clipboard. False: the browser has none for this page; the text can still be selected.
+/// Copies `text`. Returns `false` if the Clipboard API is unavailable.
 pub fn write_to_clipboard(text: &str) -> bool {
     let navigator = window().map(|window| window.navigator());
     let has_one = |navigator: &Navigator| Reflect::has(navigator, &"clipboard".into()) == Ok(true);
-    // Whether the browser then refuses, nobody can do anything about.
+    // The promise is not awaited, because there is no way to recover from a rejection.
     let written = navigator.filter(has_one).map(|navigator| navigator.clipboard().write_text(text));
     written.is_some()
 }
 
-/// Places an element: its upper left corner, in CSS pixels from that of its container. (Through the object model: a
-/// `style` attribute would break pages that forbid inline styles.)
+/// Positions the top left corner of `element` in its container, in CSS pixels. Uses the CSSOM, because a content
+/// security policy may forbid `style` attributes.
 pub fn put_at(element: &HtmlElement, x: f32, y: f32) {
     let px = |v: f32| [&tenths(v), "px"].concat();
-    // Setting a known property to a length is never refused.
+    // Setting a known property to a length cannot fail.
     let _ = element.style().set_property("left", &px(x));
     let _ = element.style().set_property("top", &px(y));
 }
 
-/// How much style sheets enlarge an element. 1 where the browser doesn't tell: then a canvas is a little blurred.
+/// Returns the element's CSS zoom. Falls back to 1 without browser support, which leaves canvases slightly blurry.
 pub fn zoom_of(element: &Element) -> f32 {
     let zoom = Reflect::get(element, &"currentCSSZoom".into()).ok();
     zoom.and_then(|zoom| zoom.as_f64()).unwrap_or(1.0) as f32

@@ -1,7 +1,8 @@
-//! The icons of buttons, as paths in a box of 14 by 14.
+//! Button icons, as SVG paths in a 14×14 view box.
 
 use yew::prelude::*;
 
+/// An outline path and a filled path. Either may be empty.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Icon(&'static str, &'static str);
 
@@ -43,7 +44,7 @@ pub const LAYERS: Icon = Icon("M7 2L12.5 5L7 8L1.5 5ZM1.5 8.5L7 11.5L12.5 8.5", 
 pub const TICK: Icon = Icon("M2 7.5L5.5 11L12 3.5", "");
 
 impl Icon {
-    /// The icon as a node, hidden from those who listen: words stand beside it or name its button.
+    /// Renders the icon. It is hidden from screen readers, so its button needs a label.
     pub fn node(self) -> Html {
         html! {
             <svg class="icon" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
@@ -54,7 +55,7 @@ impl Icon {
     }
 }
 
-/// The mark of monscope: a ring of three with a leader on top.
+/// Renders the monscope logo: a ring of three monitors with the leader on top.
 pub fn logo() -> Html {
     html! {
         <svg class="logo" width="22" height="22" viewBox="-11 -11 22 22" aria-hidden="true">

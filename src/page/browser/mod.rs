@@ -1,4 +1,4 @@
-//! What yew leaves to us of the browser: events, sizes, icons, the element's scripts.
+//! Wrappers for browser APIs that yew does not cover, icons, and bindings to the element's script.
 
 mod dom;
 mod fetch;

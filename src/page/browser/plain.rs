@@ -1,4 +1,4 @@
-//! Plain values across the border to JavaScript: objects, lists, texts and numbers, as JSON has them.
+//! Converts JSON-like values to and from JavaScript.
 
 use js_sys::{Array, BigInt, Object};
 use monscope_core::scenario::syntax::value::{DEPTH_MAX, Data, Field, Number, Value};
@@ -8,15 +8,15 @@ use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
-/// A value for a program: no `Map`, and `null` where there is nothing.
+/// Serializes to a JSON-compatible value: maps become plain objects, and `None` becomes `null`.
 pub fn to_js(value: &impl Serialize) -> JsValue {
-    // Only maps with strange keys can't be handed over, and plain values have none.
+    // Serialization fails only for maps with non-string keys, which these values do not have.
     let made = value.serialize(&Serializer::json_compatible());
     made.unwrap_or(JsValue::NULL)
 }
 
-/// A value that a program made. By hand, as serde takes `undefined` for `null`: a field that was left out is no field,
-/// and `null` says that there is nobody.
+/// Converts a JavaScript value to a document value. Serde is not used because it treats `undefined` (an omitted field)
+/// as `null` (an explicit "none").
 pub fn from_js(value: &JsValue) -> Result<Value, DocError> {
     read(value, "", 0)
 }
@@ -33,9 +33,9 @@ fn read(value: &JsValue, path: &str, depth: usize) -> Result<Value, DocError> {
         return Ok(Data::Bool(yes).into());
     }
     if let Some(number) = value.as_f64() {
-        // As fine as documents have them.
+        // Round to the six decimal places that documents support.
         let number = js_sys::Number::from((number * 1e6).round() / 1e6);
-        // The browser prints it: what Rust has for that weighs 5 kB.
+        // Format in JavaScript, because Rust's float formatting adds 5 kB to the wasm.
         let number = number.to_string_with_radix(10).map(String::from).unwrap_or_default();
         let read = Number::parse(&number).map(Value::from);
         return read.ok_or_else(|| refuse(Phrase::CallNumber.with("number", number)));

@@ -10,7 +10,7 @@ use web_sys::{AbortController, AbortSignal, File, HtmlCanvasElement, HtmlElement
 
 #[wasm_bindgen]
 extern "C" {
-    /// An object of `www/element/monscope-element.js`. A figure's has only `catalog` and `painter`.
+    /// The services that `www/element/monscope-element.js` provides. A figure's kit has only `catalog` and `painter`.
     #[derive(Clone)]
     pub type Kit;
 
@@ -38,12 +38,12 @@ thread_local! {
     static KIT: RefCell<Option<Kit>> = const { RefCell::new(None) };
 }
 
-/// Takes what the script brings, before anything is asked of it.
+/// Installs the kit. Call this before any other function in this module.
 pub fn set(kit: Kit) {
     KIT.replace(Some(kit));
 }
 
-/// The address of a file of the page; empty when nobody knows it. Tools that pack pages give files other names.
+/// Returns the URL of one of the page's files, which a bundler may have renamed. Empty if the URL is unknown.
 pub fn address(file: &str) -> String {
     KIT.with_borrow(|kit| kit.as_ref().map(|kit| kit.address(file))).unwrap_or_default()
 }
@@ -59,7 +59,7 @@ pub fn catalog(host: &HtmlElement) -> Option<String> {
     KIT.with_borrow(|kit| kit.as_ref()?.catalog(host))
 }
 
-/// Who paints on a canvas: `Painter` of `painter.js`; with `at_hand`, on this thread.
+/// Creates a `Painter` (see `painter.js`) for `canvas`. Unless `on_main_thread` is set, it may run in a worker.
 pub fn painter<T: JsCast>(canvas: &HtmlCanvasElement, at_hand: bool) -> Option<T> {
     KIT.with_borrow(|kit| Some(kit.as_ref()?.painter(canvas, at_hand)?.unchecked_into()))
 }

@@ -1,4 +1,4 @@
-//! Buttons, and choices between a few things.
+//! Buttons, links, dropdowns and their tooltips.
 
 use monscope_core::scenario::links::page_options::PageOptions;
 use monscope_core::view::wording::{Lang, Phrase};
@@ -15,7 +15,7 @@ pub fn icon_button(icon: Icon, name: &str, onclick: Callback<MouseEvent>) -> Htm
     }
 }
 
-/// Buttons in a row, of which one is on.
+/// Renders a row of mutually exclusive toggle buttons.
 pub fn choice<T: Copy + PartialEq + 'static>(options: &[(T, &'static str)], on: T, choose: &Callback<T>) -> Html {
     let option = |(value, words): &(T, &'static str)| {
         let (value, is_on) = (*value, *value == on);
@@ -27,7 +27,7 @@ pub fn choice<T: Copy + PartialEq + 'static>(options: &[(T, &'static str)], on: 
     html! { <span class="choice" role="group">{ for options.iter().map(option) }</span> }
 }
 
-/// A list that drops down; `choose` is given the place of what is chosen.
+/// Renders a dropdown. `on_select` receives the index of the chosen option.
 pub fn select(
     class: impl Into<Classes>,
     name: &'static str,
@@ -50,13 +50,13 @@ pub fn select(
     }
 }
 
-/// The tip of a control: its name, its key and what it does.
+/// Formats a tool's tooltip from its name, shortcut and description.
 pub fn tip(lang: Lang, tool: Phrase, key: &str, what: Phrase) -> String {
     let (tool, what) = (lang.say(tool), lang.say(what));
     Phrase::ToolTip.with("tool", tool).with("key", key).with("what", what).text(lang)
 }
 
-/// What a control does, with its key.
+/// Appends a keyboard shortcut to a control's description.
 pub fn with_key(lang: Lang, what: &str, key: &str) -> String {
     Phrase::TipKey.with("what", what).with("key", key).text(lang)
 }

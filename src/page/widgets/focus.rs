@@ -1,4 +1,4 @@
-//! Where the focus goes: along a list, of which one control is a stop of the Tab key; into what opens, and back.
+//! Focus management: arrow-key navigation in lists, and moving the focus into and out of popups.
 
 use std::rc::Rc;
 
@@ -9,18 +9,18 @@ use yew::prelude::*;
 
 pub fn focus(element: Option<Element>) {
     if let Some(element) = element {
-        // `focus`, all that is used of it, is the same in HTML and SVG; what can't take it leaves it where it is.
+        // SVG elements have the same `focus` method as HTML elements.
         let _ = element.unchecked_into::<HtmlElement>().focus();
     }
 }
 
-/// What has the focus in the same shadow root.
+/// Returns the focused element in the shadow root that contains `node`.
 fn focused(near: &Node) -> Option<Element> {
     let root = near.get_root_node().dyn_into::<ShadowRoot>().ok()?;
     root.active_element()
 }
 
-/// The controls of the list around this one that can be used, and its place among them.
+/// Returns the enabled buttons of the list that contains `from`, and the index of `from` among them.
 pub fn siblings(from: &Element) -> Option<(Vec<Element>, usize)> {
     let list = from.closest("[role=menu], [role=tablist], .row").ok()??;
     let found = list.query_selector_all("button:enabled").ok()?;
@@ -29,7 +29,7 @@ pub fn siblings(from: &Element) -> Option<(Vec<Element>, usize)> {
     Some((items, here))
 }
 
-/// Where an arrow key, Home or End leads from the control in focus: round its list. `None`: it is another key.
+/// Returns the list item that an arrow key, Home or End moves to, wrapping around. Returns `None` for other keys.
 pub fn along(event: &KeyboardEvent) -> Option<Element> {
     let (items, here) = siblings(&event.target_dyn_into()?)?;
     let to = match event.key().as_str() {
@@ -43,7 +43,7 @@ pub fn along(event: &KeyboardEvent) -> Option<Element> {
     Some(items[to % items.len()].clone())
 }
 
-/// Arrow keys move from tab to tab, and open it.
+/// Handles arrow keys in a tab list by focusing and opening the adjacent tab.
 pub fn on_tab_key(event: KeyboardEvent) {
     if let Some(tab) = along(&event) {
         tab.unchecked_ref::<HtmlElement>().click();
@@ -51,14 +51,14 @@ pub fn on_tab_key(event: KeyboardEvent) {
     }
 }
 
-/// Moves the focus into something that opens, to the first that the selector finds there or else to itself, again
-/// whenever `what` is open has changed; gives it back when that goes.
+/// Focuses the first match of `selector` in `node`, or else `node` itself, whenever `deps` change. Restores the
+/// previous focus on unmount.
 #[hook]
 pub fn use_borrowed_focus<T: PartialEq + 'static>(node: &NodeRef, what: T, into: &'static str) {
     let opener = use_mut_ref(|| None::<Option<Element>>);
     let (node, opened_by) = (node.clone(), Rc::clone(&opener));
     let inside = node.clone();
-    // Not as an effect: on slow machines yew lets the browser go on before those, and the next key would go astray.
+    // Not an effect: on a slow machine, yew yields before running effects, so the next key could reach the old target.
     use_memo(what, move |_| {
         spawn_local(async move {
             if let Some(element) = node.cast::<Element>() {
@@ -67,7 +67,7 @@ pub fn use_borrowed_focus<T: PartialEq + 'static>(node: &NodeRef, what: T, into:
             }
         });
     });
-    // By hand, as browsers before 2023 give the focus back from a `<dialog>` even if somebody else has it by now.
+    // Restored manually: before 2023, browsers restored the focus from a `<dialog>` even if it had moved elsewhere.
     use_effect_with((), move |()| {
         move || {
             let opener = opener.take().flatten();
@@ -80,7 +80,7 @@ pub fn use_borrowed_focus<T: PartialEq + 'static>(node: &NodeRef, what: T, into:
     });
 }
 
-/// A press of the mouse that does not move the focus.
+/// A `mousedown` handler that keeps the click from moving the focus.
 pub fn keep_focus(event: MouseEvent) {
     event.prevent_default();
 }

@@ -1,4 +1,4 @@
-//! What several parts of the page are made of: buttons, lists that pop up, windows; and where the focus goes.
+//! Shared buttons, menus, dialogs and focus helpers.
 
 mod buttons;
 mod focus;

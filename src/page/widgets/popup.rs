@@ -1,4 +1,4 @@
-//! What pops up: a list of things to do, or a few words at a place of the stage.
+//! Dropdown menus and tooltips.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
@@ -15,7 +15,7 @@ struct ListProps {
     pub children: Html,
 }
 
-/// A list of things to do. The focus moves into it; it closes when the focus leaves.
+/// An open menu, which takes the focus and closes when it loses it.
 #[component]
 fn List(props: &ListProps) -> Html {
     let page = &use_page();
@@ -70,7 +70,7 @@ pub fn menu_item(label: &str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" role="menuitem" tabindex="-1" {onclick}>{ label.to_owned() }</button> }
 }
 
-/// Arrow keys go through a list, Escape closes it. Its keys don't reach the cluster.
+/// Handles menu navigation, and keeps the keys from triggering the page's shortcuts.
 fn on_key(page: &PageHandle, event: KeyboardEvent) {
     event.stop_propagation();
     if matches!(event.key().as_str(), "Escape" | "Tab") {
@@ -80,7 +80,8 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
     }
 }
 
-/// Closes what is open once the focus has left it; not when the window has lost it. `what`: a selector for that.
+/// Returns a handler that closes the menu matching `selector` when the focus leaves it, unless the window lost the
+/// focus.
 pub fn on_leave(page: &PageHandle, what: &'static str) -> Callback<FocusEvent> {
     page.on(move |page, event: FocusEvent| {
         let to = event.related_target();
@@ -99,7 +100,7 @@ pub fn on_leave(page: &PageHandle, what: &'static str) -> Callback<FocusEvent> {
 
 #[derive(PartialEq, Properties)]
 pub struct TipProps {
-    /// The point it belongs to, and how far from it it stands.
+    /// The point that the tooltip belongs to and its distance from it, as `(x, y, gap)`.
     pub at: (f32, f32, f32),
     pub children: Html,
 }
@@ -112,14 +113,14 @@ pub fn Tip(props: &TipProps) -> Html {
     html! { <div class="tip" ref={node}>{ props.children.clone() }</div> }
 }
 
-/// Places something beside its point, within the stage.
+/// Positions `popup` beside `anchor`, within its offset parent.
 pub fn place(popup: &HtmlElement, at: (f32, f32, f32)) {
     if let Some(stage) = popup.offset_parent() {
         put_beside(popup, &stage, at, 0.0);
     }
 }
 
-/// To the right of a point, or to the left where there is no room; wholly inside, below `top`.
+/// Positions `popup` to the right of a point, or to the left if it does not fit, inside `container` and below `top`.
 pub fn put_beside(popup: &HtmlElement, room: &Element, (x, y, gap): (f32, f32, f32), top: f32) {
     let (w, h) = (popup.offset_width() as f32, popup.offset_height() as f32);
     let (width, height) = (room.client_width() as f32, room.client_height() as f32);

@@ -1,4 +1,4 @@
-//! A window over the page.
+//! The modal dialog component.
 
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -11,12 +11,12 @@ use monscope_core::view::wording::Phrase;
 #[derive(PartialEq, Properties)]
 pub struct WindowProps {
     pub title: &'static str,
-    /// Something is typed in it: a click beside it doesn't close it.
+    /// Whether a click on the backdrop leaves the dialog open, to protect typed input.
     pub keeps: bool,
     pub children: Html,
 }
 
-/// The browser keeps the focus in it, and closes it with Escape.
+/// A native `<dialog>`, for which the browser traps the focus and handles Escape.
 #[component]
 pub fn Window(props: &WindowProps) -> Html {
     let page = &use_page();
@@ -27,13 +27,13 @@ pub fn Window(props: &WindowProps) -> Html {
         let node = node.clone();
         use_effect_with((), move |()| {
             let dialog = node.cast::<HtmlDialogElement>();
-            // It fails only for a dialog that is open already or not on the page.
+            // Fails only if the dialog is already open or is not in the document.
             let _ = dialog.as_ref().map(HtmlDialogElement::show_modal);
-            // Closed, it gives the focus back to who had it.
+            // Closing the dialog restores the previous focus.
             move || dialog.iter().for_each(HtmlDialogElement::close)
         });
     }
-    // Whoever marks text and lets go beside the window has not clicked there.
+    // A text selection that ends on the backdrop must not count as a click on it.
     let onmousedown = {
         let pressed = pressed_beside.clone();
         Callback::from(move |event: MouseEvent| *pressed.borrow_mut() = is_beside(&event))
@@ -62,7 +62,7 @@ pub fn Window(props: &WindowProps) -> Html {
     }
 }
 
-/// Did that happen on what the browser lays between an open window and the page?
+/// Whether the event occurred on the dialog's backdrop.
 fn is_beside(event: &MouseEvent) -> bool {
     let Some(window) = event.target_dyn_into::<HtmlDialogElement>() else {
         return false;
