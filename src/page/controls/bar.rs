@@ -15,7 +15,7 @@ use crate::page::navigation::{self, Mode, SavedRun};
 use crate::page::state::{Change, Dialog, Menu, PageHandle, Theme, View, use_page, use_run};
 use crate::page::widgets::{MenuButton, icon_button, link, menu_item, with_key};
 
-/// A summary of the run, which opens its settings.
+/// Renders a button that summarizes the run and opens its settings.
 fn about_run(page: &PageHandle) -> Html {
     let lang = page.lang;
     let facts = page.run.with_player(|player| facts(player.scenario(), lang));

@@ -1,4 +1,4 @@
-//! Break points: what stops the run, and where to say so.
+//! The form for setting breakpoints and the loop range.
 
 use monscope_core::mon::Time;
 use monscope_core::view::wording::{Lang, Line, Phrase};
@@ -10,14 +10,14 @@ use crate::page::browser::icon;
 use crate::page::state::{Change, PageHandle, RunHandle};
 use crate::page::widgets::{icon_button, with_key};
 
-/// What most people want to see, and the line that says it.
+/// The label and condition of each common breakpoint.
 const CHOICES: [(Phrase, &str); 3] = [
     (Phrase::StopElected, "never leader none"),
     (Phrase::StopLost, "never leaders >= 1"),
     (Phrase::StopTwo, "leaders >= 2"),
 ];
 
-/// A monitor's decisions, by its starting rank.
+/// Followed by a monitor's starting rank, this condition matches any decision of that monitor.
 const DECIDES: &str = "branch any mon ";
 
 const EXAMPLES: [&str; 6] = [
@@ -40,7 +40,7 @@ pub fn button(page: &PageHandle) -> Html {
     }
 }
 
-/// A break point as people say it; one that somebody typed as it was typed.
+/// Returns the label of a preset breakpoint, or else the condition as it was typed.
 pub fn in_words(run: &RunHandle, lang: Lang, line: &str) -> String {
     if let Some((phrase, _)) = CHOICES.iter().find(|(_, known)| *known == line) {
         return lang.owned(*phrase);
@@ -57,7 +57,7 @@ pub fn in_words(run: &RunHandle, lang: Lang, line: &str) -> String {
     }
 }
 
-/// The lines that have a button.
+/// Returns the conditions that have their own button.
 fn offered(page: &PageHandle) -> Vec<String> {
     let selected = page.selected_monitor().unwrap_or_default();
     let rank = page.run.with_player(|player| player.starting_rank(selected));
@@ -65,7 +65,7 @@ fn offered(page: &PageHandle) -> Vec<String> {
     lines.chain([format!("{DECIDES}{rank}")]).collect()
 }
 
-/// Buttons for what most people want to see; each sets its break point, and takes it back.
+/// Renders a toggle button for each preset breakpoint.
 fn choices(page: &PageHandle, offered: &[String]) -> Html {
     let choice = |line: &String| {
         let line = line.clone();
@@ -88,7 +88,7 @@ fn choices(page: &PageHandle, offered: &[String]) -> Html {
     }
 }
 
-/// The break points, while they are shown.
+/// Renders the breakpoint form.
 pub fn view(page: &PageHandle) -> Html {
     let lang = page.lang;
     let onsubmit = page.on(|page, event: SubmitEvent| {
@@ -96,7 +96,7 @@ pub fn view(page: &PageHandle) -> Html {
         let form = event.target_dyn_into::<Element>();
         let field = form.and_then(|form| form.query_selector("input").ok()?);
         if let Some(field) = field {
-            // It is an input: the selector says so.
+            // The selector matches only `input` elements.
             let field = field.unchecked_into::<HtmlInputElement>();
             if add(page, &field.value()) {
                 field.set_value("");
@@ -117,7 +117,6 @@ pub fn view(page: &PageHandle) -> Html {
             .map(|(place, one)| stop(place, &one.words))
             .collect::<Html>()
     });
-    // Begins or ends the loop at the present.
     let bound = |words: Phrase, what: Phrase, key: &'static str, begins: bool| {
         html! {
             <button type="button" aria-keyshortcuts={key} title={with_key(lang, lang.say(what), key)}
@@ -145,7 +144,7 @@ pub fn view(page: &PageHandle) -> Html {
     }
 }
 
-/// Adds a break point, or says why it is none; true: it is one.
+/// Adds a breakpoint, or shows an error if `text` is invalid. Returns whether it was added.
 fn add(page: &PageHandle, text: &str) -> bool {
     match page.run.add_breakpoint(text) {
         Ok(()) => page.dispatch(Change::Say(None)),

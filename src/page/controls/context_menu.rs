@@ -1,5 +1,5 @@
-//! What can be done with a monitor, a link, a message or several monitors, on a card beside it; and the list of the
-//! messages on their way. Time stands still while it is open: a message would fly away under it.
+//! The context menus of monitors, links and messages, and the list of messages in flight. Playback is suspended while a
+//! menu is open, so that its message does not move away.
 
 use monscope_core::mon::MonId;
 use monscope_core::scenario::Action;
@@ -19,10 +19,10 @@ use crate::page::stage::svg::{glyph, line};
 use crate::page::state::{Change, Menu, PageHandle, use_page};
 use crate::page::widgets::{focus, keep_focus, on_leave, put_beside, siblings, use_borrowed_focus};
 
-/// How far from the right edge of the stage the list of messages begins.
+/// The distance from the left edge of the message list to the right edge of the stage.
 const WIDTH: f32 = 216.0;
 
-/// So many messages are listed: those that land next. Of hundreds, the others have time.
+/// The list shows only this many of the messages that arrive next.
 const LISTED: usize = 100;
 
 #[derive(PartialEq, Properties)]
@@ -38,7 +38,7 @@ pub fn view(page: &PageHandle, ring: &Ring) -> Html {
     }
 }
 
-/// What can be done there; `None`: what it was about is gone.
+/// Builds the menu's content. Returns `None` if its target no longer exists.
 fn content(page: &PageHandle, open: Menu) -> Option<menu::Menu> {
     let lang = page.lang;
     let monitors = page.run.scene().monitors.len();
@@ -86,7 +86,7 @@ pub fn Card(props: &CardProps) -> Html {
             let link = link_of(&ring, open);
             let mark = move |open| {
                 if let Some(link) = &link {
-                    // Only a name that is none would be refused.
+                    // Fails only for an invalid attribute name.
                     let _ = link.toggle_attribute_with_force("data-open", open);
                 }
             };
@@ -112,7 +112,7 @@ pub fn Card(props: &CardProps) -> Html {
                 }
             };
             place_both();
-            // What it is about moves with the size of the stage.
+            // The menu's target moves when the stage is resized.
             let watch = SizeWatch::new(&element, place_both);
             move || drop(watch)
         });
@@ -173,10 +173,10 @@ pub fn Card(props: &CardProps) -> Html {
     }
 }
 
-/// The things to do; each reason why something can't be done is said once, where it first holds.
+/// Renders the menu items. Each reason for disabling an item is shown once, in the first group that it applies to.
 fn groups<'a>(page: &PageHandle, groups: &'a [Group]) -> Html {
     let mut reasons: Vec<&str> = Vec::new();
-    // The answers have their place only where everything has.
+    // The What if panel exists only when all parts of the page are shown.
     let asks = |group: &Group| {
         let mut items = group.items.iter();
         items.any(|item| matches!(item.does, Does::WhatIf(_)))
@@ -233,14 +233,14 @@ fn button(page: &PageHandle, group: &Group, item: &Item, why: Option<String>) ->
     }
 }
 
-/// The card goes on with something else. It takes the focus itself: its items go, and the focus must not go with them.
+/// Switches to another menu. The card takes the focus first, because the focused item is about to be removed.
 fn go_on(page: &PageHandle, event: &MouseEvent, to: Menu) {
     let item = event.target_dyn_into::<Element>();
     focus(item.and_then(|item| item.closest(".card").ok()?));
     page.dispatch(Change::Open(to));
 }
 
-/// The messages on their way; the one in focus stands out on the stage.
+/// Renders the messages in flight. The hovered or focused one is highlighted on the stage.
 fn flights(page: &PageHandle, next: &[Coming], more: usize, pointed: &UseStateHandle<Option<u32>>) -> Html {
     let row = |coming: &Coming| {
         let id = coming.id;
@@ -264,14 +264,13 @@ fn flights(page: &PageHandle, next: &[Coming], more: usize, pointed: &UseStateHa
     }
 }
 
-// -- its place
 
-/// The point a card belongs to, on the ring, and how far from it it stands.
+/// Returns the menu's anchor in ring coordinates, as `(x, y, gap)`.
 fn anchor(ring: &Ring, open: Menu) -> (f32, f32, f32) {
     let at = match open {
         Menu::Monitor(id) | Menu::MonitorMore(id) => ring.spot(id).map(|(x, y, r)| (x, y, r + 8.0)),
         Menu::Link(_, _, Some((x, y))) | Menu::Several(x, y) => Some((x, y, 10.0)),
-        // Chosen by its two ends: beside the right one, so that both stay in sight.
+        // Without a click position, open beside the rightmost end so that both ends stay visible.
         Menu::Link(a, b, None) => ring.spot(a).zip(ring.spot(b)).map(|(a, b)| {
             let (x, y, r) = if a.0 > b.0 { a } else { b };
             (x, y, r + 8.0)
@@ -279,7 +278,7 @@ fn anchor(ring: &Ring, open: Menu) -> (f32, f32, f32) {
         Menu::Message(id) => ring.message(id).map(|mark| (mark.x, mark.y, 18.0)),
         Menu::Flights | Menu::Share | Menu::Overlays | Menu::More => None,
     };
-    // The list of messages stands where their legend is.
+    // The message list opens over the legend.
     at.unwrap_or((ring.element().client_width() as f32 - WIDTH, 0.0, 0.0))
 }
 
@@ -292,7 +291,7 @@ fn link_of(ring: &Ring, open: Menu) -> Option<Element> {
     ring.element().query_selector(&either).ok()?
 }
 
-/// Where the ring begins, as something sees it that stands in the page.
+/// Returns the ring's top left corner relative to the offset parent of `element`.
 fn corner(inside: &HtmlElement, ring: &Ring) -> Option<(f32, f32)> {
     let page = inside.offset_parent()?.get_bounding_client_rect();
     let ring = ring.element().get_bounding_client_rect();
@@ -300,7 +299,7 @@ fn corner(inside: &HtmlElement, ring: &Ring) -> Option<(f32, f32)> {
     Some((left as f32, top as f32))
 }
 
-/// Puts the ring round a message, if there is one.
+/// Moves the highlight onto `message`, or hides it if there is no such message.
 fn surround(spot: &HtmlElement, ring: &Ring, message: Option<u32>) {
     let mark = message.and_then(|id| ring.message(id));
     spot.set_hidden(mark.is_none());
@@ -309,7 +308,7 @@ fn surround(spot: &HtmlElement, ring: &Ring, message: Option<u32>) {
     }
 }
 
-/// Beside its point, or beside a link that it is about; wholly on the page, below its bar.
+/// Positions the menu beside its anchor or link, inside the page and below the top bar.
 fn place(card: &HtmlElement, ring: &Ring, open: Menu) {
     let (x, y, gap) = anchor(ring, open);
     let (Some(page), Some((left, top))) = (card.offset_parent(), corner(card, ring)) else {
@@ -328,10 +327,8 @@ fn place(card: &HtmlElement, ring: &Ring, open: Menu) {
     put_beside(card, &page, (x, y, gap), top);
 }
 
-// -- its keys
 
-/// Up and down go from row to row, left and right from one to the next, Escape closes. Its keys don't reach the
-/// cluster.
+/// Handles menu navigation, and keeps the keys from triggering the page's shortcuts.
 fn on_key(page: &PageHandle, event: KeyboardEvent) {
     event.stop_propagation();
     let key = event.key();
@@ -341,7 +338,7 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
         event.prevent_default();
     }
     if closes {
-        // The focus goes back to where it came from.
+        // Closing the menu restores the previous focus.
         page.dispatch(Change::CloseMenu);
     }
     focus(to);
@@ -350,13 +347,13 @@ fn on_key(page: &PageHandle, event: KeyboardEvent) {
 fn next(from: &Element, key: &str) -> Option<Element> {
     let (items, here) = siblings(from)?;
     let count = items.len();
-    // What stands in a row has the same top.
+    // Items in the same row have the same top coordinate.
     let place = |i: usize| {
         let bounds = items[i].get_bounding_client_rect();
         (bounds.top() as i32, bounds.left() as i32)
     };
     let (top, left) = place(here);
-    // The nearest item of the next row, going on by so many items.
+    // Finds the nearest item in the adjacent row. A `step` of `count - 1` searches backward.
     let row = |by: usize| {
         let ahead = (1..count).map(|i| (here + i * by) % count);
         let mut ahead = ahead.skip_while(|i| place(*i).0 == top).peekable();

@@ -1,4 +1,4 @@
-//! What a key does, while the focus is somewhere inside the element.
+//! Keyboard shortcuts, which are active while the focus is inside the element.
 
 use monscope_core::scenario::Action;
 use monscope_core::view::{Direction, Stride};
@@ -18,7 +18,7 @@ use crate::page::story;
 
 pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     let key = match event.key().as_str() {
-        // Some clickers send arrow keys.
+        // Some presentation remotes send arrow keys.
         "ArrowRight" if page.presents => "PageDown".to_owned(),
         "ArrowLeft" if page.presents => "PageUp".to_owned(),
         key => key.to_owned(),
@@ -35,13 +35,13 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     let input = event.target_dyn_into::<HtmlInputElement>();
     let types = matches!(tag.as_str(), "TEXTAREA" | "SELECT")
         || input.is_some_and(|input| matches!(input.type_().as_str(), "text" | "search"));
-    // An open window has the focus; `page.dialog` still names it for a moment after the browser has closed it.
+    // Check the DOM, because `page.dialog` stays set briefly after the browser has closed a dialog.
     let in_window = target.closest("dialog").is_ok_and(|window| window.is_some());
     if types && key != "Escape" || in_window || is_of_timeline(&target, &key) {
         return;
     }
     let steps = page.view == View::Run && page.run.story().pauses_at_notes();
-    // Where the cluster is hidden or beside the point, keys scroll the text.
+    // Views without a cluster leave the other keys to the browser, for scrolling.
     if page.view == View::Lessons || page.view == View::Troubleshoot && !page.case.has_cluster() {
         match key.as_str() {
             "?" => page.dispatch(Change::Dialog(Dialog::Help)),
@@ -86,7 +86,7 @@ pub fn on_key(page: &PageHandle, event: KeyboardEvent) {
     event.prevent_default();
 }
 
-/// Is it a key that the timeline takes, when it has the focus?
+/// Whether the timeline has the focus and handles `key` itself.
 fn is_of_timeline(target: &Element, key: &str) -> bool {
     const KEYS: [&str; 9] = ["PageUp", "PageDown", "Home", "End", "Enter", "+", "=", "-", "0"];
     target.matches(".lanes").unwrap_or_default() && (KEYS.contains(&key) || key.starts_with("Arrow"))
@@ -114,7 +114,7 @@ fn on_letter(page: &PageHandle, target: &Element, letter: &str, shift: bool) -> 
             let Some((tool, ..)) = TOOLS.iter().find(|(.., key)| *key == letter) else {
                 return false;
             };
-            // With a monitor in focus, its key does it at once.
+            // If a monitor has the focus, apply the tool to it immediately.
             let focused = monitor_at(target);
             let at_once = focused.filter(|_| !matches!(tool, Tool::Cut | Tool::Partition));
             if !at_once.is_some_and(|id| page.apply_to_monitor(*tool, id)) {

@@ -1,4 +1,4 @@
-//! Rows of buttons, menus and keys: everything that acts on the cluster or on time.
+//! The toolbars, menus and keyboard shortcuts that control the cluster and playback.
 
 pub mod bar;
 pub mod breakpoints;

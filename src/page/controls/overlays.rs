@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::page::browser::icon;
 use crate::page::state::PageHandle;
 
-/// The menu stays open, so that several overlays can be compared.
+/// Renders a checkbox for each overlay. Toggling one leaves the menu open, so that overlays can be compared.
 pub fn items(page: &PageHandle) -> Html {
     let (overlays, edition) = page.run.with_player(|player| (player.scenario().overlays, player.scenario().edition));
     let item = |overlay: Overlay| {

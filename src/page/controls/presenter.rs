@@ -1,4 +1,4 @@
-//! The keys and the exit of presenter mode, shown on entry and whenever the pointer moves.
+//! The key hints and exit button of presenter mode, shown on entry and whenever the pointer moves.
 
 use std::cell::RefCell;
 

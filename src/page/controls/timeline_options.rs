@@ -1,4 +1,4 @@
-//! What the transport offers about the timeline: its scale, break points, a loop, the run that was left.
+//! Controls for the timeline's scale, breakpoints and loop, and for returning to an abandoned run.
 
 use monscope_core::internal::Strings;
 use monscope_core::view::wording::{Phrase, tenths};

@@ -11,7 +11,7 @@ use crate::page::stage::svg;
 use crate::page::state::{Change, Experiment, PageHandle, Tool, use_page, use_run};
 use crate::page::widgets::{along, focus, tip, with_key};
 
-/// The tools with their names and keys. The first [`ALWAYS_SHOWN`] need no unfolding, and Select has only its key.
+/// The tools with their labels and shortcuts. The first [`COMMON_TOOL_COUNT`] are always visible. Select has no button.
 pub const TOOLS: [(Tool, Phrase, &str); 7] = [
     (Tool::Kill, Phrase::ToolKill, "K"),
     (Tool::Restart, Phrase::ToolRestart, "R"),
@@ -26,7 +26,7 @@ const ALWAYS_SHOWN: usize = 5;
 pub const HEAL_KEY: &str = "H";
 pub const UNDO_KEY: &str = "Z";
 
-/// What a tool does, as long as nothing is picked for it.
+/// Returns the hint that is shown for a tool before any monitor is picked.
 const fn purpose(tool: Tool) -> Phrase {
     match tool {
         Tool::Select => Phrase::HintSelect,
@@ -41,7 +41,7 @@ const fn purpose(tool: Tool) -> Phrase {
 
 #[derive(PartialEq, Properties)]
 pub struct ToolbarProps {
-    /// Beside a story, there are no experiments.
+    /// Whether a story is shown, which hides the experiment buttons.
     pub quiet: bool,
 }
 
@@ -51,7 +51,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     use_run(&page.run, |run| run.revision().commands);
     let lang = page.lang;
     let undo = undoable(page);
-    // A title may be longer than the row.
+    // The label names only actions, because the title of a previous run may not fit in the row.
     let shown = undo.as_ref().filter(|_| page.last_action().is_some());
     let undo_words = |undo: Option<&String>| match undo {
         Some(what) => Phrase::ToolUndoWhat.with("what", what).text(lang),
@@ -124,7 +124,7 @@ fn experiment_button(page: &PageHandle, experiment: Experiment) -> Html {
     }
 }
 
-/// What undo would take back, in words.
+/// Describes what Undo would do, if anything.
 fn undoable(page: &PageHandle) -> Option<String> {
     let Some(last) = page.last_action() else {
         return page.run_before().filter(|_| !page.is_editing());
@@ -134,7 +134,7 @@ fn undoable(page: &PageHandle) -> Option<String> {
     Some(told(&last, &name, Telling::Command, page.lang))
 }
 
-/// What the tool in hand waits for.
+/// Renders the instructions for the active tool.
 fn hint(page: &PageHandle) -> Html {
     let (lang, tool) = (page.lang, page.tool);
     let names: Vec<String> = page.picked.iter().map(|id| page.inspected().full_name(*id)).collect();

@@ -1,4 +1,4 @@
-//! The transport: play, step, the clock and how fast it goes.
+//! Playback controls: play and step buttons, the clock, and the speed slider.
 
 use monscope_core::internal::Strings;
 use monscope_core::scenario::syntax::value::Number;
@@ -15,7 +15,7 @@ use crate::page::stage::svg::known_mark;
 use crate::page::state::{Change, Pace, PageHandle, RunHandle, use_page, use_run};
 use crate::page::widgets::with_key;
 
-/// The speeds of the slider, in thousandths of real time: evenly spread, if one looks at their logarithms.
+/// The slider's speeds, in thousandths of real time, spaced roughly logarithmically.
 pub const SPEEDS: [u32; 13] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
 
 /// The speed at which a simulated second takes a second.
@@ -23,12 +23,13 @@ const REAL_TIME: u32 = 1_000;
 
 #[derive(PartialEq, Properties)]
 pub struct TransportProps {
-    /// Where the time is written: see [`use_clock`].
+    /// The element that [`use_clock`] writes the time to.
     pub clock: NodeRef,
     pub state: Option<String>,
 }
 
-/// For a simulation, one row that moves by phase, and a second row on demand. A recording has no phases.
+/// The playback controls. A simulation has a row that steps by phase and an optional row that steps by event. A
+/// recording has only the second row.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let page = &use_page();
@@ -164,7 +165,7 @@ pub fn toggle(run: &RunHandle) {
     run.set_playing(!run.playing());
 }
 
-/// What is to be known of the clock beside the time.
+/// Returns the status to show beside the clock, such as "paused".
 pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
     if run.is_recorded() {
         return Some(lang.owned(Phrase::RecordedChip));
@@ -174,7 +175,7 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
     let stopped = stopped.filter(|_| !run.story().task_open());
     let (stretch, haste) = (run.clock().stretch(), run.clock().haste());
     Some(match () {
-        // A question ends nothing.
+        // A player that is waiting at a question has not reached the end.
         () if !run.story().has_questions() && run.with_player(|player| player.next_at().is_none()) => {
             lang.owned(Phrase::TimeEnd)
         }
@@ -190,7 +191,7 @@ pub fn clock_state(run: &RunHandle, lang: Lang) -> Option<String> {
     })
 }
 
-/// Writes the time, past yew. `is_there`: the element for it is on the page.
+/// Keeps the time in `clock` up to date without a yew render. `is_mounted` is whether that element exists.
 #[hook]
 pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
     let (run, clock) = (run.clone(), clock.clone());
@@ -213,7 +214,7 @@ pub fn use_clock(run: &RunHandle, lang: Lang, clock: &NodeRef, is_there: bool) {
     });
 }
 
-/// The speed, on a slider whose marks are a power of ten apart.
+/// Renders the speed slider, with a tick at each power of ten.
 fn speed(page: &PageHandle) -> Html {
     let (lang, speed) = (page.lang, page.run.clock().speed_milli());
     let place = SPEEDS.iter().position(|known| *known >= speed);
@@ -221,7 +222,6 @@ fn speed(page: &PageHandle) -> Html {
     let said = speed_text(speed);
     let oninput = page.on(|page, event: InputEvent| {
         let input = event.target_dyn_into::<HtmlInputElement>();
-        // The value of a range is a number written by the browser.
         let place = input.and_then(|input| input.value().parse::<usize>().ok());
         if let Some(speed) = place.and_then(|place| SPEEDS.get(place)) {
             page.run.set_clock(|clock| clock.set_speed_milli(*speed));
