@@ -1,4 +1,4 @@
-//! Votes and epochs on a ring whose labels have no room for them.
+//! Draws votes and epochs inside the ring when the labels have no room for them.
 
 use super::label::{Around, Detail, leading_votes};
 use super::layout::{Layout, Rect};
@@ -9,11 +9,11 @@ use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Form, Pen, Shape, Type};
 use crate::view::wording::Line;
 
-/// A smaller ring has no room inside it.
+/// The smallest ring radius that has room for the vote card, in pixels.
 const MIN_RADIUS: f32 = 80.0;
 const BAR_WIDTH: f32 = 124.0;
 
-/// What is drawn inside the ring for a monitor, above the messages.
+/// Returns a monitor's epoch badge and vote bar, which are drawn inside the ring, above the messages.
 pub(super) fn crowd_shapes(mon: &MonScene, layout: &Layout, around: Around<'_>) -> Vec<Shape> {
     let Some(card) = vote_card(mon.id, layout) else { return Vec::new() };
     let bar = leading_votes(mon, around).map(|votes| vote_bar(mon, votes.len(), card, around));

@@ -1,5 +1,5 @@
-//! All that rests in a picture of an instant. It changes on events only, and when a label counts down; what moves
-//! every frame is [`Moving`].
+//! The static part of the cluster view, which changes only on events and when a label counts down. [`Moving`] holds the
+//! parts that change every frame.
 
 use super::crowd::crowd_shapes;
 use super::in_motion::Moving;
@@ -34,27 +34,29 @@ pub struct Link {
     pub b: MonId,
     pub from: Point,
     pub to: Point,
-    /// For those who listen.
+    /// The accessible name, for screen readers.
     pub name: String,
     pub shapes: Vec<Shape>,
 }
 
+/// A monitor as drawn on the ring: its circle and its label.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Disc {
     pub id: MonId,
     pub at: Point,
     pub r: f32,
     pub look: Look,
-    /// All of it in a sentence, for those who listen.
+    /// The accessible name: a sentence that describes the monitor.
     pub name: String,
     pub shapes: Vec<Shape>,
     pub label: Label,
     pub place: Place,
-    /// The label as it is drawn.
+    /// The shapes that draw `label`.
     pub words: Vec<Shape>,
 }
 
-/// How a disc looks: solid leads, tinted follows, hollow is undecided, dotted searches, dashed is gone.
+/// The style of a monitor's circle: solid for the leader, tinted for a peon, hollow while electing, dotted while
+/// probing, and dashed when down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
     Leader,
@@ -63,11 +65,11 @@ pub enum Look {
     Probing,
     Synchronizing,
     Down,
-    /// Long dashes: out by `quorum exit`.
+    /// Long dashes: the monitor left with `quorum exit`.
     Exited,
-    /// Thin and grey: outside the map.
+    /// Thin and gray: the monitor is not in the monmap.
     Outside,
-    /// Dotted and grey, with a question mark.
+    /// Dotted and gray, with a question mark.
     Unknown,
 }
 
@@ -86,7 +88,7 @@ impl Look {
         }
     }
 
-    /// The colours of its edge, of its numeral and of what is inside.
+    /// Returns the colors of the outline, the rank numeral and the fill.
     pub const fn hues(self) -> [&'static str; 3] {
         match self {
             Self::Leader => ["leader", "on-leader", "leader-soft"],
@@ -143,7 +145,7 @@ impl StagePicture {
         }
     }
 
-    /// The whole picture as one list.
+    /// Returns the static and the moving shapes in drawing order.
     pub fn shapes(self, moving: &Moving) -> Vec<Shape> {
         let mut out = self.back;
         out.extend(self.links.into_iter().flat_map(|link| link.shapes));
@@ -157,18 +159,18 @@ impl StagePicture {
     }
 }
 
-/// Up to so many monitors, links at rest are drawn.
+/// With more monitors, intact links are not drawn.
 const LINKS_SHOWN: usize = 15;
 /// With more monitors, only the scores of dead links are drawn.
 const MAX_MONITORS_WITH_ALL_SCORES: usize = 7;
 
 pub(super) const REST: Pen = Pen::line("link", 1.25);
-/// One end is down, or may be.
+/// A link with an end that is down or in an unknown state.
 pub(super) const DEAD: Pen = Pen::line("edge", 1.5).dotted(5.0).opacity(0.6);
 const CUT: Pen = Pen::line("fault", 1.5).dashed(6.0, 5.0);
-/// Some kinds of messages are lost.
+/// A link that drops some kinds of messages.
 const FILTERED: Pen = Pen::line("fault", 1.25);
-/// The sign on a link, and what lies behind it.
+/// The icon on a filtered link.
 const SIGN: Pen = Pen::line("fault", 1.75).round();
 const SIGN_GROUND: Pen = Pen::fill("bg").edged("fault", 1.5);
 /// The bar across a cut link.
@@ -217,7 +219,7 @@ impl Draw<'_> {
             true => (cut(a, b), cut(b, a)),
             false => (lost.0 != 0, lost.1 != 0),
         };
-        // From the end whose messages don't all get through.
+        // Start at the end whose outgoing messages are blocked.
         let (first, second) = if back && !there { (b, a) } else { (a, b) };
         let (troubled, one_way) = (there || back, there != back);
         if self.layout.spots.len() > LINKS_SHOWN && !troubled {
@@ -225,7 +227,7 @@ impl Draw<'_> {
         }
         let (from, to) = self.layout.way(first, second, 0.0, 2.0)?;
         let mut shapes = Vec::new();
-        // A partition is seen by its outlines.
+        // A cut between groups needs no icon, because the group outlines show it.
         let signed = troubled && !(is_cut && self.parted(a, b));
         let sign = self.sign(a, from, to, signed);
         let is_up = |id| {
@@ -288,13 +290,14 @@ impl Draw<'_> {
         })
     }
 
-    /// Is this link cut because a partition put its ends into different groups?
+    /// Whether a partition has put the two monitors in different groups.
     fn parted(&self, a: MonId, b: MonId) -> bool {
         let group = |id| self.scene.groups.iter().position(|g| g.contains(&id));
         matches!((group(a), group(b)), (Some(x), Some(y)) if x != y)
     }
 
-    /// In the middle of the link; off it where all long links cross.
+    /// Returns the midpoint of a link, or a point nearer its start if the icon would cover the ring's center, where the
+    /// long links cross.
     fn sign(&self, end: MonId, from: Point, to: Point, signed: bool) -> Point {
         let at = |f: f32| (from.0 + (to.0 - from.0) * f, from.1 + (to.1 - from.1) * f);
         let (mx, my) = at(0.5);
@@ -304,7 +307,7 @@ impl Draw<'_> {
         at(if central && signed { 0.36 } else { 0.5 })
     }
 
-    /// It does not depend on which way the link is cut.
+    /// Returns a link's accessible name, which lists the ends in the same order whichever direction is cut.
     fn link_name(&self, (a, b): (MonId, MonId), (is_cut, one_way): (bool, bool), lost: u32, to: MonId) -> String {
         let name = |id| self.scene.mon(id).map_or("?", |m| m.name.as_str());
         let phrase = match (is_cut, lost != 0, one_way) {
@@ -379,7 +382,7 @@ impl Draw<'_> {
         layout.spots.iter().filter_map(disc).collect()
     }
 
-    /// All of a monitor in a sentence.
+    /// Describes a monitor in one sentence, for screen readers.
     fn name(&self, mon: &MonScene) -> String {
         let lang = self.lang;
         let quorum = self.scene.names_of(mon.quorum);
@@ -421,7 +424,7 @@ impl Draw<'_> {
     }
 }
 
-/// Disc, numeral, crown and badge.
+/// Draws a monitor's circle, rank numeral, crown and state badge.
 fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
     let (look, r, small) = (Look::of(mon), layout.disc, layout.small());
     let mut out = vec![Shape::circle(look.pen(small), (x, y), r)];
@@ -461,12 +464,12 @@ fn disc_shapes(mon: &MonScene, (x, y): Point, layout: &Layout) -> Vec<Shape> {
     out
 }
 
-/// A glyph in a circle.
+/// Draws a glyph in a circle.
 pub(super) fn badge(path: &'static str, (x, y): Point, radius: f32, ground: Pen, pen: Pen) -> [Shape; 2] {
     [Shape::circle(ground, (x, y), radius), Shape::path(pen.round(), path, [x, y, 0.0, radius / 8.0])]
 }
 
-/// In degrees, clockwise from the x axis.
+/// Returns the angle of a line in degrees, clockwise from the x axis.
 fn direction(from: Point, to: Point) -> f32 {
     (to.1 - from.1).atan2(to.0 - from.0).to_degrees()
 }
@@ -475,7 +478,7 @@ pub(super) fn arrowhead(hue: &'static str, from: Point, to: Point) -> Shape {
     Shape::path(Pen::fill(hue).opacity(0.9), "M0 0L-7-4.5V4.5Z", [to.0, to.1, direction(from, to), 1.0])
 }
 
-/// The epoch most monitors are in; the highest of those, when several are as frequent.
+/// Returns the most common epoch among the monitors. A tie goes to the highest epoch.
 fn usual_epoch(scene: &Scene) -> u32 {
     let epochs = || scene.monitors.iter().filter_map(|m| m.epoch);
     let count = |epoch: u32| epochs().filter(|other| *other == epoch).count();

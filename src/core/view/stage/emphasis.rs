@@ -11,7 +11,7 @@ use crate::view::still::{Picture, Still, Window, picture_of_scene};
 
 const DIMMED_OPACITY: f32 = 0.28;
 
-/// In drawing order.
+/// How prominently a message is drawn. The variants are in drawing order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::view) enum Emphasis {
     Dimmed,

@@ -1,4 +1,4 @@
-//! Draws the findings about a real cluster: a badge on the monitor, lines in its label, and a sign on a link.
+//! Draws the findings about a real cluster: a badge on the monitor, lines in its label, and an icon on a link.
 
 use super::display::{Disc, Link, badge};
 use super::label::{Around, Detail, Extent, Label};
@@ -10,7 +10,7 @@ use crate::text::Strings;
 use crate::view::draw::{Pen, Point, Shape};
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone};
 
-/// The last line counts the findings that do not fit.
+/// The maximum number of findings in a label. The last line counts those that do not fit.
 const MAX_LINES: usize = 2;
 
 const CLOCK_HANDS: &str = "M0-4.8V0L3.4 2";
@@ -22,7 +22,7 @@ fn marks(scene: &Scene, id: MonId) -> impl Iterator<Item = &FindingMark> {
     scene.focus.findings.iter().filter(move |mark| mark.monitor == id.0)
 }
 
-/// A monitor with two broken links gets one label.
+/// Removes marks with duplicate labels, so that a monitor with two broken links gets one line.
 fn distinct<'a>(marks: impl Iterator<Item = &'a FindingMark>) -> Vec<&'a FindingMark> {
     let mut distinct: Vec<&FindingMark> = Vec::new();
     for mark in marks {
@@ -59,7 +59,7 @@ pub(super) fn reserve(extent: &mut Extent, id: MonId, detail: Detail, around: Ar
     extent.width = extent.width.max(label.width(detail, scale));
 }
 
-/// Extends the disc's label and accessible name. The badge shows the most serious finding.
+/// Adds findings to a monitor's label and accessible name. The badge shows the most serious one.
 pub(super) fn mark_monitor(disc: &mut Disc, scene: &Scene, layout: &Layout, lang: Lang) {
     let marks = distinct(marks(scene, disc.id).filter(|mark| mark.is_active));
     for (number, mark) in (1..).zip(&marks) {

@@ -29,7 +29,7 @@ impl Gauge {
         }
     }
 
-    /// `place` is the top of the gauge.
+    /// Draws the gauge with its top at `place`.
     pub(super) fn shapes(self, place: Place, now: Time) -> Vec<Shape> {
         let bar =
             |pen, width| Shape::new(Form::Boxes(2.0), pen, vec![[place.left_edge(BAR_WIDTH), place.y, width, 5.0]]);

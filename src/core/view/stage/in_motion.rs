@@ -1,4 +1,5 @@
-//! What moves every frame: messages on their way and timers running out, in buffers that are used again.
+//! The parts of the cluster view that change every frame: messages in flight and timer arcs. Their buffers are reused
+//! between frames.
 
 use super::crowd::vote_card;
 use super::display::arrowhead;
@@ -17,25 +18,25 @@ use crate::view::wording::{Line, Tone};
 pub struct FlyingMessage {
     pub x: f32,
     pub y: f32,
-    /// Where its trail begins: at its sender.
+    /// The start of the message's trail, at the sender.
     tail: Point,
-    /// The end of its path, at its receiver.
+    /// The end of the message's path, at the receiver.
     target: Point,
     pub(in crate::view) label: Option<MessageLabel>,
     pub(in crate::view) emphasis: Emphasis,
     pub(in crate::view) kind: Kind,
-    /// The id of its send.
+    /// The id of the event that sent the message.
     pub id: u32,
-    /// It stands where a cut or a pause holds it.
+    /// Whether a cut or a pause is holding the message.
     pub(in crate::view) held: bool,
-    /// The held messages of its link, which it stands for.
+    /// The queue of held messages that this message represents.
     pub(in crate::view) queue: Queue,
 }
 
 /// The text beside a message: `propose 5` if it is emphasized, or else only the epoch.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(in crate::view) struct MessageLabel {
-    /// From the message to the center of the text.
+    /// The offset from the message to the center of the text.
     offset: Point,
     kind: Option<Kind>,
     epoch: u32,
@@ -73,7 +74,7 @@ impl MessageLabel {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::view) struct Queue {
     length: u16,
-    /// The scene leaves some of them out.
+    /// Whether the scene omits some of the queued messages.
     has_more: bool,
 }
 
@@ -90,7 +91,7 @@ impl Queue {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(in crate::view) struct Sweep {
     pub at: Point,
-    /// What is left of it, from 0 to 1.
+    /// The fraction of the timer that remains, from 0 to 1.
     pub part: f32,
     pub hue: &'static str,
 }
@@ -102,15 +103,16 @@ pub struct Moving {
     pub(in crate::view) sweeps: Vec<Sweep>,
     /// The radius of the timers' arcs.
     pub(in crate::view) arc: f32,
-    /// Width and opacity of the trails: the more messages, the paler.
+    /// The width and opacity of the trails, which get fainter as the number of messages grows.
     trails: Option<(f32, f32)>,
-    /// The size of the shapes.
+    /// The scale factor of the message glyphs.
     pub(in crate::view) scale: f32,
     /// For each link with held messages: its ends, the id of the message that is drawn, and the queue.
     queues: Vec<((MonId, MonId), u32, Queue)>,
 }
 
-/// How far from the end of its link a queue is drawn, as a part of the way: clear of the disc and of a cut's sign.
+/// The distance of a queue from the end of its link, as a fraction of the link's length. This keeps the queue clear of
+/// the monitor and of a cut's icon.
 const QUEUE_POSITION: f32 = 0.26;
 
 /// With more monitors, dimmed messages are only counted, in the legend.
@@ -130,9 +132,9 @@ fn link_of(flight: &FlightScene) -> (MonId, MonId) {
 }
 
 impl Moving {
-    /// Where everything is at `now`, which is not before the instant of the scene nor after the next event.
+    /// Positions messages and timers at `now`, which must be between the scene's time and the next event.
     ///
-    /// With `still` (somebody prefers less motion) messages stand in the middle of their way.
+    /// With `reduced_motion`, messages stay at the midpoint of their path.
     pub fn update(&mut self, scene: &Scene, layout: &Layout, now: Time, still: bool) {
         self.count_queues(scene, layout);
         let many = visible(scene, layout).filter(|(flight, _)| flight.due.is_some()).count() + self.queues.len();
@@ -206,7 +208,7 @@ impl Moving {
         }
     }
 
-    /// The oldest held message of a link stands for all of them.
+    /// Counts the held messages on each link. The oldest one represents the queue.
     fn count_queues(&mut self, scene: &Scene, layout: &Layout) {
         self.queues.clear();
         let held = scene.flights.chunk_by(|a, b| (a.from, a.to, a.due) == (b.from, b.to, b.due));
@@ -230,22 +232,22 @@ impl Moving {
         index.filter(|_| flight.due.is_none()).map(|index| (self.queues[index].1, self.queues[index].2))
     }
 
-    /// Where a message of `scene` is drawn, alone or as part of a queue.
+    /// Finds the drawn message that represents message `id`, alone or as part of a queue.
     pub fn find(&self, scene: &Scene, id: u32) -> Option<&FlyingMessage> {
         let flight = scene.flights.iter().find(|flight| flight.id == id);
         let id = flight.and_then(|flight| self.queue_of(flight)).map_or(id, |(id, _)| id);
         self.marks.iter().find(|mark| mark.id == id)
     }
 
-    /// The message nearest to a point, if its shape is within `reach` px of it.
+    /// Returns the message nearest to a point, if it is within `tolerance` pixels.
     pub fn hit(&self, x: f32, y: f32, reach: f32) -> Option<&FlyingMessage> {
         let far = |m: &FlyingMessage| f32::hypot(m.x - x, m.y - y);
         let near = self.marks.iter().min_by(|a, b| far(a).total_cmp(&far(b)))?;
         (far(near) <= reach).then_some(near)
     }
 
-    /// Has nothing changed but timers, and these by less than a pixel of a screen with so many to each of ours? Most of
-    /// the time a cluster does no more.
+    /// Whether two frames differ only in their timer arcs, and by less than a device pixel. This holds for most frames
+    /// of an idle cluster.
     pub fn looks_like(&self, other: &Self, ratio: f32) -> bool {
         let round = std::f32::consts::TAU * self.arc * ratio;
         let near = |(a, b): (&Sweep, &Sweep)| (a.at, a.hue) == (b.at, b.hue) && (a.part - b.part).abs() * round < 1.0;
@@ -314,14 +316,14 @@ impl Moving {
     }
 }
 
-/// The part of its way a message has made.
+/// Returns the fraction of its path that a message has traveled.
 fn way_made(flight: &FlightScene, now: Time, still: bool) -> f32 {
     let held = f32::from(flight.held_at) / 1000.0;
     let Some(due) = flight.due else { return held };
     if still {
         return 0.5;
     }
-    // A message sent on after a heal starts where it was held.
+    // A message that is released by a heal continues from where it was held.
     let done = now.since(flight.sent).0 as f32 / due.since(flight.sent).0.max(1) as f32;
     held + (1.0 - held) * done.min(1.0)
 }

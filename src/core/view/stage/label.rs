@@ -1,4 +1,4 @@
-//! What is said beside a disc: as much of it as there is room for.
+//! Builds the label beside each monitor, at the level of detail that fits.
 
 use super::findings;
 use super::gauge::Gauge;
@@ -10,33 +10,33 @@ use crate::scenario::StateName;
 use crate::view::draw::text_width::text_width;
 use crate::view::wording::{Lang, Line, Phrase, Role, Tone, thousandths};
 
-/// With longer names, a leader's label counts its quorum.
+/// If the monitors' names are longer than this in total, the leader's label counts its quorum instead of listing it.
 const MAX_QUORUM_CHARS: usize = 20;
 
-/// Between a name and its epoch badge.
+/// The gap between a name and its epoch badge, in pixels.
 pub(super) const BADGE_GAP: f32 = 5.0;
 
-/// How much is said beside the discs.
+/// The level of detail of monitor labels, from most to least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Detail {
-    /// Name, state and epoch, ballot with ranks, what it waits for.
+    /// The name, state, epoch, vote boxes with ranks, and a status line.
     Full,
-    /// Name, state and epoch in a word, ballot; what it waits for up to five monitors.
+    /// The name, state, epoch and vote boxes, with a short status line for up to five monitors.
     Short,
-    /// Name, epoch or state, a small ballot or whom it acked.
+    /// The name, the epoch or state, and small vote boxes or the acked candidate.
     Tiny,
-    /// The name, and exceptions, in one line.
+    /// One line with the name and any unusual state or epoch.
     Name,
-    /// The same, along the radius.
+    /// Like `Name`, but rotated along the ring's radius.
     Radial,
     Bare,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LabelLine {
-    /// Its baseline below the top of the label, in px.
+    /// The distance from the top of the label to the baseline, in pixels.
     pub baseline: u16,
-    /// Marks the name, which is the first line, and the epoch badge, which is a later one.
+    /// Whether this is the name (the first line) or the epoch badge (a later line).
     pub name: bool,
     pub line: Line,
 }
@@ -56,7 +56,7 @@ pub(super) fn badge_width(text: &Line, detail: Detail, scale: f32) -> f32 {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ballot {
-    /// Its top below the top of the label, in px.
+    /// The distance from the top of the label to the vote boxes, in pixels.
     pub top: u16,
     pub cell: u8,
     pub votes: Vec<Rank>,
@@ -73,12 +73,12 @@ impl Ballot {
         if self.cell > 6 { self.cell as u16 } else { 10 }
     }
 
-    /// Are the voters' ranks written into the cells?
+    /// Whether the cells are large enough to identify the voters.
     pub const fn numbered(&self) -> bool {
         self.cell >= 14
     }
 
-    /// The left edge of a cell; four pixels are left for the mark of the majority.
+    /// Returns the left edge of a cell, allowing four pixels for the majority mark.
     pub const fn left(&self, cell: u16) -> u16 {
         cell * (self.cell as u16 + self.gap()) + if cell >= self.need as u16 { 4 } else { 0 }
     }
@@ -129,8 +129,8 @@ impl Label {
         self.lines.iter().take(1).chain(self.lines.iter().skip(1).filter(|line| !line.name))
     }
 
-    /// Its width in CSS pixels, when the font is `scale` times as wide as the table of
-    /// [`text_width`](crate::view::draw::text_width).
+    /// Returns the width in CSS pixels, for a font `scale` times as wide as
+    /// [`text_width`](crate::view::draw::text_width) assumes.
     pub fn width(&self, detail: Detail, scale: f32) -> f32 {
         let badge = self.badge().zip(self.lines.first()).map(|(badge, name)| {
             let indent = if badge.baseline == name.baseline { name.width(detail, scale) + BADGE_GAP } else { 0.0 };
@@ -142,11 +142,11 @@ impl Label {
     }
 }
 
-/// What a label needs to know beyond its monitor.
+/// The cluster-wide data that a monitor's label depends on.
 #[derive(Clone, Copy, Debug)]
 pub struct Around<'a> {
     pub scene: &'a Scene,
-    /// The epoch most monitors are in, for labels that tell exceptions only.
+    /// The most common epoch. One-line labels show only epochs that differ from it.
     pub usual_epoch: u32,
     pub lang: Lang,
 }
@@ -272,7 +272,7 @@ fn is_voter(mon: &MonScene) -> bool {
     mon.state == Some(StateName::Electing) && !mon.electing_me && mon.participating && mon.leader_acked.is_some()
 }
 
-/// Epoch zero means that it has not read one from its store yet.
+/// Whether the label shows an epoch. Epoch 0 means that the monitor has not read one from its store yet.
 fn shows_epoch(mon: &MonScene) -> bool {
     !matches!(mon.state, None | Some(StateName::Down | StateName::Synchronizing)) && mon.epoch > Some(0)
 }
@@ -318,7 +318,7 @@ pub(in crate::view) fn state_line(mon: &MonScene, lang: Lang) -> Line {
         .toned_line(tone(mon), lang)
 }
 
-/// The last line: what it waits for, or what it has.
+/// Returns the last line of a label, such as the monitor's votes, quorum or pending timeout.
 fn waits_for(mon: &MonScene, detail: Detail, around: Around<'_>) -> Line {
     let (lang, full) = (around.lang, detail == Detail::Full);
     let left = mon.timer.and_then(|t| Some(lang.span_left(t.at?.since(around.scene.now))));
@@ -381,7 +381,7 @@ fn name_and_exceptions(mon: &MonScene, around: Around<'_>) -> Line {
     let mut line = Phrase::Mon.with("mon", &mon.name).line(lang);
     let phrase = match mon.state {
         Some(StateName::Synchronizing) => Phrase::NameSync,
-        // The mark in its disc says it.
+        // The question mark in the circle already shows that the state is unknown.
         None => return line,
         Some(StateName::Down | StateName::Probing) => Phrase::NameState,
         Some(StateName::Electing) if !mon.participating => Phrase::NameState,
@@ -399,7 +399,7 @@ fn name_and_exceptions(mon: &MonScene, around: Around<'_>) -> Line {
     line
 }
 
-/// The width of the widest label a monitor may get, and the height of the usual and of the highest one.
+/// Returns the maximum width of a monitor's label, with its typical and maximum heights.
 pub fn extent(id: MonId, detail: Detail, around: Around<'_>, scale: f32) -> Extent {
     let mut extent = Extent::default();
     for (sample, state) in samples(id, around) {
@@ -421,7 +421,7 @@ pub struct Extent {
     pub highest: f32,
 }
 
-/// A monitor in the states that have most to say.
+/// Returns a copy of a monitor in each state, with the values that make its label largest.
 fn samples(id: MonId, around: Around<'_>) -> Vec<(MonScene, StateName)> {
     let Some(mon) = around.scene.monitors.iter().find(|m| m.id == id) else {
         return Vec::new();

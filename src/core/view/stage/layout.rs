@@ -1,7 +1,7 @@
-//! Where the monitors stand: a ring in rank order, rank 0 on top, words outside it, links inside it.
+//! Positions the monitors on a ring in rank order, with rank 0 on top, labels outside and links inside.
 //!
-//! Computed in CSS pixels for the room there is; nothing is ever scaled. The radius is the largest at which nothing
-//! is cut off and no words meet; where there is none, less is said, or the discs get smaller.
+//! The layout is computed in CSS pixels for the available space and is never scaled. It uses the largest radius at
+//! which nothing is clipped and no labels overlap. If there is none, labels lose detail or the monitors shrink.
 
 use super::label::{Around, Detail, Extent, extent};
 use super::overlay_drawing::FOOTER_ROW_HEIGHT;
@@ -42,15 +42,15 @@ impl Rect {
         self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
     }
 
-    /// Does it share a point with a disc?
+    /// Whether the rectangle intersects a circle.
     pub fn meets_disc(self, (x, y): Point, r: f32) -> bool {
         let (dx, dy) = (x - x.min(self.right).max(self.left), y - y.min(self.bottom).max(self.top));
         dx * dx + dy * dy < r * r
     }
 
-    /// Does it share a point with the line between two points?
+    /// Whether the rectangle intersects the line segment from `a` to `b`.
     pub fn meets_line(self, a: Point, b: Point) -> bool {
-        // Liang-Barsky: what is left of the line after each of the four edges.
+        // Liang-Barsky: clip the segment against each of the four edges.
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let (mut from, mut to) = (0.0_f32, 1.0_f32);
         let edges = [(-dx, a.0 - self.left), (dx, self.right - a.0), (-dy, a.1 - self.top), (dy, self.bottom - a.1)];
@@ -69,25 +69,27 @@ impl Rect {
     }
 }
 
+/// The viewport that a layout must fit, in CSS pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Room {
     pub width: f32,
     pub height: f32,
-    /// How wide the font is, against the table of [`crate::view::draw::text_width`]: 0.9 is usual.
+    /// The font's width relative to the table in [`crate::view::draw::text_width`], typically 0.9.
     pub text: f32,
-    /// Where something else is written already.
+    /// Areas that other content occupies, and that the layout must avoid.
     pub clear: Vec<Rect>,
 }
 
+/// The position of a label.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Place {
-    /// The edge the text starts from.
+    /// The x coordinate of the text's anchor.
     pub x: f32,
-    /// Its top; the middle of the line when it is turned.
+    /// The top of the text, or its vertical center if it is rotated.
     pub y: f32,
-    /// To which side of `x` it goes.
+    /// The alignment of the text relative to `x`.
     pub side: Anchor,
-    /// How far it is turned, clockwise in degrees.
+    /// The clockwise rotation in degrees.
     pub turn: f32,
 }
 
@@ -101,17 +103,18 @@ impl Place {
     }
 }
 
+/// The position of a monitor on the ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
     pub id: MonId,
     pub x: f32,
     pub y: f32,
-    /// Its place on the ring as part of a turn, clockwise from the top.
+    /// The position on the ring as a fraction of a turn, clockwise from the top.
     pub turn: f32,
-    /// The direction away from the middle of the ring.
+    /// The unit vector that points away from the ring's center.
     pub away: Point,
     pub label: Place,
-    /// Where its label stands when the outlines of a partition are drawn.
+    /// The position of the label while partition outlines are drawn.
     pub label_parted: Place,
 }
 
@@ -136,12 +139,12 @@ pub struct Layout {
     pub radius: f32,
     pub disc: f32,
     pub detail: Detail,
-    /// The monitors, in rank order; those outside the map come last.
+    /// The monitors in rank order, followed by those outside the monmap.
     pub spots: Vec<Spot>,
     pub(super) by_id: Vec<usize>,
     /// The sides of a partition, if they are drawn apart.
     pub(super) sides: Vec<Side>,
-    /// [`Room::text`].
+    /// The font's relative width, from [`Room::text`].
     pub(super) text_scale: f32,
 }
 
@@ -212,7 +215,7 @@ impl Layout {
                 return layout;
             }
         }
-        // A room too small for anything: the discs alone, as they come.
+        // No labeled layout fits, so fall back to small unlabeled circles.
         let extents = vec![Extent::default(); order.len()];
         let ring = Ring { room, order: &order, detail: Detail::Bare, extents: &extents, aspect };
         let (w, h) = (room.width / 2.0, room.height / 2.0);
@@ -223,7 +226,7 @@ impl Layout {
         self.by_id.get(id.index()).and_then(|i| self.spots.get(*i))
     }
 
-    /// Are the discs so small that strokes are thinner and timers nearer?
+    /// Whether the monitors are small enough to need thinner strokes and tighter timer arcs.
     pub fn small(&self) -> bool {
         self.disc < SMALL
     }
@@ -232,7 +235,7 @@ impl Layout {
         self.disc + if self.small() { 4.0 } else { 7.0 }
     }
 
-    /// How far from the middle of a link messages keep, to the right of their direction.
+    /// Returns how far messages travel to the right of a link's center line, in pixels.
     pub fn lane(&self) -> f32 {
         match self.spots.len() {
             16.. => 0.0,
@@ -241,7 +244,8 @@ impl Layout {
         }
     }
 
-    /// The way from one monitor to another: its two ends `pad` px outside the discs, `lane` px to the right.
+    /// Returns the ends of the path between two monitors, `pad` pixels outside their circles and `lane` pixels to the
+    /// right of the center line.
     pub fn way(&self, from: MonId, to: MonId, lane: f32, pad: f32) -> Option<(Point, Point)> {
         let (a, b) = (self.spot(from)?, self.spot(to)?);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
@@ -256,7 +260,7 @@ impl Layout {
     }
 }
 
-/// The monitors in rank order; those outside the map come last, in the order of the document.
+/// Returns the monitors in rank order, followed by those outside the monmap in scenario order.
 pub(super) fn order(scene: &Scene) -> Vec<MonId> {
     let key = |mon: &MonScene| (mon.rank.map_or(u8::MAX, |rank| rank.0), mon.id);
     let mut order: Vec<_> = scene.monitors.iter().filter(|mon| mon.exists()).map(key).collect();

@@ -1,10 +1,10 @@
-//! The legend of message shapes, which is data itself: how many of each are in flight.
+//! The legend of message glyphs, with the number of messages of each kind in flight.
 
 use super::scene::Scene;
 use crate::mon::Kind;
 use crate::view::wording::{Lang, Phrase};
 
-/// The rows of the legend, each by a kind that stands for it.
+/// A representative message kind for each row of the legend.
 pub const ROWS: [Kind; 7] =
     [Kind::Propose, Kind::Ack, Kind::Victory, Kind::Nak, Kind::Probe, Kind::Sync, Kind::Collect];
 

@@ -1,4 +1,4 @@
-//! The ring of monitors: who stands where, what is shown of each, and what moves.
+//! The cluster view: the ring of monitors with their labels, links and messages in flight.
 
 mod crowd;
 pub mod display;

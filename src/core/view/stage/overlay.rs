@@ -28,9 +28,9 @@ pub struct MonmapSummary {
 pub struct MonitorOverlay {
     pub paxos: Option<PaxosVersions>,
     pub lease: Option<LeaseStatus>,
-    /// Its total connection score as it knows it, in ten-thousandths.
+    /// The monitor's own view of its total connection score, in ten-thousandths.
     pub score: Option<u32>,
-    /// `Some` if the script sets its clock at any time.
+    /// The clock offset, if the script sets this monitor's clock at any time.
     pub clock: Option<ClockOffset>,
 }
 

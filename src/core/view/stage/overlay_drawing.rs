@@ -135,12 +135,12 @@ fn monmap(scene: &Scene, layout: &Layout, lang: Lang) -> Option<[Shape; 2]> {
     Some(boxed(full.unwrap_or_else(|| line(Phrase::MonmapCount)), at, Type::new("ink", FONT_SIZE), FOOTER_PADDING))
 }
 
-/// An upper bound for common fonts.
+/// Returns an upper bound on the width of a line in common fonts.
 fn width(line: &Line, size: f32) -> f32 {
     text_width(&line.text(), size, true, 0.9)
 }
 
-/// Text in a box, centred on a point.
+/// Draws text in a box that is centered on a point.
 fn boxed(line: Line, (x, y): Point, look: Type, (padding, half_height): Point) -> [Shape; 2] {
     let half_width = width(&line, look.size) / 2.0 + padding;
     let frame = [x - half_width, y - half_height, 2.0 * half_width, 2.0 * half_height];

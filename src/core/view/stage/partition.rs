@@ -74,7 +74,7 @@ pub(super) fn widest_caption(room: &Room, sides: usize, monitors: usize, lang: L
     }
 }
 
-/// How many members of the monmap are running on a side, and what that amounts to.
+/// Returns a side's caption: its number of running monmap members, and its quorum status.
 fn caption(side: &Side, scene: &Scene, lang: Lang) -> [Line; 2] {
     let members = || scene.monitors.iter().filter(|mon| mon.rank.is_some());
     let running = members().filter(|mon| side.members.contains(&mon.id) && mon.state != Some(State::Down)).count();

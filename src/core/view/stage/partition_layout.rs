@@ -26,7 +26,7 @@ pub(super) struct Side {
     pub caption: Rect,
 }
 
-/// The sides in rank order, if no monitor can reach another side. Otherwise, there are none.
+/// Returns the sides of a partition in rank order, or an empty list if any monitor can reach another side.
 pub fn separated_sides(scene: &Scene) -> Vec<Vec<MonId>> {
     if scene.groups.len() < 2 {
         return Vec::new();
@@ -65,7 +65,7 @@ pub(super) fn layout_sides(room: &Room, scene: &Scene, lang: Lang) -> Option<Lay
             sides.iter().zip(&extents).map(|(order, extents)| Ring { room, order, detail, extents, aspect: 1.0 });
         let row = Row { room, rings: rings.collect(), disc, caption: widest_caption(room, sides.len(), count, lang) };
         let fitting = |spread| [true, false].into_iter().find_map(|labels_below| row.arrange(spread, labels_below));
-        // Large discs give way to longer links, on which messages are easier to follow.
+        // Prefer longer links to larger monitors, because messages are easier to follow on them.
         if let Some(tightest) = fitting(if disc > 20.0 { 1.3 } else { 1.0 }) {
             let mut layout = SPREADS.into_iter().find_map(fitting).unwrap_or(tightest);
             layout.sort_spots(&order(scene));

@@ -36,7 +36,7 @@ impl StagePicture {
     }
 }
 
-/// The rim of a disc whose state is inferred.
+/// Returns the pen for the rim of a monitor whose state is inferred.
 const fn hatching(hue: &'static str, width: f32) -> Pen {
     Pen::line(hue, width).dashed(2.0, 3.0)
 }

@@ -5,7 +5,7 @@ use super::layout::{Layout, Place, Rect, Room, Spot};
 use crate::mon::MonId;
 use crate::view::draw::{Anchor, Point, hand};
 
-/// What may be said for so many monitors, and the radii a disc may have then; the best first.
+/// Returns the label details and node radii to try for `n` monitors, best first.
 pub(super) fn attempts(n: usize) -> impl Iterator<Item = (Detail, f32)> {
     use Detail::{Bare, Full, Name, Radial, Short, Tiny};
     let (first, base) = match n {
@@ -30,18 +30,18 @@ pub(super) fn attempts(n: usize) -> impl Iterator<Item = (Detail, f32)> {
     attempts.into_iter().filter(fits).flat_map(each)
 }
 
-/// Discs below this radius have thinner strokes, and timers nearer to them.
+/// Monitors with a smaller radius have thinner strokes and tighter timer arcs.
 pub(super) const SMALL: f32 = 18.0;
-/// The space kept free at the edges of the room.
+/// The space kept free at the edges of the viewport.
 pub(super) const MARGIN: f32 = 6.0;
-/// What a disc carries around it: its timer, the ring of a selection.
+/// The space around a monitor for its timer arc and selection ring.
 const HALO: f32 = 15.0;
-/// The room of a crown above a disc.
+/// The space above a monitor for the leader's crown.
 const CROWN: f32 = 27.0;
-/// How far outside the discs the outline of a partition runs.
+/// The distance from the monitors to a partition outline.
 pub(in crate::view) const OUTLINE: f32 = 11.5;
 
-/// How far a disc of this radius needs room around its middle: at its sides and below, and above.
+/// Returns the space that a monitor needs, measured from its center: to the sides and below, and above.
 pub(super) fn around_disc(r: f32) -> (f32, f32) {
     let halo = if r < SMALL { 10.0 } else { HALO };
     (r + halo, r + CROWN * (r / 34.0).clamp(0.6, 1.0))
@@ -57,7 +57,7 @@ pub(super) struct Ring<'a> {
 }
 
 impl Ring<'_> {
-    /// The smallest radius that leaves room for messages between discs of radius `r`.
+    /// Returns the smallest ring radius that leaves room for messages between the monitors.
     pub(super) fn least_radius(&self, r: f32) -> f32 {
         let n = self.order.len();
         let chord = 2.0 * hand(0.5 / n.max(2) as f32).0;
@@ -71,14 +71,14 @@ impl Ring<'_> {
         if n < 2 { 0.0 } else { (2.0 * (r + arc) + free) / chord }
     }
 
-    /// The layout with the largest ring for this size of disc, if it is large enough to see anything on its links.
+    /// Returns the largest ring that fits, or `None` if its links would be too short to show messages.
     pub(super) fn largest(&self, r: f32) -> Option<Layout> {
         let (n, least) = (self.order.len(), self.least_radius(r));
-        // A disc grows with its ring only where there is plenty of room.
+        // Enlarged monitors are used only on a very large ring.
         let roomy = n <= 9 && r > if n <= 5 { 37.0 } else { 27.0 };
         let least = if roomy { f32::max(least, 6.3 * r) } else { least };
         let mut radius = if n < 2 { 0.0 } else { self.room.width.max(self.room.height) / 2.0 };
-        // The discs alone say that many are too large: only for the others is it worth while to place the words.
+        // Placing labels is expensive, so first skip the radii at which the circles alone do not fit.
         let hands = || (0..n).map(|i| hand(i as f32 / n as f32));
         let spread =
             |along: fn(Point) -> f32| hands().map(along).fold(0.0, f32::max) - hands().map(along).fold(0.0, f32::min);
@@ -100,7 +100,7 @@ impl Ring<'_> {
         None
     }
 
-    /// Everything in its place, for a ring of this radius around `middle`.
+    /// Positions the monitors and their labels on a ring around `center`.
     pub(super) fn laid_out(&self, radius: f32, disc: f32, middle: Point) -> Layout {
         let n = self.order.len();
         let mut layout = Layout {
@@ -155,7 +155,7 @@ impl Ring<'_> {
         }
     }
 
-    /// The words of a partition stay where they always are, if the place beyond its outline is out of the room.
+    /// Resets a label to its normal position if moving it outside a partition outline would leave the viewport.
     fn keep_inside(&self, layout: &mut Layout) {
         let (width, height) = (self.room.width, self.room.height);
         for (i, spot) in layout.spots.iter_mut().enumerate() {
@@ -166,7 +166,8 @@ impl Ring<'_> {
         }
     }
 
-    /// Beside the disc, away from the middle; moved up or down until it is clear of discs, links and other words.
+    /// Places a label on the outer side of its monitor, and shifts it vertically until it is clear of monitors, links
+    /// and other labels.
     fn beside(&self, layout: &Layout, i: usize, parted: bool, taken: &[Rect]) -> Place {
         let (spot, extent) = (&layout.spots[i], self.extents[i]);
         let side = if spot.away.0 > -0.02 { Anchor::Start } else { Anchor::End };
@@ -202,7 +203,7 @@ impl Ring<'_> {
         let (before, after) = ((i + n - 1) % n, (i + 1) % n);
         for near in [i, before, after, (i + 2) % n, (before + n - 1) % n] {
             let spot = &layout.spots[near];
-            // The words begin a gap away from their own disc; what stands around another one is kept clear too.
+            // A label may be close to its own monitor, but must clear the halos of the others.
             let halo = if near == i { 9.0 } else { HALO - 2.0 };
             if bounds.meets_disc((spot.x, spot.y), layout.disc + halo) {
                 return false;
@@ -216,7 +217,7 @@ impl Ring<'_> {
         })
     }
 
-    /// The box a label may fill.
+    /// Returns the bounds of monitor `i`'s largest label.
     fn bounds(&self, place: Place, i: usize) -> Rect {
         let Extent { width, highest, .. } = self.extents[i];
         if self.detail == Detail::Radial {
@@ -230,7 +231,7 @@ impl Ring<'_> {
         Rect { left, right, top: place.y, bottom: place.y + highest }
     }
 
-    /// The space that each disc and each label needs.
+    /// Returns the bounding box of each monitor and each label.
     pub(super) fn boxes(&self, layout: &Layout) -> Vec<Rect> {
         let (reach, top) = around_disc(layout.disc);
         let discs = layout.spots.iter().map(|s| Rect {
@@ -241,7 +242,7 @@ impl Ring<'_> {
         });
         let mut boxes: Vec<Rect> = discs.collect();
         if self.detail != Detail::Bare {
-            // A partition moves words a little; on small rings there is to be room for that, too.
+            // Partition outlines shift the labels, so small rings also reserve room for the shifted positions.
             let parted = layout.spots.len() <= 7 && self.detail <= Detail::Short && self.aspect <= 1.0;
             for (i, spot) in layout.spots.iter().enumerate() {
                 boxes.push(self.bounds(spot.label, i));
@@ -253,7 +254,7 @@ impl Ring<'_> {
         boxes
     }
 
-    /// Where the middle of a ring laid out around 0, 0 may be, so that all is inside and nothing is covered.
+    /// Finds a center for a ring laid out around the origin, so that it fits the viewport and avoids all obstacles.
     fn place(&self, layout: &Layout) -> Option<Point> {
         let boxes = self.boxes(layout);
         let all = boxes.iter().copied().reduce(Rect::union)?;
@@ -263,7 +264,7 @@ impl Ring<'_> {
             return None;
         }
         let x = (self.room.width / 2.0).min(most_x).max(least_x);
-        // The middle first, then further down, where nothing else is written.
+        // Try the vertical center first, then move down to clear the obstacles.
         (0..=8)
             .map(|k| (least_y + most_y) / 2.0 + (most_y - least_y) / 16.0 * k as f32)
             .find(|y| {
@@ -274,7 +275,7 @@ impl Ring<'_> {
     }
 }
 
-/// Along the radius; turned so that it is never upside down.
+/// Places a label along the ring's radius, rotated so that it is never upside down.
 fn radial(spot: &Spot, disc: f32) -> Place {
     let reach = disc + if disc < 18.0 { 10.0 } else { 14.0 };
     let left = spot.away.0 < -0.001;
@@ -287,7 +288,7 @@ fn radial(spot: &Spot, disc: f32) -> Place {
     }
 }
 
-/// The line between two points, moved `by` px to the side that `away` points to.
+/// Shifts a line segment sideways by `distance` pixels, to the side that `outward` points to.
 fn outwards(a: Point, b: Point, away: Point, by: f32) -> (Point, Point) {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let length = f32::hypot(dx, dy).max(1.0);

@@ -1,5 +1,4 @@
-//! The facts behind a picture: what is true of cluster and network at an instant, as far as anybody knows. They may
-//! come from a player, or from the logs of real monitors.
+//! The known state of the cluster and its network at one instant, taken from a player or from real monitors' logs.
 
 use super::overlay::{ClusterOverlay, MonitorOverlay};
 use crate::mon::{Kind, MonId, Rank, RankSet, Span, Time, Timer};
@@ -10,21 +9,21 @@ use crate::scenario::{Action, By, StateName};
 pub struct Scene {
     pub now: Time,
     pub monitors: Vec<MonScene>,
-    /// The messages on their way; those that a link holds are in order, oldest first.
+    /// The messages in flight. A link's held messages are ordered oldest first.
     pub flights: Vec<FlightScene>,
-    /// How many more of each kind are held, behind so many that one more can't be seen.
+    /// The number of held messages of each kind that `flights` omits because their queue is too long to show.
     pub more: [u32; Kind::COUNT],
     pub cuts: Vec<(MonId, MonId)>,
     /// The directions (from, to) in which some kinds of messages are lost, with a bit for each kind.
     pub filters: Vec<(MonId, MonId, u32)>,
     pub groups: Vec<Vec<MonId>>,
-    /// The leader under which maps can be updated: its whole quorum runs, hears it, is heard and follows it.
+    /// The leader that can update maps: every member of its quorum is running, connected to it and following it.
     pub leader: Option<MonId>,
-    /// Since when no map can be updated, if none can.
+    /// The time at which map updates became blocked, if they are blocked.
     pub unwritable_since: Option<Time>,
-    /// What somebody did that led to it.
+    /// The action that caused map updates to be blocked.
     pub because: Option<DeedScene>,
-    /// The monitors that don't reach each other, as that leader reports it.
+    /// The pairs of monitors that cannot reach each other, as reported by `leader`.
     pub splits: Vec<(MonId, MonId)>,
     pub last_deed: Option<DeedScene>,
     pub overlay: ClusterOverlay,
@@ -44,46 +43,46 @@ impl Scene {
     }
 }
 
-/// Something done to the cluster or its network, and what it has cost.
+/// An action applied to the cluster or its network, and the outage that followed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeedScene {
     pub at: Time,
     pub action: Action,
     pub by: By,
-    /// For how long no map could be updated from then to the instant of the scene.
+    /// How long map updates were blocked between the action and the scene's time.
     pub unwritable: Span,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MonScene {
     pub id: MonId,
-    /// Its name, without `mon.`.
+    /// The monitor's name, without `mon.`.
     pub name: String,
-    /// Its rank; `None` outside the map.
+    /// `None` if the monitor is not in the monmap.
     pub rank: Option<Rank>,
-    /// `None`: nobody knows.
+    /// `None` if the state is unknown.
     pub state: Option<StateName>,
-    /// `None`: nobody knows.
+    /// `None` if the epoch is unknown.
     pub epoch: Option<u32>,
-    /// Is it a candidate of the running round?
+    /// Whether the monitor is a candidate in the current election.
     pub electing_me: bool,
-    /// Who acked it, itself included, in order of arrival.
+    /// The ranks that have acked this monitor, including its own, in order of arrival.
     pub acked_me: Vec<Rank>,
     pub leader_acked: Option<Rank>,
-    /// Whom it follows, itself when it leads; only in states leader and peon.
+    /// The rank of the quorum's leader; `None` unless this monitor is the leader or a peon.
     pub leader: Option<Rank>,
-    /// The quorum it is in; empty unless leader or peon.
+    /// The monitor's quorum; empty unless it is the leader or a peon.
     pub quorum: RankSet,
     /// False after `quorum exit`.
     pub participating: bool,
     pub paused: bool,
-    /// Paxos is active: it holds, or may grant, a lease.
+    /// Whether Paxos is active, so that the monitor holds or may grant a lease.
     pub active: bool,
-    /// How many monitors it knows alive outside a quorum, itself included; while probing.
+    /// While probing, the number of running monitors found outside a quorum, including this one.
     pub outside_quorum: usize,
-    /// Since when and why it is down, when it is.
+    /// When and why the monitor went down, if it is down.
     pub down: Option<DownScene>,
-    /// The timer that decides what it does next, if any runs.
+    /// The armed timer that determines the monitor's next step, if any.
     pub timer: Option<TimerScene>,
     pub overlay: MonitorOverlay,
 }
@@ -98,32 +97,32 @@ impl MonScene {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DownScene {
     pub since: Time,
-    /// Was it killed (else: it has not been booted yet, or it went by itself)?
+    /// Whether the monitor was killed. If not, it has not booted yet or it shut itself down.
     pub killed: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerScene {
     pub timer: Timer,
-    /// When it runs out; `None`: nobody knows, or it is not said.
+    /// The time at which the timer fires; `None` if that is unknown or hidden.
     pub at: Option<Time>,
-    /// How long it was when it was armed.
+    /// The timer's full duration.
     pub length: Span,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FlightScene {
-    /// Names it among all messages of the run: the id of its send in the trace.
+    /// The id of the trace event that sent the message, unique within the run.
     pub id: u32,
     pub from: MonId,
     pub to: MonId,
     pub kind: Kind,
-    /// The election epoch it carries; `None` for probes, which carry none.
+    /// The message's election epoch; `None` for probes, which have none.
     pub epoch: Option<u32>,
-    /// When it was sent (or sent on, after a heal).
+    /// The time at which the message was sent, or released after a heal.
     pub sent: Time,
-    /// When it arrives; `None` while a cut or a pause holds it.
+    /// The arrival time; `None` while a cut or a pause is holding the message.
     pub due: Option<Time>,
-    /// How far it had got when it was held, in thousandths of the way.
+    /// How far the message had traveled when it was held, in thousandths of its path.
     pub held_at: u16,
 }

@@ -1,4 +1,4 @@
-//! Gathers the facts of a player's present instant.
+//! Builds a [`Scene`] from a player's current state.
 
 use super::overlay::{ClusterOverlay, MonitorOverlay};
 use super::scene::{DeedScene, DownScene, FlightScene, MonScene, Scene, TimerScene};
@@ -10,10 +10,10 @@ use crate::scenario::Scripted;
 use crate::sim::EventKind;
 use crate::sim::network::{Flight, Wire};
 
-/// Of what a link holds, so many messages are shown at most: they stand in a queue that has no room for more.
+/// The maximum number of held messages that a scene lists for each direction of a link.
 pub(super) const HELD_MOST: usize = 16;
 
-/// The facts behind a picture of the player's present instant.
+/// Returns the scene at the player's current time.
 pub fn gather(player: &Player) -> Scene {
     let world = player.world();
     let deed = |(deed, unwritable): (&Scripted, Span)| DeedScene {
@@ -41,7 +41,7 @@ pub fn gather(player: &Player) -> Scene {
     }
 }
 
-/// Every direction between so many monitors.
+/// Returns every ordered pair of monitor ids.
 fn pairs(monitors: usize) -> impl Iterator<Item = (MonId, MonId)> {
     let ids = move || (0..monitors).map(|id| MonId(id as u8));
     ids().flat_map(move |from| ids().map(move |to| (from, to)))
@@ -52,7 +52,7 @@ fn filters(wire: &Wire, monitors: usize) -> Vec<(MonId, MonId, u32)> {
     pairs(monitors).filter_map(filter).collect()
 }
 
-/// What can be seen of the messages on their way, and how many more of each kind there are.
+/// Returns the visible messages in flight, and the number of omitted messages of each kind.
 fn on_their_way(wire: &Wire, monitors: usize) -> (Vec<FlightScene>, [u32; Kind::COUNT]) {
     let mut flights: Vec<FlightScene> = wire.flying().map(flight_scene).collect();
     for (from, to) in pairs(monitors) {
@@ -96,7 +96,7 @@ pub(in crate::view) fn mon_scene(player: &Player, m: &Monitor) -> MonScene {
     MonScene {
         id: m.id,
         name: name(player, m.id),
-        // The dead keep their seat in the map.
+        // A monitor that is down keeps its rank in the monmap.
         rank: if process.up { m.rank } else { player.world().seat_of(m.id) },
         state: Some(m.state),
         epoch: Some(m.elector.epoch()),
