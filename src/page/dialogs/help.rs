@@ -1,4 +1,4 @@
-//! The keys, and how to read the picture.
+//! The help dialog: keyboard shortcuts, a legend and the glossary.
 
 use monscope_core::internal::Strings;
 use monscope_core::text::glossary::TERMS;

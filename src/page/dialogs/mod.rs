@@ -1,4 +1,4 @@
-//! Windows over the page, and what the page itself has to say.
+//! Modal dialogs, exports and notifications.
 
 pub mod export;
 pub mod help;

@@ -1,5 +1,4 @@
-//! What the page has to say: what was wrong, where, and that nothing was lost; and how far it is with what takes its
-//! time.
+//! Notifications, error messages, and progress indicators for long operations.
 
 use monscope_core::mon::{Span, Time};
 use monscope_core::view::wording::{Lang, Phrase};
@@ -17,7 +16,7 @@ pub fn view(page: &PageHandle) -> Html {
     let notice = page.notice.as_ref();
     let (bad, close) = (notice.is_some_and(|notice| notice.bad), Change::Say(None));
     html! {
-        // The place is there before anything is said: what appears in it is read out.
+        // Screen readers announce changes only in a live region that already exists, so always render it.
         <div class="notices" role={if bad { "alert" } else { "status" }}>
             { seek_progress(page) }
             { export_progress(page) }
@@ -58,7 +57,7 @@ fn export_progress(page: &PageHandle) -> Html {
     html! { <Progress {words} {percent} button={page.lang.say(Phrase::WayGiveUp)} {stop} /> }
 }
 
-/// An instant of a long run: `4 h 1 min`, `2 min 5 s`, `12.5 s`.
+/// Formats a time as `4 h 1 min`, `2 min 5 s` or `12.5 s`.
 fn long(at: Time, lang: Lang) -> String {
     let s = at.0 / 1_000_000;
     let (h, min) = (s / 3_600, s / 60 % 60);
@@ -71,15 +70,14 @@ fn long(at: Time, lang: Lang) -> String {
 
 #[derive(PartialEq, Properties)]
 struct ProgressProps {
-    /// What takes its time, and how far it is.
+    /// Describes the operation and its progress.
     words: String,
     percent: u8,
-    /// What the button says that stops it.
     button: &'static str,
     stop: Callback<()>,
 }
 
-/// How far the page is with what takes its time. A press stops it, as Escape does.
+/// A progress indicator. Its button or Escape cancels the operation.
 #[component]
 fn Progress(props: &ProgressProps) -> Html {
     let node = use_node_ref();
@@ -95,7 +93,7 @@ fn Progress(props: &ProgressProps) -> Html {
         }))
     });
     html! {
-        // It is looked at, not read out whenever it has moved on.
+        // Keep screen readers from announcing every update.
         <div class="notice" aria-live="off" ref={node}>
             <div role="progressbar" aria-valuenow={props.percent.to_string()} aria-valuetext={props.words.clone()}>
                 <p>{ &props.words }</p>

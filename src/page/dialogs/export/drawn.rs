@@ -1,4 +1,4 @@
-//! Exports of a whole run, which the worker draws.
+//! Exports a whole run as an animation or as slides, which the worker renders.
 
 use js_sys::{Array, Uint8Array};
 use monscope_core::view::job::{Drawing, Job, Response};
@@ -33,7 +33,7 @@ pub(super) async fn save(run: &RunHandle, ui: &UiHandle, moving: bool, page: &El
     file::save_blob(&blob.ok()?, &format!("{name}.{extension}"))
 }
 
-/// The colours that the page would have in a colour scheme.
+/// Returns the colors that the page would have in the given color scheme.
 fn colours(page: &Element, scheme: &str) -> Option<Vec<String>> {
     let probe: HtmlElement = page.owner_document()?.create_element("i").ok()?.unchecked_into();
     probe.set_hidden(true);

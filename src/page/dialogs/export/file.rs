@@ -1,14 +1,14 @@
-//! Hands a file to the browser, as a download.
+//! Saves files as browser downloads.
 
 use js_sys::{Array, Promise};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, Url, window};
 
-/// How long a browser may take to begin with a download, in milliseconds.
+/// How long an object URL stays valid, so that the browser has time to start the download.
 const TAKEN_BY_MS: i32 = 20_000;
 
-/// Saves a text. False: the browser refuses.
+/// Downloads `text` as a file. Returns whether the download was started.
 pub(super) fn save(text: String, kind: &str, name: &str) -> bool {
     let options = BlobPropertyBag::new();
     options.set_type(kind);
@@ -16,10 +16,10 @@ pub(super) fn save(text: String, kind: &str, name: &str) -> bool {
         .is_ok_and(|blob| save_blob(&blob, name).is_some())
 }
 
-/// Saves what is painted on a canvas, as PNG. False: the browser refuses.
+/// Downloads the canvas as a PNG. Returns whether the download was started.
 pub(super) async fn save_canvas(canvas: &HtmlCanvasElement, name: &str) -> bool {
     let made = Promise::new(&mut |resolve, _| {
-        // Where there is no blob to come, nobody is told: the promise goes with who waits for it.
+        // If `to_blob` throws, the promise never resolves and no error is shown.
         let _ = canvas.to_blob(&resolve);
     });
     let blob = JsFuture::from(made).await.ok().and_then(|blob| blob.dyn_into::<Blob>().ok());
@@ -35,13 +35,13 @@ pub(super) fn save_blob(blob: &Blob, name: &str) -> Option<()> {
     link.click();
     spawn_local(async move {
         rest(TAKEN_BY_MS).await;
-        // It fails only for what is no address.
+        // Fails only for an invalid URL.
         let _ = Url::revoke_object_url(&url);
     });
     Some(())
 }
 
-/// Lets others have their turn, for so many milliseconds at least.
+/// Yields to the event loop for at least `ms` milliseconds.
 pub(super) async fn rest(ms: i32) {
     let over = Promise::new(&mut |resolve, _| {
         window().map(|window| window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms));

@@ -1,4 +1,4 @@
-//! What can be taken along: the picture, the trace, the scenario.
+//! Exports the run as an image, an animation, slides, a trace or a scenario.
 
 mod drawn;
 mod file;
@@ -66,7 +66,7 @@ pub fn items(run: &RunHandle, ui: &UiHandle) -> Html {
     DEEDS.iter().filter(applies).map(item).collect()
 }
 
-/// Does it, and says how that went: by the phrase of what was done or what was wrong, if there is one.
+/// Runs an export, and reports its outcome in a notification if necessary.
 async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
     let name = |ending| run.with_source(|source| source.file_name(ending, ui.lang));
     let saved = |is_saved: bool| if is_saved { Ok(None) } else { Err(Phrase::ExportFailed) };
@@ -94,7 +94,7 @@ async fn act(run: RunHandle, ui: UiHandle, deed: Deed, page: Element) {
         Deed::CopyScenario => {
             saved(write_to_clipboard(&scenario(&PageHandle::new(&run, &ui)))).map(|_| Some(Phrase::ExportCopied))
         }
-        // One at a time.
+        // Only one trace export runs at a time.
         Deed::Trace | Deed::CopyTrace if run.export_progress().is_some() => Ok(None),
         Deed::Trace | Deed::CopyTrace => {
             let (made, done) = if deed == Deed::Trace {
@@ -147,13 +147,13 @@ fn scenario(page: &PageHandle) -> String {
     page.with_draft(Draft::valid_text).unwrap_or_else(|| page.run.with_player(|player| player.document().to_text()))
 }
 
-/// The picture's width where the page has none that is fit for one, in pixels.
+/// The image width when the timeline does not determine one.
 const WIDTH: f32 = 1280.0;
 
-/// So many pixels of a PNG for one of the page, each way: sharp on fine screens and in print.
+/// Image pixels per CSS pixel, so that a PNG is sharp on high-density screens and in print.
 const FINE: f32 = 2.0;
 
-/// The picture of the present instant, and what the page looks like.
+/// Returns an image of the current instant, and the page's palette.
 fn present(run: &RunHandle, ui: &UiHandle, page: &Element) -> (Picture, Palette) {
     let theme = theme_of(page).unwrap_or_default();
     let (window, width) = run.timeline_view().unwrap_or((Window::default(), WIDTH));

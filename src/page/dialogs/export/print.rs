@@ -1,4 +1,4 @@
-//! The page on paper: what one would hand out.
+//! The print layout: a handout of the current moment.
 
 use gloo_events::EventListener;
 use monscope_core::view::draw::svg;
@@ -12,17 +12,16 @@ use crate::page::stage::canvas::{text_scale, theme_of};
 use crate::page::stage::prose;
 use crate::page::state::{PageHandle, use_page};
 
-/// The width of the picture and the height of its stage on paper that stands, and on paper that lies, in pixels. The
-/// style sheet shows one of them.
+/// The CSS class, image width and stage height in pixels, for portrait and landscape. The style sheet shows one.
 const PAPERS: [(&str, f32, f32); 2] = [("upright", 720.0, 440.0), ("sideways", 1_000.0, 330.0)];
 
 #[derive(PartialEq, Properties)]
 pub struct SheetProps {
-    /// Does the page have the window to itself?
+    /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
 }
 
-/// It is empty until the browser is about to print.
+/// The printed page, which is empty until the browser is about to print.
 #[component]
 pub fn Sheet(props: &SheetProps) -> Html {
     let page = &use_page();

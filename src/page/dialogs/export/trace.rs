@@ -1,4 +1,4 @@
-//! The trace, made a slice at a time: of a long run it is hundreds of megabytes, and the page stays alive meanwhile.
+//! Exports the trace in time slices, so that the page stays responsive. A long trace can be hundreds of megabytes.
 
 use js_sys::Array;
 use monscope_core::player::Player;
@@ -8,20 +8,20 @@ use super::file::{rest, save_blob};
 use crate::page::browser::{now_ms, write_to_clipboard};
 use crate::page::state::RunHandle;
 
-/// What takes no longer than this is done at once, in milliseconds.
+/// An export that takes longer than this continues in the background.
 const AT_ONCE_MS: f64 = 100.0;
 
-/// So long the page is busy with it before others have their turn, in milliseconds.
+/// How long a background export works before it yields to the event loop.
 const SLICE_MS: f64 = 10.0;
 
-/// A browser lets a page copy something only so soon after a press, in milliseconds.
+/// Browsers allow clipboard writes for only a limited time after a click.
 const COPIED_WITHIN_MS: f64 = 4_000.0;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Made {
     Done,
     Stopped,
-    /// It is too long to be copied.
+    /// The trace was not ready within the clipboard's time limit.
     TooLong,
     Refused,
 }
@@ -30,7 +30,7 @@ pub(super) async fn save(run: &RunHandle, name: &str) -> Made {
     let options = BlobPropertyBag::new();
     options.set_type("application/jsonl");
     let parts = Array::new();
-    // Outside of the page's own memory, which has bounds.
+    // Blobs are stored outside the limited wasm memory.
     let keep = |text: String| {
         let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()));
         blob.map(|blob| parts.push(&blob)).is_ok()
@@ -58,7 +58,7 @@ pub(super) async fn copy(run: &RunHandle) -> Made {
     }
 }
 
-/// Gives the trace to `keep`, piece by piece, until that refuses one.
+/// Passes the trace to `write_chunk` in chunks. Fails if `write_chunk` returns `false` or the deadline passes.
 async fn make(run: &RunHandle, by_ms: f64, mut keep: impl FnMut(String) -> bool) -> Made {
     let mut lines = run.with_player(Player::lines);
     let mut end = now_ms() + AT_ONCE_MS;

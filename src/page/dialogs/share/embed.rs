@@ -1,4 +1,4 @@
-//! What an author pastes into a page, and how it looks there.
+//! The Embed dialog: a snippet to paste into another page, and a live preview.
 
 use monscope_core::internal::{Strings, figure_attributes, figure_snippet};
 use monscope_core::scenario::links::embed::{Host, snippet};
@@ -20,14 +20,13 @@ const HOSTS: [(Host, Phrase, Phrase); 4] = [
     (Host::Frame, Phrase::EmbedFrame, Phrase::EmbedFrameHint),
 ];
 
-/// What an element is asked for that shows this moment, and plays on if it does here: by its name, where it is a
-/// built-in scenario as it is.
+/// Returns the options for an element that starts at the current moment, and plays if this run is playing.
 pub(super) fn asked(page: &PageHandle) -> PageOptions {
     let wishes = wishes(page);
     PageOptions {
-        // An element that isn't told to stays where it is.
+        // Elements are paused by default.
         autoplay: page.run.playing().then_some(true),
-        // In a page with a text of its own, little is enough.
+        // The host page has its own text, so default to a minimal layout.
         show: wishes.show.or_else(|| Some(vec![Panel::Stage, Panel::Transport])),
         // An author embeds the whole draft, wherever the playhead is.
         at: wishes.at.filter(|_| !page.is_editing()),
@@ -39,7 +38,8 @@ pub(super) fn asked(page: &PageHandle) -> PageOptions {
     }
 }
 
-/// A figure cannot go back before its start. Once the election is over, it therefore gets the whole run.
+/// Returns the options for a figure. A figure cannot rewind past its start, so after the election it gets the whole
+/// run.
 fn figure_options(page: &PageHandle) -> PageOptions {
     let is_over = page
         .run
@@ -48,11 +48,11 @@ fn figure_options(page: &PageHandle) -> PageOptions {
     PageOptions { at: options.at.filter(|_| !is_over), ..options }
 }
 
-/// What an element tells the page around it.
+/// The events that an element dispatches to its host page.
 const TOLD: [&str; 5] =
     ["monscope-ready", "monscope-events", "monscope-victory", "monscope-violation", "monscope-error"];
 
-/// Keeps to itself what the preview tells: who listens to this element means its own cluster.
+/// Stops the preview's events from bubbling, so that the host page does not mistake them for this element's.
 #[hook]
 fn use_quiet(node: &NodeRef) {
     use_element(node, (), |node: Element| listen(&node, &TOLD, Event::stop_propagation));
@@ -72,7 +72,7 @@ fn preview(options: &PageOptions, is_figure: bool, lang: Lang) -> Html {
     tag.into()
 }
 
-/// The window with the lines to paste, for the moment at which it was opened.
+/// Shows the embed snippet for the moment at which the dialog was opened.
 #[component]
 pub fn EmbedView(props: &ShareProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,4 @@
-//! A link to this very run and moment, and what to paste so that it stands in a page of one's own.
+//! The Share menu and dialog, and links to the current run and moment.
 
 mod compress;
 mod embed;
@@ -33,7 +33,7 @@ pub fn menu(page: &PageHandle) -> Html {
     let item = |label: Phrase, change: Change| menu_item(lang.say(label), page.press(change));
     let is_report = page.view == View::Troubleshoot;
     let has_run = !is_report || page.case.has_cluster();
-    // Of a real cluster, only imported status output has a scenario that stands for it.
+    // A real cluster has an equivalent scenario only if it was imported from status output.
     let has_scenario = !is_report || is_imported(page) && troubleshoot::belongs_to_case(page);
     let has_link = has_page() && (has_scenario || !has_run || page.case.example().is_some());
     html! {
@@ -93,7 +93,7 @@ fn is_imported(page: &PageHandle) -> bool {
     page.run.with_player(|player| matches!(player.scenario().origin, Origin::Ceph { .. }))
 }
 
-/// What a link to this moment says: of a built-in scenario as it is, the name alone.
+/// Returns the options for a link to the current moment. An unchanged built-in scenario is linked by name.
 fn wishes(page: &PageHandle) -> PageOptions {
     let mut moment = page.run.link_options();
     if let Some(text) = page.with_draft(Draft::valid_text) {
@@ -105,11 +105,11 @@ fn wishes(page: &PageHandle) -> PageOptions {
         PageOptions {
             at: moment.at.or(tells.then(|| player.now())),
             waits_at_notes: tells.then_some(true),
-            // It stays until somebody has seen it, as a run does that waits at its notes.
+            // The link opens paused. A story pauses at its notes anyway.
             autoplay: (!tells).then_some(false),
             speed_milli: page.run.real_time_speed(),
             show: page.parts.named.clone(),
-            // The first one opens by itself.
+            // The first panel is the default.
             panel: panels::in_address(page.tab).filter(|_| page.tab != panels::PANELS[0].id),
             mon: page.selected_monitor().filter(|_| page.view == View::Run).map(mon),
             // A link selects events of the first run only.
@@ -120,7 +120,7 @@ fn wishes(page: &PageHandle) -> PageOptions {
     })
 }
 
-/// Opens the panel that a link names, and selects what was selected. A monitor that isn't there is said.
+/// Opens the panel and selects the monitor and event that a link names. Shows an error for an unknown monitor.
 pub fn point(options: &PageOptions, run: &RunHandle, ui: &mut Ui) {
     let panel = PANELS.iter().find(|(_, one)| Some(*one) == options.panel);
     ui.tab = panel.map_or("", |(id, _)| id);
@@ -139,18 +139,17 @@ pub fn point(options: &PageOptions, run: &RunHandle, ui: &mut Ui) {
     });
 }
 
-/// Does the standalone page lie beside the element? Tools that pack pages take only what the element needs, and give it
-/// other names.
+/// Whether the standalone page is deployed beside the element. Bundlers leave it out and rename the other files.
 fn has_page() -> bool {
     scripts::site_folder().is_some()
 }
 
-/// The address of the folder with the page's files.
+/// Returns the URL of the folder that contains the page's files.
 fn folder() -> String {
     scripts::site_folder().unwrap_or_default()
 }
 
-/// The address of the standalone page, without what it is asked for.
+/// Returns the URL of the standalone page, without query or fragment.
 fn address(standalone: bool) -> String {
     let location = window().and_then(|window| window.location().href().ok());
     match location.filter(|_| standalone) {
@@ -162,7 +161,7 @@ fn address(standalone: bool) -> String {
     }
 }
 
-/// The shortest link to this moment; `None`: there is no page that it could lead to.
+/// Returns a minimal link to the current moment, for printing, if a suitable one exists.
 pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
     let PageOptions { text, scenario, seed, at, .. } = wishes(page);
     let options = PageOptions { text, scenario, seed, at, ..PageOptions::default() };
@@ -170,14 +169,14 @@ pub fn short_link(page: &PageHandle, standalone: bool) -> Option<String> {
         Some(src) => Params::parse(&format!("#{}", PageOptions { text: None, ..options }.to_fragment(None)))
             .with("src", &src)
             .text(),
-        // The document would print the answers.
+        // A link that contains the document would reveal the answers.
         None if has_questions(page) => return None,
         None => format!("#{}", options.to_fragment(None)),
     };
     (standalone || has_page()).then(|| address(standalone) + &fragment)
 }
 
-/// The link to the page with these options; a shorter one as soon as the browser has compressed the document.
+/// Returns a link with these options, which gets shorter once the browser has compressed the document.
 #[hook]
 fn use_link(options: &PageOptions, standalone: bool) -> String {
     let packed = use_state(|| None::<(Option<String>, Vec<u8>)>);
@@ -196,7 +195,7 @@ fn use_link(options: &PageOptions, standalone: bool) -> String {
     [&address(standalone), "#", &fragment].concat()
 }
 
-/// Copies a text at the press of a button, and says so: what the page says elsewhere is behind the window.
+/// Renders a Copy button with its own status message, because the dialog covers the page's notifications.
 #[hook]
 fn use_copy(page: &PageHandle, text: &str) -> Html {
     let said = use_state(|| None::<(Phrase, String)>);
@@ -219,7 +218,7 @@ fn use_copy(page: &PageHandle, text: &str) -> Html {
 
 fn select(field: &Element) {
     let (to, backward) = (u32::MAX, "backward");
-    // It fails only for fields of another kind.
+    // Fails only for input types that do not support selection.
     let _ = if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
         input.set_selection_range_with_direction(0, to, backward)
     } else if let Some(area) = field.dyn_ref::<HtmlTextAreaElement>() {
@@ -238,11 +237,11 @@ fn on_focus(event: FocusEvent) {
 
 #[derive(PartialEq, Properties)]
 pub struct ShareProps {
-    /// Does the page have the window to itself?
+    /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
 }
 
-/// Gives the cluster on the stage neutral names, at this very moment of its run: all that is shared then has no others.
+/// Replaces the cluster's names with neutral ones and stays at the same moment, so that nothing shared reveals them.
 fn hide_names(page: &PageHandle, then: Option<Dialog>) {
     page.dispatch(Change::Case(CaseChange::Anonymize(true)));
     if page.view == View::Troubleshoot {
@@ -256,7 +255,7 @@ fn hide_names(page: &PageHandle, then: Option<Dialog>) {
     then.into_iter().for_each(|dialog| page.dispatch(Change::Dialog(dialog)));
 }
 
-/// A button for that, where it is of any use.
+/// Renders the button that anonymizes the cluster, if it was imported.
 pub fn nameless(page: &PageHandle, role: Option<&'static str>, then: Option<Dialog>) -> Html {
     if !is_imported(page) {
         return Html::default();
