@@ -1,5 +1,5 @@
-//! What only the timeline of a recording has: hatched and unknown periods, numbered elections, restarts, and the time
-//! of day.
+//! Draws the timeline elements specific to recordings: inferred and unknown periods, numbered elections, restarts, and
+//! the time of day.
 
 use super::{Strip, Style, WallClock};
 use crate::mon::{MonId, State, Time};

@@ -1,4 +1,4 @@
-//! The axis of time below the lanes: ticks where time is open, a zigzag with its length where it is folded.
+//! Draws the time axis below the lanes: ticks where time is expanded, and a zigzag with a duration where it is folded.
 
 use super::Strip;
 use super::picture::{Layer, Picture, TextLook};
@@ -9,10 +9,10 @@ use crate::view::draw::text_width::text_width;
 use crate::view::wording::Phrase;
 use crate::view::wording::template::push_fixed;
 
-/// The least room from one labelled tick to the next, in pixels.
+/// The minimum distance between labeled ticks, in pixels.
 const LABEL: f32 = 84.0;
 
-/// From one label to the next, where more stretches are in sight than could be told apart.
+/// The distance between labels on a crowded axis, in pixels.
 const RULE: i64 = 120;
 
 const TOOTH: f32 = 7.0;
@@ -46,14 +46,14 @@ impl Strip<'_> {
         }
     }
 
-    /// Are more stretches in sight than could be told apart?
+    /// Whether too many stretches are visible to draw them individually.
     fn is_crowded(&self) -> bool {
         let (from, to) = (self.time(0.0), self.time(self.room.width));
         let before = |at| self.facts.stretches().partition_point(|s| s.from < at);
         self.scale.is_squeezed() && (before(to) - before(from)) as f32 > self.room.width / 16.0
     }
 
-    /// An axis that says at even distances which second stands there.
+    /// Draws an axis with evenly spaced ticks, each labeled with its time in whole seconds.
     fn rule(&self, picture: &mut Picture, (from, to): (f32, f32), y: f32) {
         let right = to.min(self.x(self.facts.until));
         picture.stroke(Layer::Axis, [from, y, right, y]);
@@ -119,7 +119,7 @@ impl Strip<'_> {
             }
             picture.stroke(Layer::Axis, [x, y, x, y + 3.0]);
         }
-        // A stretch that is too short for such a round number has a less round one.
+        // If the part contains no multiple of the major step, label a multiple of a smaller step.
         let part = piece.part;
         let first = |step: u64| part.from.0.div_ceil(step) * step;
         let mut step = big;
@@ -138,7 +138,7 @@ impl Strip<'_> {
             let number = seconds(at, Span(step));
             let words = Phrase::Seconds.with("n", &number).text(self.lang);
             let half = text_width(&words, 11.0, false, self.room.text) / 2.0 + 3.0;
-            // The very first one has no room to its left.
+            // The label at time zero has no room to its left.
             let middle = if at == Time::ZERO { x + half } else { x };
             let is_free = middle - half >= left && middle + half <= right;
             if is_free {
@@ -153,7 +153,7 @@ impl Strip<'_> {
         }
     }
 
-    /// How far a label may reach into the fold at an instant without meeting what is written there.
+    /// Returns how far a tick label may extend into the fold at `at` without overlapping the fold's own label.
     fn spare(&self, at: Time) -> f32 {
         if at > self.facts.until || at == Time::ZERO {
             return 40.0;
@@ -167,7 +167,7 @@ impl Strip<'_> {
         }
     }
 
-    /// What is written below a fold of this width, and how wide that is; `None`: there is no room for it.
+    /// Returns a fold's label and the label's width, or `None` if it does not fit in `width`.
     fn fold_label(&self, part: Part, width: f32) -> Option<(String, f32)> {
         if width < 20.0 {
             return None;
@@ -179,7 +179,7 @@ impl Strip<'_> {
     }
 }
 
-/// The next round number of microseconds: 1, 2 or 5, and zeros.
+/// Rounds up to 1, 2 or 5 times a power of ten.
 fn nice(least: u64) -> u64 {
     let mut step = 1;
     loop {

@@ -1,4 +1,4 @@
-//! From facts to a picture: what lies between two places of the strip.
+//! Draws the outages, lanes and messages in a horizontal range of the timeline.
 
 use super::facts::{Fate, Flight, Step};
 use super::picture::{Layer, Picture, TextLook};
@@ -9,17 +9,18 @@ use crate::view::draw::text_width::text_width;
 use crate::view::draw::{Anchor, Point};
 use crate::view::wording::Phrase;
 
-/// Messages are counted in columns of so many pixels. Where arrows would be closer than a pixel, one bar stands for all
-/// of its column.
+/// The width in pixels of the columns in which dense messages are counted. A column with more than one message per
+/// pixel is drawn as a bar.
 const COLUMN: i64 = 3;
 const CROWD: usize = COLUMN as usize;
 
-/// But only in stretches of so many pixels with more messages than so many: else arrows that leave together go apart,
-/// and can be told from each other. Stretches are counted from 0 s, so that it doesn't depend on where somebody looks.
+/// The width in pixels of the tiles in which message density is measured. Only dense tiles use bars, because elsewhere
+/// arrows that start together fan out and stay readable. Tiles are aligned to time zero, so scrolling does not change
+/// the result.
 const STRETCH: i64 = 1_023;
 const ARROWS: usize = 1_000;
 
-/// An arrow: one line, or two where the message was held between; and where it ends in a cross.
+/// A message's arrow: one line, or two if the message was held, with a cross where it was held or lost.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Arrow {
     first: Option<(Point, Point)>,
@@ -33,17 +34,17 @@ impl Arrow {
     }
 }
 
-/// Lanes are painted from so many pixels further left than is wanted.
+/// How far to the left of the requested range lanes are drawn, in pixels.
 const BEFORE: f32 = 30.0;
 
-/// The instants at which pixels end, each looked up once for all lanes.
+/// Caches the time at the right edge of each pixel, for use by all lanes.
 struct Pixels {
     first: f32,
     ends: Vec<Time>,
 }
 
 impl Pixels {
-    /// When the pixel of a place ends, and where.
+    /// Returns the time and the position of the right edge of the pixel that contains `x`.
     fn end_of(&mut self, strip: &Strip<'_>, x: f32) -> (Time, f32) {
         let place = (x - self.first).max(0.0) as usize;
         let end = |place: usize| self.first + (place + 1) as f32;
@@ -55,7 +56,7 @@ impl Pixels {
 }
 
 impl Strip<'_> {
-    /// All that lies between two places, given in pixels from the left edge.
+    /// Draws the range `from..to`, given in pixels from the left edge.
     pub fn picture(&self, from: f32, to: f32) -> Picture {
         let mut picture = Picture::default();
         self.outages(&mut picture, from, to);
@@ -88,7 +89,7 @@ impl Strip<'_> {
         picture
     }
 
-    /// The messages of a family, and nothing else.
+    /// Draws only the messages of a causal [`Family`].
     pub fn family(&self, family: &Family, from: f32, to: f32) -> Picture {
         let mut picture = Picture::default();
         let (start, end) = (self.time(from), self.time(to));
@@ -100,17 +101,16 @@ impl Strip<'_> {
         picture
     }
 
-    /// What of a part of the strip somebody sees. Words stay within: what is cut off says something else.
+    /// Clips a horizontal range to the viewport. Labels must stay inside it, because a truncated label can mislead.
     pub(super) fn in_sight(&self, (x, end): Point) -> Point {
         (x.max(0.0), end.min(self.room.width))
     }
 
-    /// Does somebody see all of it?
+    /// Whether the whole range `x..end` is inside the viewport.
     pub(super) fn is_in_sight(&self, x: f32, end: f32) -> bool {
         self.in_sight((x, end)) == (x, end)
     }
 
-    // -- while no map can be updated
 
     fn outages(&self, picture: &mut Picture, from: f32, to: f32) {
         let writable = self.facts.writable();
@@ -127,14 +127,14 @@ impl Strip<'_> {
             }
             let until = writable.get(place + 1).map(|(next, _)| *next);
             let end = until.unwrap_or(self.facts.until);
-            // An undisturbed first election is no outage.
+            // An undisturbed first election does not count as an outage.
             let start = if place == 0 { self.facts.startup_limit.max(at) } else { at };
             if end <= start && start > at {
                 continue;
             }
             let stretch = (self.x(start), self.x(end));
             self.outage(picture, stretch, (from, to));
-            // Where there is no row for the waits, they stand here.
+            // If the waits have no row of their own, their labels replace the outage's.
             let is_told = self.heights.foot <= FOOT && self.waits_in(at, end).next().is_some();
             let has_room =
                 !self.room.bare && !matches!(self.style, Style::Aligned { .. }) && self.scale.phases.is_none();
@@ -144,7 +144,7 @@ impl Strip<'_> {
         }
     }
 
-    /// The single bar of [`Style::Bar`]: who leads when.
+    /// Draws the single bar of [`Style::Bar`], which shows each leader's term.
     fn leaders(&self, picture: &mut Picture, from: f32, to: f32) {
         let (writable, h) = (self.facts.writable(), self.heights);
         let first = writable.partition_point(|(at, _)| *at <= self.time(from)).saturating_sub(1);
@@ -186,7 +186,7 @@ impl Strip<'_> {
         }
     }
 
-    /// How long it was, once it is over: until then the verdict counts.
+    /// Labels an outage, with its duration once it has ended. Until then, the headline shows the elapsed time.
     fn outage_words(&self, picture: &mut Picture, stretch: Point, length: Option<Span>) {
         let (left, right) = self.in_sight(stretch);
         let say = |span: Span| {
@@ -204,7 +204,6 @@ impl Strip<'_> {
         }
     }
 
-    // -- lanes
 
     fn lane(&self, picture: &mut Picture, pixels: &mut Pixels, mon: MonId, (from, to): Point) {
         let steps = self.facts.lane(mon);
@@ -220,17 +219,17 @@ impl Strip<'_> {
             place += 1;
             let mut until = self.x(steps.get(place).map_or(end, |next| next.at));
             if until - x < 1.0 {
-                // What is narrower than a pixel is not looked at one by one.
+                // Skip the other state changes within the same pixel.
                 let (pixel, end_x) = pixels.end_of(self, x);
                 let skipped = steps.partition_point(|step| step.at <= pixel);
-                // The last one there may go on for long.
+                // Keep the last of them, which may extend beyond the pixel.
                 place = place.max(skipped.saturating_sub(1));
                 until = self.x(steps.get(place).map_or(end, |next| next.at)).min(end_x);
             }
             self.bar(picture, mon, step.state, (x, until), (from, to));
             self.epoch(picture, mon, step, x, until);
         }
-        // Before it booted for the first time.
+        // The monitor is down until its first boot.
         let start = steps.first().map_or(end, |step| step.at);
         let existed = !self.facts.created_later.contains(&mon);
         if existed && self.x(start) > from && steps.first().is_none_or(|step| step.boots) {
@@ -243,7 +242,7 @@ impl Strip<'_> {
         let (h, y) = (self.heights, self.heights.lane(mon));
         let mut left = x;
         if x < from {
-            // Dashes go on where they would be if all of it were painted.
+            // Skip whole dash periods, so that the pattern does not depend on the painted range.
             left += ((from - x) / 24.0).floor() * 24.0;
         }
         let right = end.min(to + 24.0);
@@ -261,7 +260,7 @@ impl Strip<'_> {
                 block(h.bar)
             }
             Some(State::Electing) => {
-                // Its edge is painted half inside, half outside.
+                // Inset by half a pixel, because the outline is centered on the edge.
                 let wide = (right - left - 1.0).max(0.5);
                 [left + 0.5, y - h.bar / 2.0 + 0.5, wide, (h.bar - 1.0).max(1.0)]
             }
@@ -270,7 +269,7 @@ impl Strip<'_> {
         picture.stroke(pen, numbers);
     }
 
-    /// The epoch stands where a state begins to be seen, if there is room for it.
+    /// Draws the epoch at the visible start of a state's bar, if it fits.
     fn epoch(&self, picture: &mut Picture, mon: MonId, step: &Step, x: f32, end: f32) {
         let (look, epoch) = match (step.state, step.epoch) {
             (Some(State::Leader), Some(epoch)) => (TextLook::EpochLeader, epoch.to_string()),
@@ -296,12 +295,11 @@ impl Strip<'_> {
         }
     }
 
-    // -- messages
 
     fn arrows(&self, picture: &mut Picture, from: f32, to: f32) {
         let left = self.left / SUB;
         let (from_px, to_px) = (left + from as i64, left + to as i64);
-        // Arrows are short where they are many: what flies in from further left is not missed.
+        // Dense arrows are short, so a small margin covers those that enter from the left.
         let first = (from_px - 30).max(0) / STRETCH;
         let begin = self.instant(first * STRETCH);
         let (start, end) = (self.time(from - 8.0), self.time(to + 8.0));
@@ -329,23 +327,24 @@ impl Strip<'_> {
         }
     }
 
-    /// Are there too many messages in this stretch to be told from each other?
+    /// Whether a tile has too many messages to draw as individual arrows.
     fn is_dense(&self, stretch: i64) -> bool {
         let (begin, end) = (stretch * STRETCH, (stretch + 1) * STRETCH);
         self.sent_from(begin, end).len() > ARROWS
     }
 
-    /// Are there so many where the strip ends? What was painted there as arrows is to be painted anew, once it is so.
+    /// Whether the end of the timeline has too many messages for arrows. When this becomes true, the arrows already
+    /// painted there must be repainted as bars.
     pub fn ends_dense(&self) -> bool {
         self.scale.phases.is_none() && self.is_dense(self.scale.x(self.facts.until) / SUB / STRETCH)
     }
 
-    /// The messages sent from one place to another, in pixels from 0 s.
+    /// Returns the messages sent between two positions, given in pixels from time zero.
     fn sent_from(&self, from: i64, to: i64) -> &[Flight] {
         self.facts.sent_in(self.instant(from), self.instant(to))
     }
 
-    /// The instant at a place in pixels from 0 s; none comes after the end.
+    /// Returns the time at `px` pixels from time zero, or the maximum time if that is past the end of the run.
     fn instant(&self, px: i64) -> Time {
         if px * SUB > self.scale.x(self.facts.until) {
             return Time(u64::MAX);
@@ -353,7 +352,7 @@ impl Strip<'_> {
         self.scale.time(px * SUB)
     }
 
-    /// The messages of a column: arrows, or one bar when they are many.
+    /// Draws a column's messages as arrows, or as a stacked bar if there are too many.
     fn messages(&self, picture: &mut Picture, flights: &[Flight], px: i64) {
         if flights.len() <= CROWD {
             flights.iter().for_each(|flight| self.message(picture, flight));
@@ -387,7 +386,7 @@ impl Strip<'_> {
         let way = |part: f32| y + (far_y - y) * part;
         let x = self.x(flight.sent);
         let held = self.facts.is_held(flight);
-        // As far as a message gets in a part of the usual time.
+        // An interrupted arrow spans a third of the typical latency.
         let stub = (self.x(flight.sent + Span(self.facts.folding().usual().0 / 3)) - x).max(5.0);
         if held {
             let stop = (x + stub, way(0.34));

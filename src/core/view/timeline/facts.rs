@@ -1,8 +1,8 @@
-//! What the timeline knows of a run, looked up by time. A player tells it (`facts_of_player.rs`); the logs of
-//! real monitors can do so too, and leave out what nobody knows.
+//! The timeline's data, indexed by time. It is read from a player (`facts_of_player.rs`) or from real monitors' logs,
+//! which leave some values unknown.
 //!
-//! Messages are known where all events are; in a long run that is around the present. What each monitor was, who won
-//! and what people did is known of all of it.
+//! Messages are available only where the full trace is retained, which in a long run is around the current time.
+//! States, victories and actions cover the whole run.
 
 use super::Annotations;
 use super::scale::{Folding, Stretch};
@@ -10,42 +10,42 @@ use super::waits::Wait;
 use crate::mon::{Kind, MonId, State, Time};
 use crate::sim::EventId;
 
-/// How many flights share one "latest end": what was sent long before a stretch of time and lands in it is found
-/// without looking at everything that lies between.
+/// The number of flights per entry of `latest_end`. Range queries skip blocks that ended earlier, and still find a
+/// message that was sent long before the range and arrives in it.
 const BLOCK: usize = 256;
 
-/// From an instant on, a monitor is in this state and epoch.
+/// A change of a monitor's state or epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
     pub at: Time,
-    /// The event that made it so.
+    /// The event that caused the change.
     pub event: EventId,
-    /// `None`: nobody knows.
+    /// `None` if the state is unknown.
     pub state: Option<State>,
-    /// `None`: nobody knows.
+    /// `None` if the epoch is unknown.
     pub epoch: Option<u32>,
-    /// Did its process not run before?
+    /// Whether the monitor was down before this change.
     pub boots: bool,
 }
 
-/// What became of a message.
+/// The delivery status of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Flying,
     Landed,
     Lost,
-    /// Nobody knows.
+    /// The evidence does not show whether the message arrived.
     Unknown,
 }
 
-/// A message, from its send to its end.
+/// A message, from its send to its delivery or loss.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
     pub sent: Time,
-    /// When it ended; while it is flying, when it is going to.
+    /// The time of delivery or loss, or the expected arrival time while in flight.
     pub end: Time,
     pub send: EventId,
-    /// The event of its end; that of its send while it is flying.
+    /// The delivery or drop event, or the send event while in flight.
     pub last: EventId,
     pub kind: Kind,
     pub from: MonId,
@@ -53,60 +53,60 @@ pub struct Flight {
     pub fate: Fate,
 }
 
-/// What a marker stands for.
+/// The kind of event that a [`Landmark`] marks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// A person or the script did something.
+    /// An action by the user or the script.
     Deed,
     Victory,
-    /// A property that must hold was broken.
+    /// An invariant was violated.
     Violation,
-    /// A process ended by itself.
+    /// A monitor aborted or shut itself down.
     End,
 }
 
-/// An instant worth finding again.
+/// A notable event that is marked on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Landmark {
     pub at: Time,
     pub event: EventId,
     pub kind: MarkKind,
-    /// Whom it is about.
+    /// The affected monitor, if any.
     pub mon: Option<MonId>,
 }
 
-/// What is known of a run, by time.
+/// The states, messages, marks and waits of a run, indexed by time.
 #[derive(Clone, Debug, Default)]
 pub struct Facts {
     /// The names of the monitors, without `mon.`.
     pub names: Vec<String>,
-    /// The present instant.
+    /// The playback position.
     pub now: Time,
-    /// Up to when the run is known.
+    /// The end of the known part of the run.
     pub until: Time,
-    /// What kept the cluster from electing a leader, in order of time.
+    /// The waits that delayed the election of a leader, in time order.
     pub(super) waits: Vec<Wait>,
-    /// So many of them lie in outages that ended, the last one then.
+    /// The number of waits that belong to finished outages, and the end of the last such outage.
     pub(super) over: (usize, Time),
-    /// Where the events begin of which the messages are known, and up to which they were read.
+    /// The id of the first event in the retained trace, where message data begins.
     pub(super) begin: u32,
     pub(super) read: u32,
-    /// The latest event that is told in the lanes and by marks.
+    /// The id of the last event that was added to the lanes and marks.
     pub(super) told: u32,
-    /// When the latest event was.
+    /// The time of the last event read.
     pub(super) latest: Time,
     lanes: Vec<Vec<Step>>,
     flights: Vec<Flight>,
     latest_end: Vec<Time>,
-    /// So many blocks are known to have nothing on its way any more that isn't held.
+    /// The number of leading blocks in which every message has ended or is held.
     quiet: usize,
-    /// What landed more than once: each time after the first.
+    /// The second and later deliveries of duplicated messages.
     copies: Vec<Flight>,
     marks: Vec<Landmark>,
     folding: Folding,
-    /// Counts the times that a part of the squeezed scale which was shown already came out differently.
+    /// Incremented whenever content that was already drawn changes position.
     moved: u32,
-    /// When it knows more than this that stays, it begins anew.
+    /// The limit on `history_len`, above which the facts are cleared and read again.
     pub(super) most: usize,
     /// Until this time, the first election is not shown as an outage.
     pub(super) startup_limit: Time,
@@ -118,12 +118,12 @@ pub struct Facts {
 }
 
 impl Facts {
-    /// Nothing is known yet of a cluster of these monitors; `folding` says what a usual flight is.
+    /// Creates empty facts for the named monitors. `folding` supplies the typical message latency.
     pub fn new(names: Vec<String>, folding: Folding) -> Self {
         Self { lanes: vec![Vec::new(); names.len()], names, folding, most: usize::MAX, ..Self::default() }
     }
 
-    /// Forgets all that it was told, but not that the scale has moved.
+    /// Discards all data read so far, and increments the layout revision.
     pub(super) fn clear(&mut self) {
         let names = std::mem::take(&mut self.names);
         let (moved, created_later) = (self.moved + 1, std::mem::take(&mut self.created_later));
@@ -144,7 +144,7 @@ impl Facts {
         Some(self.stretches().iter().take_while(|stretch| stretch.from <= *elected).last()?.to)
     }
 
-    /// The latest event of which it has read all.
+    /// Returns the id of the last event that was read.
     pub const fn upto(&self) -> u32 {
         self.read
     }
@@ -153,7 +153,7 @@ impl Facts {
         &self.folding
     }
 
-    /// From when on maps can be updated, or not.
+    /// Returns the times at which map updates became possible (`true`) or blocked (`false`).
     pub fn writable(&self) -> &[(Time, bool)] {
         self.folding.writable()
     }
@@ -173,7 +173,7 @@ impl Facts {
         &self.waits
     }
 
-    /// Changes when a part of the squeezed scale that was there already has moved.
+    /// Returns a counter that changes whenever content that was already drawn changes position.
     pub const fn moved(&self) -> u32 {
         self.moved
     }
@@ -186,18 +186,18 @@ impl Facts {
         self.lanes.len() - self.unused_lanes
     }
 
-    /// What a monitor was from when on, in order of time.
+    /// Returns a monitor's state changes in time order.
     pub fn lane(&self, mon: MonId) -> &[Step] {
         self.lanes.get(mon.index()).map_or(&[], Vec::as_slice)
     }
 
-    /// All messages that are known, in the order in which they were sent.
+    /// Returns all known messages in send order.
     pub fn flights(&self) -> &[Flight] {
         &self.flights
     }
 
-    /// The messages on their way at some instant from `from` to `to`, in the order in which they were sent. One that is
-    /// held, and has not landed, is on its way for as long as messages ever fly.
+    /// Returns the messages in flight at any time from `from` to `to`, in send order. A message that is still held
+    /// counts as in flight only for the duration of [`Folding::held`].
     pub fn flights_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Flight> {
         let count = self.flights.partition_point(|flight| flight.sent <= to);
         let blocks = self.flights[..count].chunks(BLOCK).zip(&self.latest_end);
@@ -208,7 +208,7 @@ impl Facts {
             .filter(move |flight| self.seen_until(flight) >= from)
     }
 
-    /// Until when a message is on its way, as far as there is anything to be seen of that.
+    /// Returns the last time at which a message's arrow is visible.
     pub(super) fn seen_until(&self, flight: &Flight) -> Time {
         match flight.fate {
             Fate::Unknown => flight.sent + self.folding.held(),
@@ -218,7 +218,7 @@ impl Facts {
         }
     }
 
-    /// The messages that were sent from an instant on, before another one.
+    /// Returns the messages sent in `from..to`.
     pub fn sent_in(&self, from: Time, to: Time) -> &[Flight] {
         let before = |at| self.flights.partition_point(|flight| flight.sent < at);
         &self.flights[before(from)..before(to).max(before(from))]
@@ -232,7 +232,7 @@ impl Facts {
         self.flights.binary_search_by_key(&send, |flight| flight.send).ok()
     }
 
-    /// Was it, or is it, on its way for longer than a message flies: held by a cut, or by a pause?
+    /// Whether a message has taken longer than latency can explain, so that a cut or a pause must have held it.
     pub fn is_held(&self, flight: &Flight) -> bool {
         let end = match flight.fate {
             Fate::Unknown => return false,
@@ -242,13 +242,14 @@ impl Facts {
         end.since(flight.sent) > self.folding.held()
     }
 
-    /// How much it knows that stays when messages go.
+    /// Returns the number of entries that outlive the messages: state changes, marks, stretches and waits.
     pub(super) fn lasting(&self) -> usize {
         let steps: usize = self.lanes.iter().map(Vec::len).sum();
         steps + self.marks.len() + self.stretches().len() + self.waits.len()
     }
 
-    /// What is held may never land: blocks in which nothing else flies are not looked through for its sake.
+    /// Gives a finite end to blocks whose only unfinished messages are held. Held messages may never arrive, and would
+    /// otherwise force every query to scan their block.
     pub(super) fn settle(&mut self) {
         while let Some(last) = self.flights.get((self.quiet + 1) * BLOCK - 1) {
             if last.fate == Fate::Flying && !self.is_held(last) {
@@ -262,7 +263,7 @@ impl Facts {
         }
     }
 
-    /// Finds out until when something of a block is on its way.
+    /// Recomputes the last time at which any message of a block is visible.
     fn find_latest(&mut self, block: usize) {
         let flights = self.flights[block * BLOCK..].iter().take(BLOCK);
         if let Some(latest) = flights.map(|flight| self.seen_until(flight)).max() {
@@ -270,7 +271,7 @@ impl Facts {
         }
     }
 
-    /// Forgets the messages sent before an event: seldom, and by whole blocks.
+    /// Discards messages sent before `event`, in whole blocks and only once enough have accumulated.
     pub(super) fn forget_before(&mut self, event: u32) {
         let gone = self.flights.partition_point(|f| f.send.get() < event);
         if gone > self.flights.len() / 8 + BLOCK {
@@ -278,7 +279,7 @@ impl Facts {
         }
     }
 
-    /// Forgets so many of the messages, from the first one on.
+    /// Discards the oldest `count` messages.
     pub(super) fn forget_flights(&mut self, count: usize) {
         self.flights.drain(..count);
         self.latest_end.drain(..count.div_ceil(BLOCK));
@@ -287,19 +288,19 @@ impl Facts {
         self.copies.retain(|copy| copy.sent >= first);
     }
 
-    /// Something happened that is to be found again; they come in order.
+    /// Appends a mark. Marks must be added in time order.
     pub fn mark(&mut self, mark: Landmark) {
         self.marks.push(mark);
     }
 
-    /// A monitor is something else from now on.
+    /// Records a change of a monitor's state or epoch.
     pub fn step(&mut self, mon: MonId, step: Step) {
         let Some(lane) = self.lanes.get_mut(mon.index()) else {
             return;
         };
         match lane.last_mut() {
             Some(last) if last.state == step.state && last.epoch == step.epoch => {}
-            // Of several changes at an instant only the last one lasts.
+            // Of several changes at the same time, keep only the last.
             Some(last) if last.at == step.at => {
                 let boots = last.boots || step.boots;
                 *last = Step { boots, ..step };
@@ -308,13 +309,13 @@ impl Facts {
         }
     }
 
-    /// A message leaves; they come in order.
+    /// Records a sent message. Messages must be added in send order.
     pub fn send(&mut self, flight: Flight) {
         if self.flights.len().is_multiple_of(BLOCK) {
             self.latest_end.push(Time::ZERO);
         }
         self.flights.push(flight);
-        // It may never land: until it does, it counts as on its way.
+        // The block has no end until this message is delivered or lost.
         if let Some(latest) = self.latest_end.last_mut() {
             *latest = Time(u64::MAX);
         }
@@ -323,7 +324,7 @@ impl Facts {
         }
     }
 
-    /// A message that is on its way is going to land then.
+    /// Sets the expected arrival time of a message in flight.
     pub(super) fn expect(&mut self, send: EventId, due: Time) {
         if let Some(place) = self.place(send) {
             let flight = &mut self.flights[place];
@@ -333,7 +334,7 @@ impl Facts {
         }
     }
 
-    /// A message ends, by this event.
+    /// Records that the event `last` delivered or dropped a message.
     pub fn land(&mut self, send: EventId, fate: Fate, end: Time, last: EventId) {
         let Some(place) = self.place(send) else {
             return;
@@ -351,20 +352,20 @@ impl Facts {
         }
     }
 
-    /// Something happens from `from` to `to`: the squeezed scale is open there.
+    /// Marks the period from `from` to `to` as active, so that the compressed scale expands it.
     pub fn open(&mut self, from: Time, to: Time) {
         if self.folding.open(from, to) {
             self.moved += 1;
         }
     }
 
-    /// The stretches of the squeezed scale.
+    /// Returns the periods that the compressed scale expands.
     pub fn stretches(&self) -> &[Stretch] {
         self.folding.stretches()
     }
 }
 
-/// Does a flight of this kind open the squeezed scale? Leases and pings come and go all the time.
+/// Whether messages of this kind expand the compressed scale. Leases and pings do not, because they never stop.
 pub(crate) const fn opens(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }

@@ -1,4 +1,4 @@
-//! What a player knows, as facts.
+//! Reads the timeline's [`Facts`] from a player's trace.
 
 use super::Notes;
 use super::facts::{Facts, Fate, Flight, Landmark, MarkKind, Step};
@@ -13,7 +13,7 @@ use crate::view::narration::lane_count;
 use crate::view::verdict::{MAX_STARTUP, Telling, action};
 use crate::view::wording::{Lang, Phrase};
 
-/// The facts of a player's run, nothing read yet.
+/// Creates empty facts for a player's run. Call [`Facts::read`] to fill them.
 pub fn facts_of(player: &Player) -> Facts {
     let scenario = player.scenario();
     let (shortest, longest) = scenario.network.latency;
@@ -30,7 +30,8 @@ pub fn facts_of(player: &Player) -> Facts {
 }
 
 impl Facts {
-    /// Reads what is new since the last time. When events that were read are no more, begin with new facts.
+    /// Reads the events added since the last call. If events that were already read have been undone, create new facts
+    /// instead.
     pub fn read(&mut self, player: &Player) {
         self.read_events(player.known(), player.known_marks(), Some(player));
         self.set_lane_count(lane_count(player));
@@ -39,7 +40,7 @@ impl Facts {
     /// Outages, waits and the current time need the player, which callers of release `432a30c` do not pass.
     pub(crate) fn read_events(&mut self, known: &[Event], marks: &[Event], player: Option<&Player>) {
         if self.lasting() > self.most {
-            // What the run itself does not keep any more goes here, too.
+            // Start over, to drop the history that the trace itself no longer retains.
             self.clear();
         }
         let reigns = player.map(Player::reigns).unwrap_or_default();
@@ -54,7 +55,7 @@ impl Facts {
         let before = self.read;
         let begin = known.first().map_or(1, |first| first.id.get());
         if begin < self.begin || begin > self.read + 1 {
-            // Somebody came to another stretch of the run.
+            // A seek has moved the retained trace to another part of the run.
             self.forget_flights(self.flights().len());
             self.read = begin - 1;
         }
@@ -87,7 +88,7 @@ impl Facts {
         }
     }
 
-    /// Reads the marks that were not told yet and come before an event.
+    /// Adds the unread marks whose event id is less than `end_id`.
     fn tell(&mut self, marks: &[Event], before: u32) {
         let new = marks.partition_point(|mark| mark.id.get() <= self.told);
         for mark in &marks[new..] {
@@ -100,7 +101,7 @@ impl Facts {
         }
     }
 
-    /// What opens the scale, and what flies.
+    /// Records an event's message, if any, and expands the scale around activity.
     fn take(&mut self, event: &Event) {
         match event.kind {
             EventKind::Send => {
@@ -132,7 +133,7 @@ impl Facts {
         }
     }
 
-    /// What is known of the whole run.
+    /// Records a state change or a mark. These are kept for the whole run.
     fn keep(&mut self, event: &Event) {
         let kind = match event.kind {
             EventKind::State | EventKind::Epoch => {
@@ -157,10 +158,10 @@ impl Facts {
     }
 }
 
-/// The names of a quorum have so many letters at most; else they are counted.
+/// If a quorum's names are longer than this in total, the label shows its size instead.
 const NAMES_MOST: usize = 24;
 
-/// The names of the quorum that an event tells by rank; `None`: ranks had changed by then.
+/// Returns the names of an event's quorum, or `None` if ranks may have changed before the event.
 fn quorum_names(player: &Player, event: &Event) -> Option<String> {
     let changes = |action: &Action| matches!(action, Action::Add(_) | Action::Remove(_));
     let mut before = player.script().iter().take_while(|by| by.at <= event.at);
@@ -220,18 +221,18 @@ impl Notes for Player {
     }
 }
 
-/// So far into the future it is looked for what came of an event, in events.
+/// The maximum number of later events searched for an event's effects.
 const FAR: usize = 100_000;
 
-/// The family of an event: its causes up to what somebody did, and what came of it, message by message.
+/// The events causally related to one event: its chain of causes, and its direct and indirect effects.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Family {
     pub members: Vec<EventId>,
 }
 
 impl Family {
-    /// The family of an event among all that are kept. Of timers only that of an election passes it on; else
-    /// everything would come of everything.
+    /// Collects an event's family from the retained trace. Effects are followed through the election timer only,
+    /// because the other timers would connect every event to every other.
     pub fn of(player: &Player, id: EventId) -> Self {
         let at = |id: EventId| player.known_event(id);
         let mut members = Vec::new();
@@ -243,7 +244,7 @@ impl Family {
         }
         members.reverse();
         for event in player.known_between(id.get(), u32::MAX).iter().take(FAR) {
-            // What came of its causes by other ways is not its own.
+            // Exclude the other effects of the event's ancestors.
             let own = |cause: &EventId| *cause >= id && members.binary_search(cause).is_ok();
             if follows(event) && event.cause.as_ref().is_some_and(own) {
                 members.push(event.id);

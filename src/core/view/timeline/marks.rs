@@ -8,10 +8,10 @@ use crate::mon::{State, Time};
 use crate::view::draw::Anchor;
 use crate::view::draw::text_width::text_width;
 
-/// How far a label reaches beyond its mark at most, in pixels.
+/// The maximum distance that a label extends from its mark, in pixels.
 const LABEL: f32 = 260.0;
 
-/// Of marks that stand closer than so many pixels, one is painted.
+/// Only one mark is drawn in each column of this width, in pixels.
 const MARK: i64 = 8;
 
 impl Strip<'_> {
@@ -21,7 +21,7 @@ impl Strip<'_> {
         marks[first..].iter().take_while(move |mark| mark.at <= to)
     }
 
-    /// At which height a mark stands: in its lane, or above all of them.
+    /// Returns a mark's y coordinate: in its monitor's lane, or above all lanes.
     pub(super) fn mark_y(&self, mark: &Landmark) -> f32 {
         match mark.mon {
             Some(mon) if mark.kind != MarkKind::Victory => self.heights.lane(mon),
@@ -35,21 +35,21 @@ impl Strip<'_> {
         for mark in self.marks_in(start, end) {
             let (sub, x) = (self.scale.x(mark.at), self.x(mark.at));
             let y = self.mark_y(mark);
-            // Above the lanes, and in them.
+            // Marks above the lanes and marks inside them are thinned out separately.
             let last = &mut painted[usize::from(y > self.heights.top)];
             let column = sub / (MARK * SUB);
             if std::mem::replace(last, column) == column && mark.kind != MarkKind::Violation {
                 continue;
             }
             match mark.kind {
-                // The phase bar shows it.
+                // The phase bar already shows victories.
                 MarkKind::Victory if self.scale.phases.is_some() => {}
                 MarkKind::Victory => picture.crowns.push((x + 7.0, self.heights.top - 4.0)),
                 MarkKind::Deed if mark.mon.is_none() => {
                     let bottom = self.heights.bottom;
                     picture.stroke(Layer::Deed, [x, self.heights.top - 18.0, x, bottom]);
                 }
-                // A cross ends something.
+                // Crosses are reserved for actions that stop a monitor.
                 MarkKind::Deed if !self.ends_process(mark) => picture.stroke(Layer::Tick, [x, y - 5.0, x, y + 5.0]),
                 MarkKind::Deed | MarkKind::End => picture.cross(Layer::Broken, (x, y), 4.0),
                 MarkKind::Violation => {
@@ -76,7 +76,8 @@ impl Strip<'_> {
         lane[..steps].last().is_some_and(|step| step.state == Some(State::Down))
     }
 
-    /// What is said beside a mark, and where it begins: after the mark, or before it where the strip ends too soon.
+    /// Returns the left edge and the text of a mark's label, which follows the mark, or precedes it near the right
+    /// edge.
     fn mark_label(&self, mark: &Landmark) -> Option<(f32, String)> {
         let x = self.x(mark.at);
         let row = self.row(mark);
@@ -90,7 +91,7 @@ impl Strip<'_> {
             return self.is_free(mark, right + 6.0).then_some((left, words));
         }
         let left = x - 8.0 - (right - left);
-        // The last one before it in this row, with what may stand beside that.
+        // The label must clear the previous mark in this row, and that mark's label.
         let marks = self.facts.marks();
         let earlier = marks.partition_point(|other| other.event < mark.event);
         let near = marks[..earlier].iter().rev();
@@ -100,8 +101,8 @@ impl Strip<'_> {
         (left >= 0.0 && free && !in_lane).then_some((left, words))
     }
 
-    /// In which row it is said what a mark is: in the lane of a monitor that is down from then on, as nothing else
-    /// stands there, or above all lanes.
+    /// Returns the y coordinate of a mark's label: in the monitor's lane if the monitor is down, which leaves the lane
+    /// empty, or else above all lanes.
     fn row(&self, mark: &Landmark) -> f32 {
         let down = mark.mon.is_some_and(|mon| {
             let steps = self.facts.lane(mon);
@@ -112,12 +113,12 @@ impl Strip<'_> {
         if down { self.mark_y(mark) } else { self.heights.top - 9.0 }
     }
 
-    /// Does a mark stand in a row, or what is said of it?
+    /// Whether a mark or its label is in the given row.
     fn is_met_in(&self, mark: &Landmark, row: f32) -> bool {
         self.mark_y(mark) == row || self.row(mark) == row
     }
 
-    /// What is said after a mark, and from where to where.
+    /// Returns a mark's label, with its left and right edges when it is placed after the mark.
     fn after_mark(&self, mark: &Landmark) -> (String, f32, f32) {
         let x = self.x(mark.at);
         let gap = match mark.kind {
@@ -131,8 +132,8 @@ impl Strip<'_> {
         (words, x + gap, x + gap + wide)
     }
 
-    /// Is there nothing else beside a mark, up to this place? Looked up in what is known, not in what is painted, so
-    /// that it doesn't depend on where somebody looks.
+    /// Whether the row is empty from `mark` to `end_x`. This checks all marks, painted or not, so that scrolling does
+    /// not change the result.
     fn is_free(&self, mark: &Landmark, up_to: f32) -> bool {
         let row = self.row(mark);
         let later = self.marks_in(mark.at, self.time(up_to));

@@ -1,7 +1,7 @@
-//! The space-time strip: a lane a monitor, arrows for messages, and everything that happened, by virtual time.
+//! The timeline: a space-time diagram with a lane for each monitor, arrows for messages, and marks for events.
 //!
 //! ```text
-//! Facts (by time) -> Scale (time <-> width) -> Strip (geometry, hits) -> Picture (strokes a pen, texts) -> Shapes
+//! Facts (by time) -> Scale (time <-> x) -> Strip (geometry, hit tests) -> Picture (layers, text) -> Shapes
 //! ```
 
 mod annotations;
@@ -29,15 +29,15 @@ use crate::mon::{MonId, Time};
 use crate::sim::EventId;
 use scale::SUB;
 
-/// The room of a strip, and how much it tells.
+/// The size and level of detail of a timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Room {
-    /// In CSS pixels, like its height.
+    /// The width in CSS pixels.
     pub width: f32,
     pub height: f32,
-    /// How wide the page's font is against the table of [`super::draw::text_width`].
+    /// The width of the page's font relative to the table in [`super::draw::text_width`].
     pub text: f32,
-    /// Lanes only, without arrows and words.
+    /// Whether to draw only the lanes, without arrows or text.
     pub bare: bool,
 }
 
@@ -56,30 +56,30 @@ pub enum Style {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Heights {
-    /// Where the first lane begins.
+    /// The top of the first lane.
     pub top: f32,
-    /// From one lane to the next.
+    /// The vertical distance between adjacent lanes.
     pub pitch: f32,
-    /// How high a full lane is.
+    /// The height of a full bar, such as the leader's.
     pub bar: f32,
-    /// How high the lane of a peon is.
+    /// The height of a peon's bar.
     pub thin: f32,
-    /// Where the last lane ends.
+    /// The bottom of the last lane.
     pub bottom: f32,
-    /// The room below it.
+    /// The space below the last lane.
     foot: f32,
 }
 
-/// Above the lanes: crowns and quorums.
+/// The space above the lanes, for crowns and quorum labels.
 const HEAD: f32 = 22.0;
-/// Below the lanes: the outages, and the axis.
+/// The space below the lanes, for outage labels and the axis.
 const FOOT: f32 = 50.0;
-/// From the lowest line of the picture up to the axis.
+/// The distance from the axis line to the bottom of the timeline.
 const AXIS: f32 = 22.0;
-/// The waits have a row of their own, unless the strip is lower than this.
+/// The height of the row of waits, which short timelines omit.
 const WAITS: f32 = 18.0;
 const WAITS_FROM: f32 = 112.0;
-/// What a strip needs above and below its lanes, in pixels.
+/// The total space above and below the lanes, in pixels.
 pub(super) const MARGINS: f32 = HEAD + FOOT + WAITS;
 
 /// The space above the lanes in the compact styles, and below them for one or two lines of text.
@@ -91,7 +91,7 @@ const PHASE_MARGINS: (f32, f32) = (6.0, 2.0);
 /// The space above and below the lanes of a recording.
 const RECORDED_MARGINS: (f32, f32) = (18.0, AXIS + 2.0);
 
-/// The room below the lanes of a strip that is so high.
+/// Returns the space below the lanes in a timeline of the given height.
 pub const fn foot(height: f32) -> f32 {
     if height < WAITS_FROM { FOOT } else { FOOT + WAITS }
 }
@@ -130,18 +130,18 @@ impl Heights {
     }
 }
 
-/// Says what a mark stands for: a sentence is made when it is in sight.
+/// Supplies the labels of marks on demand, so that only visible labels are built.
 pub trait Notes {
     fn note(&self, mark: &Landmark, lang: Lang) -> String;
 }
 
-/// A strip at a place and scale.
+/// A view of the timeline at one scroll position and scale.
 #[derive(Clone, Copy)]
 pub struct Strip<'a> {
     notes: &'a dyn Notes,
     facts: &'a Facts,
     scale: Scale<'a>,
-    /// What stands at its left edge, in 256ths of a pixel from 0 s.
+    /// The scroll position of the left edge, in 256ths of a pixel from time zero.
     left: i64,
     pub(crate) room: Room,
     heights: Heights,
@@ -151,16 +151,16 @@ pub struct Strip<'a> {
     hides_forecast: bool,
 }
 
-/// What lies at a place of the strip.
+/// The result of a hit test on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// The event it stands for: how a message ended (or its send, while it flies), what was done, or what made a
-    /// monitor what it is there.
+    /// The event under the pointer: a message's delivery or loss (its send while it is in flight), a mark's event, or
+    /// the event that caused a monitor's state.
     pub event: EventId,
     pub message: bool,
 }
 
-/// How far from an arrow or a marker the pointer may be, in pixels.
+/// The maximum distance from the pointer to an arrow or a mark, in pixels.
 const REACH: f32 = 6.0;
 
 impl<'a> Strip<'a> {
@@ -180,7 +180,7 @@ impl<'a> Strip<'a> {
         Self { hides_forecast, ..self }
     }
 
-    /// Whether it shows messages, marks and seconds.
+    /// Whether the timeline shows messages, marks and the time axis.
     const fn is_detailed(&self) -> bool {
         !self.room.bare && matches!(self.style, Style::Full) && !self.facts.is_recorded()
     }
@@ -197,13 +197,13 @@ impl<'a> Strip<'a> {
         (sub - self.left) as f32 / SUB as f32
     }
 
-    /// The instant at a place; never one after what is known.
+    /// Returns the time at `x`, clamped to the known part of the run.
     pub fn time(&self, x: f32) -> Time {
         self.scale.time(self.left + (x * SUB as f32) as i64)
     }
 
-    /// The place from which on the strip may look different when more is known than up to an instant: where the last
-    /// fold begins, or the last outage.
+    /// Returns the leftmost x that may need repainting once the run extends beyond `known_until`: the start of the last
+    /// fold or of the last outage.
     pub fn live_from(&self, known: Time) -> f32 {
         let last = self.facts.stretches().iter().rev().find(|s| s.from <= known);
         let from = last.map_or(Time::ZERO, |stretch| stretch.to).min(known);
@@ -212,7 +212,7 @@ impl<'a> Strip<'a> {
         self.x(outage.map_or(from, |(at, _)| from.min(*at)))
     }
 
-    /// What lies at a place: a marker, a message, or a monitor's state.
+    /// Returns the mark, message or monitor state at a point.
     pub fn hit(&self, x: f32, y: f32) -> Option<Found> {
         let (from, to) = (self.time(x - REACH), self.time(x + REACH));
         let found = |event, message| Found { event, message };
@@ -250,7 +250,7 @@ impl<'a> Strip<'a> {
     }
 }
 
-/// How far a point is from the line between two others.
+/// Returns the distance from `point` to the line segment from `a` to `b`.
 fn far(p: Point, a: Point, b: Point) -> f32 {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let square = dx * dx + dy * dy;

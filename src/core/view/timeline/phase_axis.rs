@@ -15,7 +15,7 @@ use crate::view::wording::{Lang, Line};
 /// The height of the bar in an image, in pixels.
 pub(in crate::view) const BAR_HEIGHT: f32 = 28.0;
 
-/// Times outside the bar are placed this far beyond its ends, in pixels, where nothing that is drawn for them shows.
+/// Times outside the bar are placed this many pixels beyond its ends, so that their shapes are not visible.
 const OFF_SCREEN: i64 = 1_000;
 
 #[derive(Clone, Copy, Debug)]
@@ -33,7 +33,7 @@ impl PhaseBar {
         scale
     }
 
-    /// The bar for an image, above lanes that are drawn in `room`. The page shows buttons instead.
+    /// Draws the bar for an image, above lanes that fill `viewport`. The page shows buttons instead.
     pub(in crate::view) fn shapes(&self, room: Room, lang: Lang) -> Vec<Shape> {
         let (mut shapes, mut left) = (Vec::new(), GUTTER);
         for segment in &self.segments {
@@ -85,7 +85,7 @@ impl<'a> PhaseAxis<'a> {
         segment.start + Span((length * i128::from((x - left).min(width)) / i128::from(width.max(1))) as u64)
     }
 
-    /// Whether a message is drawn: the leading candidate's proposals and acks, and victory messages, are.
+    /// Whether a message is drawn. Only victories and the leading candidate's proposals and acks are.
     pub fn shows(self, flight: &Flight) -> bool {
         let is_in_view = (0..=self.width).contains(&self.x(flight.sent));
         // Messages to the other side of a partition would only cross the lanes without arriving.

@@ -1,4 +1,4 @@
-//! What is to be painted of the strip, sorted by the pen that paints it: a painter sets each pen up once.
+//! The timeline's geometry, grouped by layer so that the painter sets up each pen only once.
 
 use super::Strip;
 use crate::mon::{Kind, MonId, State};
@@ -7,7 +7,7 @@ use crate::view::draw::svg::tenths;
 use crate::view::draw::{Anchor, Form, Pen, Point, Shape, Type};
 use crate::view::wording::{Line, Phrase};
 
-/// What is painted by one pen. They are used in this order.
+/// A group of shapes that share a pen. The variants are in drawing order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Layer {
@@ -43,8 +43,8 @@ pub enum Layer {
     Broken,
 }
 
-/// Every layer's pen. One that fills is for boxes, another one for lines. Kinds of message differ by dash and weight as
-/// well as by hue.
+/// The pen of each [`Layer`]. Pens with a fill draw boxes, and the others draw lines. Message kinds differ in dash
+/// pattern and width as well as in color.
 const PENS: [Pen; 30] = [
     Pen::fill("outage"),
     Pen::line("down", 1.25).dashed(3.0, 5.0),
@@ -78,7 +78,7 @@ const PENS: [Pen; 30] = [
     Pen::line("fault", 2.0),
 ];
 
-/// How much arrows still cover when others are to stand out.
+/// The opacity of faded arrows while others are highlighted.
 const PALE: f32 = 0.16;
 
 impl Layer {
@@ -115,7 +115,7 @@ impl Layer {
         }
     }
 
-    /// Messages that are too many for arrows.
+    /// Returns the layer for the bars that replace dense arrows of this kind.
     pub const fn of_many(kind: Kind) -> Self {
         match Self::of_kind(kind) {
             Self::Quiet | Self::Paxos => Self::ManyPaxos,
@@ -125,7 +125,7 @@ impl Layer {
     }
 }
 
-/// How a text looks. Those of one font stand together: to set one takes longer than to write with it.
+/// A text style. Styles that share a font are adjacent, because switching fonts costs more than drawing text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TextLook {
     EpochLeader,
@@ -152,7 +152,7 @@ impl TextLook {
         }
     }
 
-    /// The width of the background round its letters.
+    /// Returns the width of the background outline around the letters.
     const fn halo(self) -> f32 {
         match self {
             Self::Alarm | Self::Note => 4.0,
@@ -169,12 +169,12 @@ pub struct Text {
     pub words: String,
 }
 
-/// What is to be painted of the strip. Coordinates are CSS pixels from its left upper corner.
+/// The geometry and text of a timeline, in CSS pixels from its top left corner.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picture {
     /// The boxes or lines of each layer.
     pub strokes: [Vec<[f32; 4]>; PENS.len()],
-    /// The middle of the foot of each crown.
+    /// The bottom center of each crown.
     pub crowns: Vec<Point>,
     pub texts: Vec<Text>,
 }
@@ -193,7 +193,7 @@ impl Picture {
         self.stroke(layer, [x + r, y - r, x - r, y + r]);
     }
 
-    /// As a display list; with `pale`, arrows are to be seen just so.
+    /// Converts the picture to a display list. With `fade_messages`, arrows are drawn faintly.
     pub fn shapes(mut self, pale: bool) -> Vec<Shape> {
         let mut out = Vec::new();
         for (place, (at, mut pen)) in self.strokes.into_iter().zip(PENS).enumerate() {
@@ -223,14 +223,14 @@ impl Picture {
     }
 }
 
-/// The room for the names, in pixels.
+/// The width of the column of monitor names, in pixels.
 pub const GUTTER: f32 = 80.0;
 
-/// Names stand closer than this no more, in pixels.
+/// The minimum lane pitch at which monitor names are drawn, in pixels.
 const NAMED_FROM: f32 = 11.0;
 
 impl Strip<'_> {
-    /// The display list for the range `from..to`, in pixels. With `pale`, messages are faded.
+    /// Returns the display list for the range `from..to`, in pixels.
     pub fn draw(&self, from: f32, to: f32, pale: bool) -> Vec<Shape> {
         let mut shapes = self.picture(from, to).shapes(pale);
         if let Some(annotations) = self.facts.annotations.as_ref().filter(|_| !self.room.bare) {
@@ -239,25 +239,25 @@ impl Strip<'_> {
         shapes
     }
 
-    /// All of it for a picture that nobody moves in: the lanes, the playhead, the names beside. What reaches beyond the
-    /// lanes lies below a ground of that colour.
+    /// Draws the lanes, the playhead and the monitor names for a static image. Anything that overflows the lanes is
+    /// covered with the `background` color.
     pub fn shapes(&self, ground: &'static str) -> Vec<Shape> {
         let (room, h) = (self.room, self.heights);
         let mut out = self.draw(0.0, room.width, false);
         let (x, foot) = (self.x(self.facts.now), h.axis().max(h.bottom));
         if self.facts.until > self.facts.now && !self.facts.is_recorded() {
-            // What is known of the time after the present is pale.
+            // Fade the part of the run after the playhead.
             let mut after = Shape::filled_box("panel", [x, 0.0, (room.width - x).max(0.0), foot]);
             after.pen.opacity = 0.72;
             out.push(after);
         }
-        // It stays within the lanes, clear of the labels above and below them.
+        // The playhead stays within the lanes, clear of the labels above and below them.
         let head = ["M-5 -4H5L1 2V", &tenths(h.bottom - h.top + 4.0), "H-1V2Z"].concat();
         out.push(Shape::path(Pen::fill("ink"), head, [x, h.top, 0.0, 1.0]));
         self.with_names(out, ground)
     }
 
-    /// Moves `out` to the right of the monitors' names, and covers what reaches beyond the lanes.
+    /// Moves `out` to the right of the monitors' names, and covers anything that overflows the lanes.
     pub(crate) fn with_names(&self, mut out: Vec<Shape>, ground: &'static str) -> Vec<Shape> {
         let (room, h) = (self.room, self.heights);
         for left in [-GUTTER, room.width] {

@@ -1,57 +1,57 @@
-//! From virtual time to the width of the strip and back: in whole microseconds and 256ths of a pixel.
+//! Converts between simulated time, in microseconds, and timeline positions, in 256ths of a pixel.
 //!
-//! *Squeezed*, the stretches in which something flies are opened. Between them calm time is folded to a few pixels,
-//! more for longer ones; time in which no map can be updated is seen as what it is: a wait. In *real time* a second is
-//! as wide as any other.
+//! The compressed (*squeezed*) scale expands the *stretches* in which messages are in flight. Idle time between them is
+//! *folded* to a width that grows logarithmically. Folds during an outage are wider, so that the wait is visible. The
+//! real-time scale is linear.
 
 use super::phase_axis::PhaseAxis;
 use crate::mon::{Span, Time};
 
-/// 256ths of a pixel.
+/// The number of subpixel units in a pixel.
 pub const SUB: i64 = 256;
 
-/// How wide a usual flight is at zoom 1, in pixels.
+/// The width of the typical message latency at zoom 1, in pixels.
 const FLIGHT_PX: u64 = 36;
 
-/// How wide a second of real time is at zoom 1, in pixels.
+/// The width of a second on the real-time scale at zoom 1, in pixels.
 const SECOND_PX: u64 = 36;
 
-/// A fold is so wide at least, and so much wider each time its length doubles (from a second on).
+/// A fold's minimum width, and the width it gains each time its duration doubles beyond a second.
 const FOLD_PX: u64 = 30;
 const FOLD_MORE_PX: u64 = 11;
 
-/// How wide a second of a wait is at zoom 1, in pixels, and of how much of it.
+/// The width of a second of a wait at zoom 1, in pixels. It applies up to `MAX_LINEAR_WAIT`.
 const WAIT_PX: u64 = 40;
 const WAIT_MOST: Span = Span::from_secs(10);
 
-/// A stretch of time that is open, and how much lies before it.
+/// A period of activity that the compressed scale expands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     pub from: Time,
     pub to: Time,
-    /// How much open time there is before it.
+    /// The total duration of all earlier stretches.
     open_before: Span,
-    /// How wide all folds before it are at zoom 1, in 256ths of a pixel.
+    /// The total width of all earlier folds at zoom 1, in 256ths of a pixel.
     folds_before: u64,
 }
 
-/// Which stretches are open, and what a usual flight is.
+/// The division of a run into expanded stretches and folded idle time.
 #[derive(Clone, Debug, Default)]
 pub struct Folding {
     usual: Span,
     longest: Span,
     stretches: Vec<Stretch>,
-    /// From when on maps can be updated, or not.
+    /// The times at which map updates became possible (`true`) or blocked (`false`).
     writable: Vec<(Time, bool)>,
 }
 
 impl Folding {
-    /// Flights usually take `usual`, and hardly ever longer than `longest`.
+    /// Creates an empty folding for a network with the given message latencies.
     pub fn new(usual: Span, longest: Span) -> Self {
         Self { usual: Span(usual.0.clamp(500, 2_000_000)), longest, ..Self::default() }
     }
 
-    /// The same without any stretch.
+    /// Returns an empty folding with the same latencies.
     pub(super) fn emptied(&self) -> Self {
         Self { stretches: Vec::new(), writable: Vec::new(), ..*self }
     }
@@ -60,7 +60,7 @@ impl Folding {
         self.usual
     }
 
-    /// What takes longer than this is held by something.
+    /// Returns the flight time above which a message is considered held by a cut or a pause.
     pub const fn held(&self) -> Span {
         Span(self.longest.0 * 3 + 20_000)
     }
@@ -73,7 +73,7 @@ impl Folding {
         &self.writable
     }
 
-    /// True: what was shown has moved.
+    /// Replaces the outage boundaries, and returns whether any existing stretch moved.
     pub(super) fn set_writable(&mut self, writable: Vec<(Time, bool)>) -> bool {
         let same = self.writable.iter().zip(&writable);
         let same = same.take_while(|(old, new)| old == new).count();
@@ -82,20 +82,20 @@ impl Folding {
         let Some(changed) = changed.into_iter().flatten().min() else {
             return false;
         };
-        // What a fold is, its beginning says.
+        // Whether a fold is a wait depends only on its start, so earlier folds are unaffected.
         let first = self.stretches.partition_point(|s| s.to < changed) + 1;
         let before = self.stretches.last().copied();
         self.add_up(first.min(self.stretches.len()));
         self.stretches.last().copied() != before
     }
 
-    /// Is time that is folded from this instant on a wait?
+    /// Whether a fold that starts at `from` is a wait during an outage.
     fn is_wait(&self, from: Time) -> bool {
         let next = self.writable.partition_point(|(at, _)| *at <= from);
         next > 0 && !self.writable[next - 1].1
     }
 
-    /// How wide a fold is at zoom 1, in 256ths of a pixel.
+    /// Returns a fold's width at zoom 1, in 256ths of a pixel.
     fn fold(&self, from: Time, to: Time) -> u64 {
         let length = to.since(from);
         let least = fold(length);
@@ -106,13 +106,12 @@ impl Folding {
         (WAIT_PX * 256 * seen.0 / 1_000_000 + least - fold(seen)).max(least)
     }
 
-    /// Something happens from `from` to `to`: the scale is open there. True: what was shown before the last stretch, or
-    /// after this one, has moved.
+    /// Expands the scale from `from` to `to`, merging nearby stretches. Returns whether existing content moved.
     pub(super) fn open(&mut self, from: Time, to: Time) -> bool {
         let pad = Span(self.usual.0 / 3);
         let near = Span(self.usual.0 * 5);
         let (mut from, mut to) = (Time(from.0.saturating_sub(pad.0)), to + pad);
-        // Nearly always it is the last one that goes on.
+        // Fast path: the period nearly always extends the last stretch.
         if let Some(last) = self.stretches.last_mut()
             && last.from <= from
             && from <= last.to + near
@@ -136,7 +135,7 @@ impl Folding {
         moved
     }
 
-    /// Counts again how much there is before each stretch, from one on.
+    /// Recomputes the cumulative offsets of the stretches from index `first` on.
     fn add_up(&mut self, first: usize) {
         let before = first.checked_sub(1).map(|place| self.stretches[place]);
         let (mut open, mut folds, mut last_to) =
@@ -153,9 +152,9 @@ impl Folding {
     }
 }
 
-/// How wide a fold of calm time is at zoom 1, in 256ths of a pixel.
+/// Returns the width of a fold of idle time at zoom 1, in 256ths of a pixel.
 fn fold(length: Span) -> u64 {
-    // The logarithm of 1 + seconds to the base 2, in 256ths: its whole part, and a straight line between.
+    // Approximate log2(1 + seconds) in 256ths, interpolating linearly between powers of two.
     let whole = 1_000_000 + length.0;
     let mut unit = 1_000_000_u64;
     let mut log = 0;
@@ -172,18 +171,18 @@ pub struct Scale<'a> {
     folding: &'a Folding,
     stretches: &'a [Stretch],
     squeezed: bool,
-    /// The width of `per_us` microseconds of open time, in 256ths of a pixel.
+    /// The width of `unit_us` microseconds of expanded time, in 256ths of a pixel.
     pace: u64,
     per_us: u64,
-    /// The width of folds against that at the natural zoom, in millionths.
+    /// The width of folds relative to zoom 1, in millionths.
     folds: u64,
-    /// Up to when time is known.
+    /// The end of the known part of the run.
     end: Time,
-    /// If set, it replaces the other scales.
+    /// The phase axis, which replaces the time-based scale if it is set.
     pub(super) phases: Option<PhaseAxis<'a>>,
 }
 
-/// The natural zoom; zooms are in millionths.
+/// Zoom 1, the natural size. Zoom factors are in millionths.
 pub const ZOOM_ONE: u64 = 1_000_000;
 pub const ZOOM_MIN: u64 = 50;
 pub const ZOOM_MAX: u64 = 64 * ZOOM_ONE;
@@ -193,25 +192,25 @@ pub struct Part {
     pub from: Time,
     pub to: Time,
     pub folded: bool,
-    /// No map can be updated meanwhile: it is wide enough to be told in seconds.
+    /// Whether this fold is a wait during an outage, which is drawn wide enough for ticks.
     pub waits: bool,
 }
 
 impl Part {
-    /// Is nothing told of it but its length?
+    /// Whether the axis shows only this part's duration, without ticks.
     pub const fn is_skipped(&self) -> bool {
         self.folded && !self.waits
     }
 }
 
 impl<'a> Scale<'a> {
-    /// The scale over all that is known up to `end`, at a zoom in millionths.
+    /// Creates a scale for the run up to `end`. `zoom` is in millionths.
     pub fn new(folding: &'a Folding, squeezed: bool, zoom: u64, end: Time) -> Self {
         let natural = if squeezed { FLIGHT_PX * 256 * 1_000_000 / folding.usual.0.max(1) } else { SECOND_PX * 256 };
         Self::with_pace(folding, squeezed, natural, zoom, end)
     }
 
-    /// `natural` is the width of a second of open time at zoom 1.
+    /// Creates a scale on which a second of expanded time is `second_width` subpixels wide at zoom 1.
     fn with_pace(folding: &'a Folding, squeezed: bool, natural: u64, zoom: u64, end: Time) -> Self {
         // Days of logs need a finer unit than a 256th of a pixel per second.
         let seconds = if natural * zoom < 256 * ZOOM_ONE { 1_000 } else { 1 };
@@ -228,7 +227,7 @@ impl<'a> Scale<'a> {
         }
     }
 
-    /// The zoom at which everything fits into so many pixels; never closer than the natural one.
+    /// Returns the zoom at which the whole run fits into `width` pixels, capped at [`ZOOM_ONE`].
     pub fn fitting(folding: &'a Folding, squeezed: bool, width: f32, end: Time) -> u64 {
         let all = Self::new(folding, squeezed, ZOOM_ONE, end).x(end).max(1) as u64;
         (width.max(1.0) as u64 * 256 * ZOOM_ONE / all).clamp(ZOOM_MIN, ZOOM_ONE)
@@ -267,7 +266,7 @@ impl<'a> Scale<'a> {
         self.width(stretch.open_before) + self.folded(stretch.folds_before)
     }
 
-    /// The part in which an instant lies, and where it begins and ends on the strip.
+    /// Returns the part that contains `at`, with its start and end positions.
     pub(super) fn around(&self, at: Time) -> (Part, i64, i64) {
         if !self.squeezed {
             let to = self.end.max(at);
@@ -287,7 +286,8 @@ impl<'a> Scale<'a> {
         (part, x, x + self.width(s.to.since(s.from)))
     }
 
-    /// The fold before the stretch at that place; the last one goes on to what is known, and to `at`.
+    /// Returns the fold before the stretch at index `next`. The last fold extends to the run's end, or to `at` if that
+    /// is later.
     fn fold(&self, next: usize, at: Time) -> (Part, i64, i64) {
         let before = next.checked_sub(1).map(|place| self.open(&self.stretches[place]));
         let (from, x) = before.map_or((Time::ZERO, 0), |(part, _, end)| (part.to, end));
@@ -302,7 +302,7 @@ impl<'a> Scale<'a> {
         (part, x, end)
     }
 
-    /// Where an instant stands, in 256ths of a pixel from 0 s.
+    /// Returns the position of `at`, in 256ths of a pixel from time zero.
     pub fn x(&self, at: Time) -> i64 {
         if let Some(axis) = self.phases {
             return axis.x(at);
@@ -317,7 +317,7 @@ impl<'a> Scale<'a> {
         }
     }
 
-    /// The instant at a place, in 256ths of a pixel from 0 s; never one after what is known.
+    /// Returns the time at `x`, given in 256ths of a pixel from time zero, clamped to the known part of the run.
     pub fn time(&self, x: i64) -> Time {
         let x = x.max(0);
         if let Some(axis) = self.phases {
@@ -340,7 +340,7 @@ impl<'a> Scale<'a> {
         (part.from + Span(done)).min(part.to).min(self.end)
     }
 
-    /// The parts between two instants, in order, with where each begins and ends.
+    /// Returns the parts between two times in order, each with its start and end positions.
     pub fn parts(&self, from: Time, to: Time) -> impl Iterator<Item = (Part, i64, i64)> + use<'a> {
         let scale = *self;
         let mut next = Some(from);
@@ -353,7 +353,7 @@ impl<'a> Scale<'a> {
         })
     }
 
-    /// How much of open time one pixel is.
+    /// Returns the duration of one pixel of expanded time.
     pub fn per_pixel(&self) -> Span {
         Span(256 * self.per_us / self.pace)
     }

@@ -1,5 +1,5 @@
-//! What a cluster waited for while no map could be updated: the timers on the way back from the end of an outage to
-//! its beginning.
+//! Finds and draws the timeouts that a cluster waited for during an outage, by following the chain of causes back from
+//! the outage's end.
 
 use std::cmp::Reverse;
 
@@ -15,21 +15,21 @@ use crate::view::wording::Phrase;
 /// Shorter waits need no explanation.
 const WORTH: Span = Span::from_secs(1);
 
-/// The longest chain of causes looked at.
+/// The maximum number of causes followed for one outage.
 const CAUSES_MAX: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
     pub from: Time,
-    /// When the timer runs out; that may be still to come.
+    /// The time at which the timer fires, which may be in the future.
     pub to: Time,
     pub timer: Timer,
-    /// Those who were asked and have not answered.
+    /// The peers that have not replied.
     pub missing: Vec<MonId>,
 }
 
 impl Facts {
-    /// Finds the waits of each outage, once it is over for good.
+    /// Updates the waits. Those of a finished outage are computed only once.
     pub(super) fn find_waits(&mut self, player: &Player) {
         let (settled, over) = self.over;
         self.waits.truncate(settled);
@@ -52,7 +52,7 @@ impl Facts {
     }
 }
 
-/// The waits from the beginning of an outage to an event, in order.
+/// Returns the waits between the start of an outage and the event `end`, in time order.
 fn waits(player: &Player, begin: Time, end: Option<&Event>) -> Vec<Wait> {
     let mut waits = Vec::new();
     let mut next = end;
@@ -69,7 +69,7 @@ fn waits(player: &Player, begin: Time, end: Option<&Event>) -> Vec<Wait> {
     waits
 }
 
-/// The same up to the present, with the timer that is going to decide.
+/// Returns the waits of an ongoing outage, including the pending timer that determines the next step.
 fn waits_so_far(player: &Player, begin: Time) -> Vec<Wait> {
     let world = player.world();
     let running = |m: &&Monitor| {
@@ -100,7 +100,7 @@ fn waits_so_far(player: &Player, begin: Time) -> Vec<Wait> {
     waits
 }
 
-/// A monitor waits, or waited, for its timer; `None`: not worth a word.
+/// Returns the wait for a monitor's timer, or `None` if it is too short to show.
 fn wait(player: &Player, begin: Time, (mon, timer): (MonId, Timer), (armed, to): (Time, Time)) -> Option<Wait> {
     let from = armed.max(begin);
     (to.since(from) >= WORTH).then(|| Wait { from, to, timer, missing: missing(player, (mon, timer), (armed, to)) })
@@ -132,18 +132,18 @@ fn missing(player: &Player, (mon, timer): (MonId, Timer), (armed, to): (Time, Ti
 }
 
 impl Strip<'_> {
-    /// The waits that begin or end between two instants.
+    /// Returns the waits that overlap the range `from..to`.
     pub(super) fn waits_in(&self, from: Time, to: Time) -> impl Iterator<Item = &Wait> {
         let waits = self.facts.waits();
         let first = waits.partition_point(|wait| wait.to <= from);
         let until = self.facts.until;
         let latest = if self.hides_forecast { self.facts.now } else { Time(u64::MAX) };
-        // One that has only just begun may end in a moment.
+        // Skip a wait that has only just begun, because it may end early.
         let counts = move |wait: &&Wait| wait.to.min(until).since(wait.from) >= WORTH && wait.to <= latest;
         waits[first..].iter().take_while(move |wait| wait.from < to).filter(counts)
     }
 
-    /// A bracket below each wait, with its length and what it is for. What is still to come is dashed.
+    /// Draws a bracket below each wait, with its duration and reason. The part in the future is dashed.
     pub(super) fn waits(&self, picture: &mut Picture, from: f32, to: f32) {
         let h = self.heights;
         let y = h.bottom + if self.style == Style::Full { h.foot - FOOT + 5.0 } else { 6.0 };
@@ -177,7 +177,7 @@ impl Strip<'_> {
         }
     }
 
-    /// What the cluster waits for, from the longest wording to the shortest.
+    /// Returns alternative descriptions of a wait, from the longest to the shortest.
     fn reasons(&self, wait: &Wait) -> Vec<String> {
         let name = |mon: &MonId| {
             let name = self.facts.names.get(mon.index());

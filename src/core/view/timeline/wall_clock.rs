@@ -29,19 +29,19 @@ impl WallClock {
         Offset::UTC.to_datetime(timestamp.unwrap_or_default())
     }
 
-    /// `09:14:23` or `12-25 09:14:23`
+    /// Formats a time as `09:14:23`, or as `12-25 09:14:23` if the recording is longer than a day.
     pub fn text(self, at: Time) -> String {
         let at = self.civil(at);
         let time = format!("{:02}:{:02}:{:02}", at.hour(), at.minute(), at.second());
         if self.shows_day { format!("{:02}-{:02} {time}", at.month(), at.day()) } else { time }
     }
 
-    /// `09:14:23.4`
+    /// Formats a time with tenths of a second, as in `09:14:23.4`.
     pub fn precise_text(self, at: Time) -> String {
         format!("{}.{}", self.text(at), self.civil(at).millisecond() / 100)
     }
 
-    /// `2026-12-25`
+    /// Formats the date as `2026-12-25`.
     pub fn date(self, at: Time) -> String {
         let at = self.civil(at);
         format!("{}-{:02}-{:02}", at.year(), at.month(), at.day())
