@@ -1,4 +1,4 @@
-//! What an element was asked to show: by its attributes, by the text inside it, or by the address of the page.
+//! Reads an element's configuration from its attributes, its text content, or the page's URL.
 
 use monscope_core::internal::install_catalog;
 use monscope_core::scenario::gallery;
@@ -11,37 +11,37 @@ use crate::page::browser::scripts;
 use crate::page::navigation::{Mode, Params, sandbox_scenario};
 use crate::page::state::View;
 
-/// The attribute by which the standalone page hands its own address on.
+/// Marks the element of the standalone page, which is configured by the URL.
 const FROM_ADDRESS: &str = "from-address";
 
-/// The attributes an element may have, as the address's names.
+/// The supported attributes, which have the same names as the URL parameters.
 const ATTRIBUTES: [&str; 11] =
     ["scenario", "seed", "t", "autoplay", "speed", "show", "theme", "lang", "embed", "notes", "present"];
 
-/// How a run begins that waits at its notes.
+/// How a story starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Story {
-    /// At the first one.
+    /// Paused at the first note.
     Waits,
-    /// The front page plays up to the first one.
+    /// Playing up to the first note, as on the front page.
     Plays,
 }
 
-/// What was asked for, and what could not be understood of it.
+/// An element's configuration, and the errors found in it.
 #[derive(Clone, Default)]
 pub struct Asked {
-    /// The options; the text among them is the document that the element was given.
+    /// The parsed options. Their `text` is the element's scenario document.
     pub options: PageOptions,
     pub problems: Vec<DocError>,
-    /// Does the page have the window to itself?
+    /// Whether this is the standalone page rather than an embedded element.
     pub standalone: bool,
     /// The mode that the URL of the standalone page names.
     pub mode: Option<Mode>,
 }
 
 impl Asked {
-    /// Reads what an element asks for. `document`: the scenario's text, if the element was given one. Whatever can't be
-    /// understood is a problem to show; the rest holds.
+    /// Reads the configuration of `host`. `document` is the scenario's text, or empty. Invalid options are skipped and
+    /// recorded in `errors`.
     pub fn of(host: &HtmlElement, document: &str) -> Self {
         let standalone = host.has_attribute(FROM_ADDRESS);
         let (options, problems) = if standalone {
@@ -57,14 +57,14 @@ impl Asked {
         Self { options, problems, standalone, mode: standalone.then(|| Mode::named(&Params::current())).flatten() }
     }
 
-    /// Does it play by itself? The standalone page does, an element on somebody's page only when told to, and so does
-    /// a story that waits for its reader.
+    /// Whether playback starts automatically. By default, only the standalone page plays, unless it opens a paused
+    /// story.
     pub fn plays(&self) -> bool {
         let by_itself = self.standalone && self.story() != Some(Story::Waits) && self.view() == View::Run;
         self.options.autoplay.unwrap_or(by_itself)
     }
 
-    /// Does the run wait at its notes? It does where it is asked to, and at the bare address.
+    /// Returns how the story starts, or `None` if the run does not pause at its notes. A bare URL opens a story.
     pub fn story(&self) -> Option<Story> {
         let options = &self.options;
         match options.waits_at_notes {
@@ -103,7 +103,7 @@ impl Asked {
         self.options.scenario.is_some() || self.options.text.is_some() || self.options.at.is_some()
     }
 
-    /// Is another cluster asked for than there?
+    /// Whether the two configurations differ in scenario, seed or document.
     pub fn differs(&self, other: &Self) -> bool {
         let which = |asked: &Self| {
             let options = &asked.options;

@@ -1,4 +1,4 @@
-//! What the element tells its page.
+//! Dispatches the element's DOM events, such as `monscope-victory`, to its host page.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -13,7 +13,7 @@ use web_sys::{CustomEvent, CustomEventInit, HtmlElement};
 use crate::page::browser::to_js;
 use crate::page::state::{Pace, RunHandle, Subscription};
 
-/// The most events that are told at once: a program may go on for days in one call.
+/// Limits each frame's batch, because a single API call can simulate days.
 const TOLD_MOST: u32 = 10_000;
 
 fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {
@@ -22,12 +22,12 @@ fn dispatch(host: &HtmlElement, name: &str, detail: &impl Serialize) {
     init.set_composed(true);
     init.set_detail(&to_js(detail));
     if let Ok(event) = CustomEvent::new_with_event_init_dict(name, &init) {
-        // It fails only for an event that is being dispatched already.
+        // Fails only for an event that is already being dispatched.
         let _ = host.dispatch_event(&event);
     }
 }
 
-/// Tells the page around the element what happens in it, as long as it is kept.
+/// Reports simulation events and errors to the host page until it is dropped.
 pub struct ElementEvents {
     told: Rc<Told>,
     _subscription: Subscription,
@@ -37,13 +37,13 @@ struct Told {
     host: HtmlElement,
     run: RunHandle,
     lang: Lang,
-    /// Up to which event was told, or will be.
+    /// The last simulation event that was queued or skipped.
     upto: Cell<u32>,
-    /// The journeys in time so far.
+    /// The run's seek count at the last check. Events skipped by a seek are not reported.
     journeys: Cell<u32>,
-    /// Which run it is, and how often its future was another one.
+    /// The run's load and fork counts at the last check.
     version: Cell<(u32, u32)>,
-    /// What is to be told when the next frame comes.
+    /// The ranges of events to report in the next frames.
     next: RefCell<Vec<Stretch>>,
     problems: RefCell<Vec<Problem>>,
     frame: RefCell<Option<AnimationFrame>>,
@@ -82,13 +82,13 @@ impl ElementEvents {
 }
 
 impl Told {
-    /// Notes what is new; it is told when whoever caused it is done.
+    /// Queues new events. They are dispatched in the next frame, after the code that caused them has returned.
     fn listen(self: &Rc<Self>) {
         let (run, revision) = (&self.run, self.run.revision());
         let (now, forks) = run.with_player(|player| (player.world().last_event(), player.forks()));
         let version = (revision.loads, forks);
         if self.version.replace(version) != version {
-            // What was to be told may never have happened.
+            // The history was replaced, so queued events may no longer exist.
             self.next.borrow_mut().retain(|(_, upto)| *upto <= now);
         }
         let from = self.upto.replace(now);
@@ -122,14 +122,14 @@ impl Told {
         for problem in self.problems.take() {
             dispatch(&self.host, "monscope-error", &problem);
         }
-        // It is what calls this.
+        // The frame handle owns the running callback, so it is kept alive until here.
         drop(frame);
         if !self.next.borrow().is_empty() {
             self.ask();
         }
     }
 
-    /// What is told in this frame: as much as belongs together, within bounds.
+    /// Dequeues the next contiguous range of at most [`MAX_EVENTS_PER_FRAME`] events.
     fn due(&self) -> Stretch {
         let mut next = self.next.borrow_mut();
         let Some((after, mut upto)) = next.first().copied() else {

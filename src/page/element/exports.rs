@@ -1,4 +1,4 @@
-//! What the custom element's JavaScript and the JavaScript API call.
+//! The wasm exports behind the custom element and the JavaScript API.
 
 use js_sys::Error;
 use monscope_core::mon::Time;
@@ -18,12 +18,12 @@ use crate::page::state::RunHandle;
 pub struct Mounted {
     container: HtmlElement,
     page: Page,
-    /// [`Page::wish`]. A direct call from an exported method would link the application into the figure.
+    /// [`Page::update`]. A direct call from an exported method would link the application into the figure.
     wish: fn(&Page, &str),
 }
 
-/// Starts the page in `root`, the shadow root of `host`. `document` is the scenario's text, if the element was given
-/// one; `kit` is what the element's script brings; `shown` is the instant of the run that a film has come to, in ms.
+/// Starts the page in `root`, the shadow root of `host`. `document` is the scenario's text, or empty. `kit` provides
+/// the script's services. `preview_ms` is the time that the preview animation has reached, where the run continues.
 pub fn mount(
     host: HtmlElement,
     root: &ShadowRoot,
@@ -51,7 +51,7 @@ impl Mounted {
         Run::of(self.page.run(), self.page.lang())
     }
 
-    /// The element's attributes have changed, or its document.
+    /// Updates the page after the element's attributes or document have changed.
     pub fn wish(&self, document: &str) {
         (self.wish)(&self.page, document);
     }
@@ -66,35 +66,35 @@ impl Mounted {
 /// Released methods that the page itself no longer calls.
 #[wasm_bindgen]
 impl Run {
-    /// Time goes on up to the first question from that instant on, in milliseconds. Does it pass by itself?
+    /// Skips the questions before `from_ms`, and starts or pauses playback.
     #[wasm_bindgen(js_name = goOn)]
     pub fn go_on(&self, from_ms: f64, plays: bool) {
         self.run.story().skip_questions_before(Time((from_ms * 1_000.0) as u64));
         self.run.set_playing(plays);
     }
 
-    /// The author's run again, where somebody left it by acting.
+    /// Returns to the story after the user has left it by applying an action.
     pub fn again(&self) {
         self.run.story().return_to_story();
     }
 
-    /// Stops once this is so, which may stand in an `expect`. False: it can't.
+    /// Adds a breakpoint, in the syntax of an `expect` condition. Returns `false` if `text` is invalid.
     #[wasm_bindgen(js_name = stopWhen)]
     pub fn stop_when(&self, text: &str) -> bool {
         self.run.add_breakpoint(text).is_ok()
     }
 
-    /// Has it stopped there?
+    /// Whether the run has stopped at a breakpoint.
     pub fn stopped(&self) -> bool {
         self.run.with_player(|player| player.stopped().is_some())
     }
 }
 
-/// A cluster that a program steers.
+/// A run that is controlled through the JavaScript API.
 #[wasm_bindgen]
 pub struct Run {
     run: RunHandle,
-    /// The language of its element; English without one.
+    /// The language of the run's element, or English if there is no element.
     lang: Lang,
 }
 
@@ -103,7 +103,7 @@ impl Run {
         Self { run: run.clone(), lang }
     }
 
-    /// A cluster of a program's own; the document is a text that somebody wrote, or an object.
+    /// Creates a run without an element. `document` is a scenario, as a string or an object.
     pub fn new(document: &JsValue) -> Result<Self, JsValue> {
         let scenario = match document.as_string() {
             Some(text) => read(&text),
@@ -116,7 +116,7 @@ impl Run {
 
 #[wasm_bindgen]
 impl Run {
-    /// Answers a call of the API.
+    /// Executes the API method named `call` and returns its result.
     pub fn ask(&self, call: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
         let read =
             from_js(argument).and_then(|it| self.run.with_player(|player| Call::read(call, &it, player.scenario())));

@@ -55,7 +55,7 @@ impl MountedFigure {
         let root = Root::take(container, content).ok_or_else(failure)?;
         let figure = Self { events: ElementEvents::new(host, &controller.run, lang), controller, links, ring, root };
         if figure.controller.spec.autoplay && !prefers_less_motion() {
-            // The component reports when it is on screen.
+            // Wait until the component reports that the figure is on screen.
             figure.controller.run.set_visible(false);
             figure.controller.play();
         }
@@ -67,7 +67,7 @@ impl MountedFigure {
         Run::of(&self.controller.run, self.controller.lang)
     }
 
-    /// Does what a link in the prose asks for.
+    /// Runs the command of a link in the surrounding text.
     pub fn follow(&self, link: &HtmlElement) {
         self.report(self.links.follow(link).err().as_slice());
     }

@@ -1,4 +1,4 @@
-//! The custom element around the page: what it was asked to show, and what it tells its page.
+//! The Rust side of the custom elements: attributes, events, startup and the JavaScript API.
 
 pub mod attributes;
 pub mod events;

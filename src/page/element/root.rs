@@ -1,5 +1,5 @@
-//! Where yew's tree begins. yew never lets go of what listens at the root of a tree, so that a root that was left is
-//! used again: however many elements come and go, there are no more of them than there were elements at once.
+//! A pool of yew roots. yew never frees the event listeners of a root, so roots are reused. This limits their number to
+//! the peak number of simultaneous elements.
 
 use std::cell::{Cell, RefCell};
 
@@ -31,7 +31,7 @@ fn Tree(props: &TreeProps) -> Html {
 }
 
 impl Root {
-    /// Puts a page into a container, instead of all that is in there. `None`: the document refuses to make an element.
+    /// Replaces the children of `container` with `content`, reusing a root if possible. Returns `None` on a DOM error.
     pub fn take(container: &HtmlElement, content: Html) -> Option<Self> {
         let number = PAGES.get();
         PAGES.set(number.wrapping_add(1));
@@ -55,7 +55,7 @@ impl Root {
 
     pub fn leave(mut self) {
         self.element.remove();
-        // What yew has not begun yet it would begin after its end: this comes after that.
+        // Deferred so that any pending yew render runs before the content is removed.
         spawn_local(async move {
             self.tree.update(TreeProps::default());
             LEFT.with_borrow_mut(|left| left.push(self));

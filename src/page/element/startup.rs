@@ -1,4 +1,4 @@
-//! How a page begins, and how it follows the wishes of its element.
+//! Starts the page, and updates it when its element's configuration changes.
 
 use std::cell::{OnceCell, RefCell};
 use std::num::NonZeroU32;
@@ -36,8 +36,8 @@ pub struct Page {
 }
 
 impl Page {
-    /// Puts the page into its container, with what the element asks for. `document`: see [`Asked::of`].
-    /// The run goes on from what was `shown` of it, in milliseconds.
+    /// Renders the page into `container`. For `document`, see [`ElementConfig::read`]. The run continues from
+    /// `preview_ms`, the time that the preview animation has reached.
     pub fn begin(
         host: HtmlElement,
         container: &HtmlElement,
@@ -68,7 +68,7 @@ impl Page {
         let text = asked.options.text.as_deref().filter(|_| read.is_ok()).map(Rc::from);
         let mut scenario = match read {
             Ok(scenario) => scenario,
-            // Of a link, what can be shown is; who writes a document wants to know of a mistake.
+            // Show the valid part of a damaged link. An embedded document fails instead, so that its author notices.
             Err(_) if asked.standalone => {
                 let (rest, wrong) = asked.options.text.as_deref().map(read_in_part).unwrap_or_default();
                 asked.problems.extend(wrong);
@@ -79,7 +79,7 @@ impl Page {
         let at;
         (at, ui.notice) = opened(&mut scenario, ui.lang);
         if back {
-            // It was said before.
+            // The notice was already shown before the reload.
             ui.notice = None;
         } else {
             let keeps_run = asked.wants_run();
@@ -119,7 +119,7 @@ impl Page {
         run.story().set_pauses_at_notes(story.map(|_| Time::ZERO));
         share::point(&asked.options, &run, &mut ui);
         if run.seek_progress().is_some() {
-            // It is there when the journey is over.
+            // The event will exist once the background seek has finished.
             ui.event = asked.options.event.and_then(NonZeroU32::new).map(EventId);
         }
         let ring = Ring::new(container, &run, lang).ok_or_else(|| undrawable(lang))?;
@@ -132,7 +132,7 @@ impl Page {
         let events = ElementEvents::new(host.clone(), &run, lang);
         events.complain(&asked.problems);
         if let Some(at) = shown {
-            // Not by a leap: whoever listens to the element's events gets all of them. Of the past there is nothing.
+            // Run rather than seek, so that listeners receive every event. A time in the past is ignored.
             let _ = run.answer(Call::RunUntil(Time::from_ms(at as u64)));
         }
         // A lesson waits for the learner.
@@ -146,7 +146,7 @@ impl Page {
         let opening = Rc::new(Opening { run, ring, ui, plays, standalone, restored: back, last_run, dispatch });
         let root = Root::take(container, html! { <App opening={&opening} /> }).ok_or_else(|| undrawable(lang))?;
         let ring = opening.ring.clone();
-        // After yew's first picture, which is begun in the same way. The browser tells sizes only with its next one.
+        // Runs right after yew's first render. The resize observer would not fire until the next frame.
         spawn_local(async move { ring.measure() });
         Ok(Self {
             opening,
@@ -170,7 +170,7 @@ impl Page {
         self.root.leave();
     }
 
-    /// Follows what the element asks for now; what it asked for before stays as people left it.
+    /// Applies the options that have changed, and leaves the rest of the state as the user set it.
     pub fn wish(&self, document: &str) {
         // The standalone page rewrites its own URL, which is no request to change anything.
         if self.document.replace(document.to_owned()) == document && self.opening.standalone {
@@ -242,7 +242,7 @@ impl Page {
     }
 }
 
-/// The browser refuses to make what it would be drawn with.
+/// Returns the error for a browser that cannot create the elements or canvases that the page needs.
 pub(super) fn undrawable(lang: Lang) -> Problem {
     Problem::new(&DocError::new(Place::NOWHERE, Phrase::CallUndrawable), lang)
 }
