@@ -1,9 +1,9 @@
-//! A display list as numbers and words, for a canvas. `www/workers/painter.js` reads them.
+//! Encodes a display list as numbers and strings, which `www/workers/painter.js` paints on a canvas.
 
 use super::{Form, HUES, Shape, accent};
 
-/// Commands for a canvas. The numbers begin with its width and height in CSS pixels, the pixels of the screen to each,
-/// and from where to where it is painted anew.
+/// Drawing commands for a canvas. `numbers` starts with the width and height in CSS pixels, the device pixel ratio, and
+/// the horizontal range to repaint.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Commands {
     pub numbers: Vec<f32>,
@@ -16,8 +16,8 @@ impl Commands {
         Self { numbers: vec![width, height, ratio, from, to], words: String::new() }
     }
 
-    /// For each shape: its form with a number that belongs to it, its pen, how many places there are, and these. A text
-    /// is followed by the number of its runs, with colour and weight of each.
+    /// Appends shapes, each encoded as a form tag, a form parameter, the pen, the instance count and the instances.
+    /// Text is followed by its number of runs, and by the color and weight of each run.
     pub fn add(&mut self, shapes: &[Shape]) {
         let place = |hue: &str| HUES.iter().position(|known| *known == hue);
         let colour = |hue: &str| place(hue).map_or(-1.0, |place| place as f32);

@@ -1,6 +1,6 @@
-//! A picture that moves by itself: SVG that plays a film again and again, without a script.
+//! Writes an animation as SVG that plays without a script.
 //!
-//! Most animations are short: what an SVG viewer does for each frame grows with the number of those that last.
+//! Most animation elements are kept short, because a viewer's work per frame grows with the number of active ones.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -8,14 +8,14 @@ use std::ops::Range;
 use super::svg::{Svg, number, tenths};
 use super::{Form, HUES, Palette, Point, Shape};
 
-/// Values at instants of the film, in milliseconds, with straight ways between them. Two values at one instant: a jump.
+/// Linearly interpolated keyframes, with times in milliseconds. Two keyframes at the same time make a jump.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Track(pub Vec<(u32, [f32; 2])>);
 
 impl Track {
-    /// Without the values that lie on the way between others, give or take so much.
+    /// Creates a track, dropping the keyframes that interpolation reproduces to within `tolerance`.
     pub fn new(mut values: Vec<(u32, [f32; 2])>, tolerance: f32) -> Self {
-        // Of one instant, nobody sees more than the first value and the last.
+        // Of several keyframes at the same time, only the first and the last are visible.
         let mut nth = 1;
         while nth + 1 < values.len() {
             if values[nth - 1].0 == values[nth + 1].0 {
@@ -24,7 +24,7 @@ impl Track {
                 nth += 1;
             }
         }
-        // How steeply the way may go on from the value that was kept last, to pass all that came since.
+        // The range of slopes from the last kept keyframe that stays within tolerance of all those skipped since.
         const ANY: [(f32, f32); 2] = [(f32::MIN, f32::MAX); 2];
         let mut slopes = ANY;
         let mut kept: Vec<(u32, [f32; 2])> = values.first().copied().into_iter().collect();
@@ -53,52 +53,53 @@ impl Track {
     }
 }
 
-/// Something to be seen in a film.
+/// An element of an animation.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Act {
-    /// It stands in its place during these milliseconds.
+    /// A stationary shape that is visible during these ranges, in milliseconds.
     Rests(Shape, Vec<Range<u32>>),
-    /// Shapes around the origin that move along a way, and are seen from its beginning to its end.
+    /// Shapes, drawn around the origin, that move along a track and are visible for its duration.
     Moves(Vec<Shape>, Track),
-    /// A circle of which this part is drawn.
+    /// A countdown arc. The track gives the fraction of the circle that is drawn.
     RunsDown(Shape, Track),
 }
 
 impl Act {
-    /// Do both rest, and at the same time?
+    /// Whether both elements are stationary and visible at the same times.
     fn rests_with(&self, other: &Self) -> bool {
         matches!((self, other), (Self::Rests(_, seen), Self::Rests(_, too)) if seen == too)
     }
 }
 
+/// An animation of part of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Film {
     pub size: Point,
     pub title: String,
-    /// In milliseconds.
+    /// The duration in milliseconds.
     pub length: u32,
-    /// From the lowest to the uppermost.
+    /// The elements in drawing order.
     pub acts: Vec<Act>,
-    /// What is shown where nothing moves.
+    /// The static image for viewers that do not play the animation.
     pub still: Vec<Shape>,
-    /// The milliseconds of the run that each instant of the film shows.
+    /// Maps animation time to simulated time, both in milliseconds.
     pub clock: Track,
-    /// What the author says, and from which of those milliseconds on.
+    /// The scenario's notes, each with its simulated time in milliseconds.
     pub notes: Vec<(u64, String)>,
-    /// The middles of the discs at the film's beginning.
+    /// The centers of the monitors at the start of the animation.
     pub discs: Vec<Point>,
 }
 
-/// The colours of a film.
+/// The source of an animation's colors.
 #[derive(Clone, Copy, Debug)]
 pub enum Colours<'a> {
-    /// Of its own, and others where the reader prefers a dark page.
+    /// An embedded palette, with an optional one for dark mode.
     Own(&'a Palette, Option<&'a Palette>),
-    /// Those of the page around it.
+    /// The custom properties of the surrounding page.
     OfPage,
 }
 
-/// The film as a file, or as an element of a page.
+/// Renders an animation as a standalone SVG file, or as an element for a page.
 pub fn svg(film: &Film, colours: Colours<'_>) -> String {
     let colour = |hue: &str| match colours {
         Colours::Own(palette, _) => printed(palette, hue),
@@ -134,7 +135,7 @@ pub fn svg(film: &Film, colours: Colours<'_>) -> String {
         svg.out.push_str("</g></defs>");
         svg.shape(&Shape::filled_box("bg", [0.0, 0.0, width, height]));
         svg.out.push_str("<use class=\"s\" display=\"none\" href=\"#still\"/><g class=\"m\">");
-        // For those who show SVG, but no animation.
+        // The fallback for viewers that support SVG but not animation.
         svg.out.push_str("<use href=\"#still\"><set attributeName=\"display\" to=\"none\"/></use>");
         svg.out.push_str("<g display=\"none\"><set attributeName=\"display\" to=\"inline\"/>");
     } else {
@@ -150,7 +151,7 @@ pub fn svg(film: &Film, colours: Colours<'_>) -> String {
             svg.escaped(note);
             svg.out.push_str("</desc>");
         }
-        // Nobody sees these: by them the page finds the ring.
+        // Invisible markers that let the page locate the monitors.
         for (x, y) in &film.discs {
             svg.out.push_str("<circle data-disc=\"\" fill=\"none\" r=\"1\"");
             svg.numbers(&[("cx", *x), ("cy", *y)]);
@@ -162,7 +163,7 @@ pub fn svg(film: &Film, colours: Colours<'_>) -> String {
     let mut play = Play { svg, length: film.length, begins, movers: Vec::new(), moved: BTreeSet::new() };
     play.define(&film.acts);
     if play.repeats() {
-        // Everything else begins relative to this, so that the film begins again as a whole.
+        // All other animations start relative to this one, so that they loop together.
         play.svg.out.push_str("<animate id=\"f\" attributeName=\"visibility\" begin=\"0s;f.end\"");
         play.svg.attribute("dur", &[&film.length.to_string(), "ms"].concat());
         play.svg.out.push_str("/>");
@@ -180,7 +181,7 @@ pub fn svg(film: &Film, colours: Colours<'_>) -> String {
     out
 }
 
-/// What the ids of parts of a film begin with, and those of what moves in it.
+/// The id prefixes for groups of stationary shapes and for moving sprites.
 const PART: &str = "p";
 const MOVER: &str = "m";
 
@@ -190,9 +191,9 @@ fn refer(svg: &mut Svg<'_>, kind: &str, nth: usize) {
     svg.out.push_str("/>");
 }
 
-/// A piece of the still picture.
+/// An item of the static fallback image.
 enum Piece<'a> {
-    /// All shapes of this part of the film.
+    /// A reference to the animation's group with this index.
     OfFilm(usize),
     Own(&'a Shape),
 }
@@ -211,7 +212,8 @@ fn still<'a>(mut shapes: &'a [Shape], parts: &[&[Act]]) -> Vec<Piece<'a>> {
     pieces
 }
 
-/// The colour of a hue. Hues that share one in the light theme but not in the dark one differ by their letters' case.
+/// Returns the value of a named color. A duplicate value is uppercased, so that the dark theme's selectors can
+/// distinguish two colors that are equal only in the light theme.
 fn printed(palette: &Palette, hue: &str) -> String {
     let place = HUES.iter().position(|known| *known == hue).unwrap_or_default();
     let colour = palette.colours.get(place).cloned().unwrap_or_default();
@@ -219,7 +221,7 @@ fn printed(palette: &Palette, hue: &str) -> String {
     if taken { colour.to_ascii_uppercase() } else { colour }
 }
 
-/// What gives the colours that a picture has their dark ones.
+/// Returns the CSS rules that replace the colors used in `markup` in dark mode.
 fn dark_rules(palette: &Palette, dark: &Palette, picture: &str) -> String {
     let rule = |(hue, dark): (&&str, &String)| {
         let light = printed(palette, hue);
@@ -237,15 +239,15 @@ fn dark_rules(palette: &Palette, dark: &Palette, picture: &str) -> String {
 struct Play<'a> {
     svg: Svg<'a>,
     length: u32,
-    /// What times in the film are counted from; empty: it plays once.
+    /// The prefix of `begin` attributes that ties them to the loop. Empty if the animation plays once.
     begins: &'static str,
-    /// What moves, each drawn once.
+    /// The distinct moving shapes, each defined once in `<defs>`.
     movers: Vec<&'a [Shape]>,
     moved: BTreeSet<String>,
 }
 
 impl<'a> Play<'a> {
-    /// Draws what moves, for all the times that it does.
+    /// Writes the `<defs>` element, with one definition for each distinct sprite.
     fn define(&mut self, acts: &'a [Act]) {
         self.svg.out.push_str("<defs>");
         for act in acts {
@@ -263,20 +265,21 @@ impl<'a> Play<'a> {
         self.svg.out.push_str("</defs>");
     }
 
-    /// One act, or several that rest at the same time. The still picture refers to some by this number.
+    /// Writes one element, or stationary elements that are visible together. The fallback image refers to the group by
+    /// `id`, if there is one.
     fn acts(&mut self, acts: &[Act], number: Option<usize>) {
         match acts {
             [Act::Moves(shapes, track)] => {
                 let (drawn, words) = apart(shapes);
                 let mover = self.movers.iter().position(|mover| *mover == drawn).unwrap_or_default();
                 let start = self.svg.out.len();
-                // It stands where nobody sees it, before and afterwards.
+                // The sprite is off screen before and after its animation.
                 self.svg.out.push_str("<g transform=\"translate(-9999)\">");
                 refer(&mut self.svg, MOVER, mover);
                 words.iter().for_each(|shape| self.svg.shape(shape));
                 self.moves(track);
                 self.svg.out.push_str("</g>");
-                // What a cut held sets out together: one covers the others.
+                // Messages released by a heal overlap exactly, so write only one of them.
                 if !self.moved.insert(self.svg.out[start..].to_owned()) {
                     self.svg.out.truncate(start);
                 }
@@ -305,7 +308,7 @@ impl<'a> Play<'a> {
         }
         for span in seen {
             let [begin, end] = rounded(span);
-            // What lasts 0 s would last for ever.
+            // SVG treats a duration of zero as indefinite.
             if always || begin == end {
                 continue;
             }
@@ -320,7 +323,7 @@ impl<'a> Play<'a> {
         self.svg.out.push_str("<animateTransform attributeName=\"transform\" type=\"translate\"");
         let mut values: Vec<String> = way.iter().map(|(_, [x, y])| [whole(*x), whole(*y)].join(" ")).collect();
         if way.len() == 2 {
-            // What stays in its place needs no second value.
+            // A stationary sprite needs only one value.
             values.dedup();
         }
         self.svg.attribute("values", &values.join(";"));
@@ -331,10 +334,10 @@ impl<'a> Play<'a> {
         self.lasts(&span);
     }
 
-    /// The end of an animation's element: from when to when in the film it lasts.
+    /// Writes the timing attributes of an animation element, and closes the element.
     fn lasts(&mut self, span: &Range<u32>) {
         let [begin, end] = rounded(span);
-        // Without a unit, these are seconds.
+        // SVG reads times without a unit as seconds.
         let seconds = |ms: u32| number(ms as f32 / 1_000.0);
         self.svg.attribute("begin", &[self.begins, &seconds(begin)].concat());
         self.svg.attribute("dur", &seconds(end - begin));
@@ -350,7 +353,7 @@ impl<'a> Play<'a> {
 
     fn runs_down(&mut self, circle: &Shape, Track(parts): &Track) {
         let (Form::Circles, [[x, y, r, _]]) = (&circle.form, &circle.at[..]) else { return };
-        // A circle begins at its right: turned, so that it begins at the top.
+        // An SVG circle starts at its right, so rotate it to start at the top.
         self.svg.out.push_str("<circle pathLength=\"1\" fill=\"none\" stroke-dasharray=\"1 2\"");
         let colour = (self.svg.colour)(circle.pen.stroke);
         self.svg.attribute("stroke", &colour);
@@ -366,11 +369,11 @@ impl<'a> Play<'a> {
             values.extend([(last, 0.0), (self.length, 0.0)]);
         }
         let span = 0..self.length;
-        // The one dash is as long as the circle: what it is moved by is not drawn.
+        // The single dash is as long as the circle, so the dash offset is the hidden fraction.
         let keys = values.iter().map(|(at, part)| (key_time(*at, &span, 120), share(1.0 - part, 2)));
         let mut kept: Vec<(String, String)> = Vec::new();
         for key in keys {
-            // Between two of one instant, or of one value, another says nothing.
+            // A keyframe is redundant between two others with the same time or the same value.
             if let [.., one, other] = &kept[..]
                 && ((one.0 == other.0 && other.0 == key.0) || (one.1 == other.1 && other.1 == key.1))
             {
@@ -387,7 +390,7 @@ impl<'a> Play<'a> {
     }
 }
 
-/// What moves again and again, and the words beside it.
+/// Splits shapes into the reusable sprite and the text that follows it.
 fn apart(shapes: &[Shape]) -> (&[Shape], &[Shape]) {
     let words = shapes.iter().position(|shape| matches!(shape.form, Form::Text(..)));
     shapes.split_at(words.unwrap_or(shapes.len()))
@@ -397,19 +400,19 @@ fn whole(value: f32) -> String {
     (value.round() as i32).to_string()
 }
 
-/// Nobody sees whether something begins a twentieth of a second sooner.
+/// Rounds a range to tenths of a second. An error of 50 ms is not noticeable.
 fn rounded(span: &Range<u32>) -> [u32; 2] {
     [span.start, span.end].map(|ms| (ms + 50) / 100 * 100)
 }
 
-/// An instant as a part of an animation's length, exact to so many milliseconds.
+/// Formats a time as a fraction of `span`, with enough digits (up to four) for `precision_ms`.
 fn key_time(at: u32, span: &Range<u32>, unit: u32) -> String {
     let length = span.end - span.start;
     let digits = (2..4).find(|digits| length / 10_u32.pow(*digits) <= unit).unwrap_or(4);
     share((at - span.start) as f32 / length as f32, digits)
 }
 
-/// A part of the whole, with so many digits.
+/// Formats a fraction from 0 to 1 with at most `digits` decimals and no leading zero.
 fn share(part: f32, digits: u32) -> String {
     let whole = 10_u32.pow(digits);
     let parts = (part * whole as f32).round() as u32;

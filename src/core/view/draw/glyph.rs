@@ -5,9 +5,9 @@ use crate::mon::Kind;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Paint {
-    /// Filled: it answers, or declares.
+    /// Filled, for replies and announcements.
     Fill,
-    /// A stroke of 2 px: it asks.
+    /// A 2 px outline, for requests.
     Hollow,
     /// A stroke of 3 px.
     Bold,
@@ -17,7 +17,7 @@ pub enum Paint {
 pub struct Glyph {
     pub path: &'static str,
     pub paint: Paint,
-    /// The custom property with its colour, without the dashes: `electing`.
+    /// The color's custom property without the leading dashes, such as `electing`.
     pub hue: &'static str,
 }
 
@@ -35,7 +35,7 @@ const fn glyph(path: &'static str, paint: Paint, hue: &'static str) -> Glyph {
     Glyph { path, paint, hue }
 }
 
-/// The shape of a kind: hollow asks, filled answers; the colour is that of the state it belongs to.
+/// Returns the glyph for a message kind. Requests are hollow and replies are filled, in the color of the related state.
 pub const fn of(kind: Kind) -> Glyph {
     use Paint::{Bold, Fill, Hollow};
     match kind {
@@ -50,7 +50,7 @@ pub const fn of(kind: Kind) -> Glyph {
         Kind::Collect => glyph("M-5-5H5V5H-5Z", Hollow, "paxos"),
         Kind::Last => glyph("M-6-6H6V6H-6Z", Fill, "paxos"),
         Kind::Begin => glyph("M0-7L7 0L0 7L-7 0Z", Hollow, "paxos"),
-        // Its left half is full, its right one hollow.
+        // The left half is filled and the right half is hollow.
         Kind::Accept => glyph("M0-8V8L-8 0ZM0-8L8 0L0 8V5.2L5.2 0L0-5.2Z", Fill, "paxos"),
         Kind::Commit => glyph("M0-8L8 0L0 8L-8 0Z", Fill, "paxos"),
         Kind::Lease => glyph("M-3.5-3.5H3.5A3.5 3.5 0 0 1 3.5 3.5H-3.5A3.5 3.5 0 0 1-3.5-3.5Z", Hollow, "paxos"),
@@ -67,17 +67,17 @@ pub const fn shows_epoch(kind: Kind) -> bool {
     matches!(kind, Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak)
 }
 
-/// The leader's crown, its foot at the origin.
+/// The leader's crown, with its base at the origin.
 pub const CROWN: &str = "M-13 0V-2L-15-13L-7.5-7.5L0-16L7.5-7.5L15-13L13-2V0Z";
-/// A cross: killed, or a link cut both ways.
+/// A cross, for a killed monitor or a link that is cut both ways.
 pub const CROSS: &str = "M-4-4L4 4M4-4L-4 4";
-/// An arrow before a bar: cut one way.
+/// An arrow that stops at a bar, for a link that is cut one way.
 pub const STOP: &str = "M-6 0H1M-2-3.5L1.5 0L-2 3.5M5.5-6V6";
-/// A funnel that points to the right: some kinds of messages are lost.
+/// A funnel that points to the right, for a link that drops some kinds of messages.
 pub const FILTER: &str = "M-4-4.5V4.5L.5 1.2H4.5V-1.2H.5Z";
 pub const KILLED: &str = "M-3.2-3.2L3.2 3.2M3.2-3.2L-3.2 3.2";
 pub const PAUSED: &str = "M-2-3.4V3.4M2-3.4V3.4";
-/// The badge of a monitor outside by `quorum exit`.
+/// The badge of a monitor that left with `quorum exit`.
 pub const EXITED: &str = "M-3.8 0H2.6M-.2-2.9L2.8 0L-.2 2.9M4.6-3.6V3.6";
-/// A clock, in the log: a timer fired.
+/// A clock, which marks a fired timer in the log.
 pub const CLOCK: &str = "M7.5 0A7.5 7.5 0 1 1-7.5 0A7.5 7.5 0 1 1 7.5 0ZM0-4.5V0L3.5 2";

@@ -1,7 +1,7 @@
-//! The display list: what a picture consists of, whoever shows it.
+//! The display list: a description of a picture that is independent of the renderer.
 //!
-//! There are three back ends: [`svg`] writes text, [`canvas`] the numbers that `www/workers/painter.js` paints from,
-//! and [`film`] a picture that moves by itself.
+//! There are three back ends: [`svg`] writes static SVG, [`canvas`] encodes commands for `www/workers/painter.js`, and
+//! [`film`] writes animated SVG.
 
 pub mod canvas;
 pub mod film;
@@ -16,7 +16,7 @@ use super::wording::{Line, Role, Tone};
 
 pub type Point = (f32, f32);
 
-/// The colours of pictures: custom properties of the style sheet, without the dashes.
+/// The color names, which are the style sheet's custom properties without the leading dashes.
 pub const HUES: [&str; 32] = [
     "bg",
     "panel",
@@ -52,7 +52,7 @@ pub const HUES: [&str; 32] = [
     "on-leader",
 ];
 
-/// What a picture looks like in a theme.
+/// The colors and font of a theme.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Palette {
     /// The values of [`HUES`].
@@ -60,7 +60,7 @@ pub struct Palette {
     pub font: String,
 }
 
-/// How a shape is painted. An empty colour paints nothing.
+/// A shape's fill and stroke. An empty color name paints nothing.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pen {
     pub fill: &'static str,
@@ -68,7 +68,7 @@ pub struct Pen {
     pub width: f32,
     /// The lengths of dash and gap; without a gap, the line is solid.
     pub dash: (f32, f32),
-    /// Ends and corners of lines are round.
+    /// Whether line caps and joins are round.
     pub round: bool,
     pub opacity: f32,
 }
@@ -112,7 +112,7 @@ impl Pen {
     }
 }
 
-/// Where a text stands against its point.
+/// The horizontal alignment of text relative to its position.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Anchor {
     #[default]
@@ -121,22 +121,22 @@ pub enum Anchor {
     End,
 }
 
-/// What the four numbers of each place mean.
+/// The kind of a shape, which determines the meaning of the four numbers in each entry of [`Shape::at`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Form {
-    /// From x, y to x, y. All lines of a shape are one path.
+    /// Line segments, drawn as one path: `[x1, y1, x2, y2]`.
     Lines,
-    /// Left, top, width, height; the corners have this radius.
+    /// Rectangles with this corner radius: `[left, top, width, height]`.
     Boxes(f32),
-    /// The middle, the radius, and how much of the circle is drawn, clockwise from the top.
+    /// Circles, or arcs that run clockwise from the top: `[x, y, radius, fraction drawn]`.
     Circles,
-    /// Path data: where its origin is, clockwise degrees, and scale.
+    /// SVG path data: `[x, y, clockwise degrees, scale]`.
     Path(Cow<'static, str>),
-    /// A text of this weight: a point of its baseline, the size of its font, and clockwise degrees.
+    /// Text with its font weight and alignment: `[x, baseline, font size, clockwise degrees]`.
     Text(Line, u16, Anchor),
 }
 
-/// The same form, painted with the same pen at any number of places.
+/// Any number of instances of one form, all painted with the same pen.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
     pub form: Form,
@@ -182,7 +182,7 @@ impl Shape {
     }
 }
 
-/// How a text looks.
+/// A text style: color, font size, weight and alignment.
 #[derive(Clone, Copy, Debug)]
 pub struct Type {
     pub hue: &'static str,
@@ -209,7 +209,7 @@ impl Type {
     }
 }
 
-/// The colour and the weight of a run in a text of this colour and weight.
+/// Returns the color and font weight of a text run, given those of the surrounding text.
 const fn accent(role: Role, hue: &'static str, weight: u16) -> (&'static str, u16) {
     let hue = match role {
         Role::Plain => return (hue, weight),
@@ -226,12 +226,12 @@ const fn accent(role: Role, hue: &'static str, weight: u16) -> (&'static str, u1
     (hue, 600)
 }
 
-/// The direction that a hand points to after this part of a turn, clockwise from the top.
+/// Returns the unit vector at a fraction of a full turn, clockwise from the top.
 pub(super) fn hand(turn: f32) -> Point {
     (sine(turn), -sine(turn + 0.25))
 }
 
-/// The sine of a part of a turn, to a hundred-thousandth: that of `std` takes kilobytes of the page's wasm.
+/// Returns the sine of a fraction of a turn, accurate to 1e-5. `f32::sin` would add kilobytes to the page's wasm.
 fn sine(turn: f32) -> f32 {
     let part = turn - turn.floor();
     let part = match part {
@@ -244,13 +244,13 @@ fn sine(turn: f32) -> f32 {
     a * (1.0 - a2 / 6.0 * (1.0 - a2 / 20.0 * (1.0 - a2 / 42.0 * (1.0 - a2 / 72.0))))
 }
 
-/// Does a line that somebody drew, closed from its end to its beginning, go round a point?
+/// Whether a point is inside the polygon formed by closing `outline`.
 pub fn encloses(outline: &[Point], (x, y): Point) -> bool {
     let mut before = outline.last().copied().unwrap_or_default();
     let mut inside = false;
     for corner in outline {
         let ((x1, y1), (x2, y2)) = (before, *corner);
-        // How often the outline is met on the way out to the right tells it.
+        // Ray casting: count the edges crossed by a ray from the point to the right.
         if (y1 > y) != (y2 > y) && x < x1 + (y - y1) / (y2 - y1) * (x2 - x1) {
             inside = !inside;
         }

@@ -1,4 +1,4 @@
-//! A display list as SVG text. Every shape says itself how it is painted, so that any viewer shows it.
+//! Renders a display list as SVG. Each shape carries its own presentation attributes, so that any viewer can show it.
 
 use super::xml::escape_xml;
 use super::{Anchor, Form, HUES, Palette, Shape, accent, hand};
@@ -12,12 +12,12 @@ pub fn number(value: f32) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// A coordinate: nobody sees less than a tenth of a pixel.
+/// Formats a coordinate to a tenth of a pixel, since finer differences are invisible.
 pub fn tenths(value: f32) -> String {
     number((value * 10.0).round() / 10.0)
 }
 
-/// A picture as a file of its own.
+/// Renders shapes as a standalone SVG file.
 pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, theme: &Palette) -> String {
     let colour = |hue: &str| {
         let place = HUES.iter().position(|known| *known == hue);
@@ -40,7 +40,7 @@ pub fn file(shapes: &[Shape], (width, height): (f32, f32), title: &str, theme: &
     svg.out
 }
 
-/// A shape as one element, for a page whose style sheet knows the colours.
+/// Renders a shape as one element, for a page whose style sheet defines the colors.
 pub fn element(shape: &Shape) -> String {
     let mut svg = Svg { out: String::new(), colour: &|hue| ["var(--", hue, ")"].concat() };
     svg.shape(shape);

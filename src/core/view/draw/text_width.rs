@@ -1,16 +1,16 @@
-//! How wide words are, before any browser has drawn them.
+//! Estimates the width of text without a browser.
 //!
 //! The table follows a wide common font (DejaVu Sans); the page passes the factor by which its own font is narrower.
 
 use crate::view::wording::{Line, Role};
 
-/// The width of a text in CSS pixels at a size, times `scale`.
+/// Returns the width of `text` in CSS pixels at font size `size`, multiplied by `scale`.
 pub fn text_width(text: &str, size: f32, bold: bool, scale: f32) -> f32 {
     let em: f32 = text.chars().map(em).sum();
     em * size * scale * if bold { 1.1 } else { 1.0 }
 }
 
-/// A line broken into lines that are no wider than `width`, where words allow it.
+/// Wraps a line at spaces to fit `width`. A longer word is not split.
 pub fn wrapped(line: &Line, width: f32, size: f32, scale: f32) -> Vec<Line> {
     let (mut lines, mut used) = (Vec::new(), 0.0);
     for run in &line.0 {
@@ -30,7 +30,7 @@ pub fn wrapped(line: &Line, width: f32, size: f32, scale: f32) -> Vec<Line> {
     lines
 }
 
-/// The sample by which a page compares its font with this table.
+/// The text that the page measures to compare its font with this table.
 pub const SAMPLE: &str = "candidate · epoch 9, 1 of 3 votes · decides in 5.0 s";
 
 fn em(c: char) -> f32 {
