@@ -1,4 +1,4 @@
-//! What the page keeps in `history.state`. It survives a reload, but unlike the URL it is never shared.
+//! The data stored in `history.state`. It survives a reload, but unlike the URL it is never shared.
 
 use monscope_core::lesson::Lesson;
 use wasm_bindgen::JsValue;

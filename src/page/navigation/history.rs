@@ -21,7 +21,7 @@ use super::url::{Params, location};
 use super::{Mode, names_editor, restore, sandbox_scenario, shown_example, with_mode, with_step};
 use crate::page::state::{EDITOR_TAB, PageHandle, View};
 
-/// What the user would call another page. Each gets a history entry.
+/// Identifies a page from the user's point of view. A change of route adds a history entry.
 #[derive(PartialEq)]
 struct Place {
     view: View,
@@ -54,7 +54,7 @@ struct Entry {
     place: Place,
     /// The scenario that the URL opens, if it names one.
     original: Option<Scenario>,
-    /// Updated after each render: when the page turns out to be elsewhere, the previous run is already gone.
+    /// Updated after each render, because the previous run is already gone when a route change is detected.
     run: SavedRun,
     /// The revision of `run.scenario`, which is too large to copy on each render.
     revision: Option<(u32, u32)>,
@@ -129,7 +129,7 @@ impl Entry {
             return;
         }
         if ["scenario", "src", "s"].iter().all(|name| params.get(name).is_none()) {
-            // The front page plays to its first step by itself, and should stay fit for a bookmark.
+            // The front page plays to its first step automatically. Keep its URL bare for bookmarking.
             if page.run.with_player(Player::step_told) <= Some(0) && params.get("t").is_none() {
                 return;
             }
@@ -215,7 +215,7 @@ fn set_title(page: &PageHandle) {
     }
 }
 
-/// `restored`: the run comes from storage rather than from the URL.
+/// Keeps the browser's history in sync with the standalone page. `restored` is whether the run came from storage.
 #[hook]
 pub fn use_history(page: &PageHandle, standalone: bool, restored: bool) {
     let entry = use_mut_ref(|| None::<Entry>);
@@ -292,7 +292,7 @@ fn unload(page: &PageHandle, current: &RefCell<Option<Entry>>) {
     }
 }
 
-/// Back or Forward; or the user has edited the fragment, and the entry is new.
+/// Handles Back and Forward. Reloads the page if the entry is unknown, as after the user edits the fragment.
 fn traverse(page: &PageHandle, current: &RefCell<Option<Entry>>) {
     let state = EntryState::current();
     let Some((index, saved)) = state.index.and_then(|index| Some((index, SavedRun::of_entry(index)?))) else {

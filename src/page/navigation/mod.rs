@@ -46,7 +46,7 @@ impl Mode {
 
     /// The mode that a URL names. `#open=` is how the CLI hands over files.
     pub fn named(params: &Params) -> Option<Self> {
-        // Stories once had a mode of their own.
+        // Accept `mode=stories` for compatibility with older links.
         let name = params.get("mode").map(|name| if name == "stories" { Self::Learn.name().to_owned() } else { name });
         let mode = Self::ALL.into_iter().find(|mode| Some(mode.name()) == name.as_deref());
         mode.or_else(|| params.get("open").map(|_| Self::Troubleshoot))
@@ -96,7 +96,7 @@ pub fn mode_of(view: View) -> Option<&'static str> {
     Mode::ALL.into_iter().find(|mode| view != View::Run && mode.view() == view).map(Mode::name)
 }
 
-/// What it takes to show the example that the URL names, or the symptoms if it names none. The user's own case stays.
+/// Returns the change that shows the URL's example, or the symptom list if it names none. Never closes the user's case.
 pub fn example_change(case: &CaseState) -> Option<CaseChange> {
     let id = Params::current().get("example");
     let wanted = Symptom::ALL.into_iter().find(|symptom| Some(symptom.id()) == id.as_deref());
@@ -198,7 +198,7 @@ pub async fn switch_language(page: PageHandle, tag: &str, link: String) {
     }
 }
 
-/// A frame shares its history with its host, so it must not add entries.
+/// Whether the page is outside any frame. A frame shares its host's history, so it must not add entries.
 fn is_top_level() -> bool {
     window().is_some_and(|window| window.top().ok().flatten().as_ref() == Some(&window))
 }

@@ -17,7 +17,7 @@ use crate::page::state::{RunHandle, View};
 
 /// In session storage: the run when the page was last unloaded.
 const UNLOADED_KEY: &str = "monscope-run";
-/// In local storage.
+/// In local storage: the last run that the user changed.
 const LAST_KEY: &str = "monscope-last";
 /// Browsers keep about 50 history entries per tab, so older keys can be reused.
 const MAX_ENTRIES: u32 = 64;
@@ -30,7 +30,7 @@ pub struct SavedRun {
     pub(super) position: PageOptions,
     pub(super) view: View,
     pub(super) src: Option<String>,
-    /// The label of the fix that it simulates.
+    /// The label of the fix that this run simulates, if any.
     pub(super) simulation: Option<String>,
     pub scenario: Scenario,
 }
@@ -68,7 +68,7 @@ impl SavedRun {
         Self::unloaded().filter(Self::is_reloaded)
     }
 
-    /// The options that open this run, on a page that looks as `asked` says.
+    /// Returns the options that open this run, with the presentation options of `base`.
     pub fn options(&self, asked: &PageOptions) -> PageOptions {
         let PageOptions { at, events, autoplay, speed_milli, waits_at_notes, .. } = self.position;
         let text = Some(self.scenario.to_text());
@@ -86,7 +86,7 @@ impl SavedRun {
         }
     }
 
-    /// What the case must know once `run` has this scenario: that it was made from the user's evidence, and for what.
+    /// Returns the changes that mark a restored run as a simulation derived from the user's evidence, if it is one.
     pub fn case_changes(&self, run: &RunHandle) -> Vec<CaseChange> {
         if self.view != View::Run || Mode::named(&Params::parse(&self.url)) != Some(Mode::Troubleshoot) {
             return Vec::new();
@@ -149,7 +149,7 @@ fn entry_key(entry: u32) -> String {
     format!("{UNLOADED_KEY}-{}", entry % MAX_ENTRIES)
 }
 
-/// Frames get none, because all frames of a tab would share it.
+/// Returns the session storage, except in a frame, because all frames of a tab would share it.
 fn session() -> Option<Storage> {
     window()?.session_storage().ok()?.filter(|_| super::is_top_level())
 }
