@@ -1,18 +1,18 @@
-//! Pictures one after the other, taken apart into shapes, and when each can be seen.
+//! Merges a sequence of frames into distinct shapes, each with the steps in which it is visible.
 
 use std::ops::Range;
 
 use crate::view::Shape;
 
-/// Shapes from the lowest to the uppermost, with the steps in which each can be seen.
+/// Shapes in drawing order, each with the ranges of steps in which it is visible.
 #[derive(Default)]
 pub(super) struct Layers(Vec<(Shape, Vec<Range<usize>>)>);
 
-/// The end of what can still be seen.
+/// The end of the range of a shape that is still visible.
 const OPEN: usize = usize::MAX;
 
 impl Layers {
-    /// What rests from this step on until the next picture comes.
+    /// Shows `shapes`, in their order, from `step` until the next frame.
     pub fn show(&mut self, step: usize, shapes: &[Shape]) {
         self.end(step);
         let mut above = 0;
@@ -21,7 +21,7 @@ impl Layers {
         }
     }
 
-    /// The same for shapes of which none has to cover another: each is kept once, whatever came between.
+    /// Like [`Self::show`], for shapes whose stacking order does not matter, so that each is stored only once.
     pub fn show_in_any_order(&mut self, step: usize, shapes: &[Shape]) {
         self.end(step);
         for shape in shapes {
@@ -35,7 +35,7 @@ impl Layers {
         }
     }
 
-    /// Shows a shape at this place or above it; returns where.
+    /// Shows a shape at `min_index` or higher in the drawing order, and returns its index.
     fn stand(&mut self, step: usize, above: usize, shape: &Shape) -> usize {
         let known = self.0[above..].iter().position(|(known, _)| known == shape);
         let place = known.map_or(above, |place| above + place);

@@ -18,34 +18,36 @@ use pace::Pace;
 use recorder::Recorder;
 pub use slides::slides;
 
-/// What is filmed, and how.
+/// The time range and options of an animation.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Shot {
     pub from: Time,
     pub to: Time,
-    /// The notes stand below the ring, and the film stops at each.
+    /// Whether to show the notes below the ring and pause at each one.
     pub notes: bool,
-    /// Time passes as it does on the page, which goes on where the film is by then. Else long waits are short.
+    /// Whether to keep the page's playback speed, so that the page can take over from the animation. Otherwise, long
+    /// waits are shortened.
     pub as_on_page: bool,
     pub width: f32,
-    /// The height of all; `None`: as much as the ring and the notes take.
+    /// The total height, or `None` to fit the ring and the notes.
     pub height: Option<f32>,
-    /// How wide the font is, against the table of [`super::draw::text_width`].
+    /// The font's width relative to the table in [`super::draw::text_width`].
     pub text: f32,
-    /// The instant of the still picture, for whoever can't or won't see the film.
+    /// The time shown by the static image for viewers that do not play the animation.
     pub still: Time,
     pub lang: Lang,
 }
 
-/// How long a run goes on after the last thing that its author does or says.
+/// How long to keep simulating after the last action or note.
 const AFTERWARDS: Span = Span::from_secs(30);
 
-/// A run without notes begins so long before the first thing that is done, and is shown for so long at most.
+/// How long before its first action the animation of a run without notes starts.
 const BEFORE: Span = Span::from_secs(1);
+/// The maximum simulated time that is shown of a run without notes.
 const LONGEST: Span = Span::from_secs(300);
 
-/// From the first note, or just before the first thing that is done, until the cluster has come to its rest after the
-/// last.
+/// Returns the default time range: from the first note, or just before the first action, until the cluster settles
+/// after the last note or action.
 pub fn whole_story(scenario: &Scenario) -> (Time, Time) {
     let told = || scenario.notes.iter().map(|note| note.at);
     let done = || scenario.script.iter().filter(|deed| !matches!(deed.action, Action::Boot(_))).map(|deed| deed.at);

@@ -1,15 +1,15 @@
-//! Which instant of a run makes the best picture.
+//! Chooses the time of a run to show in a static image.
 
 use crate::mon::{Kind, Span, Time};
 use crate::player::Player;
 use crate::scenario::{Action, Scenario};
 use crate::view::gather;
 
-/// How long a run is watched after the last thing that its script does.
+/// How long to keep searching after the script's last action.
 const AFTERWARDS: Span = Span::from_secs(30);
 
-/// The instant at which most messages are on their way in the first election after something was done to the cluster
-/// (or in its first one). Half-way to the next event, so that they can be told apart.
+/// Returns the time with the most messages in flight during the first election after an action, or during startup if
+/// there is no action. The time is halfway between two events, so that the messages are spread out.
 pub fn busiest(scenario: &Scenario) -> Time {
     let deeds = || {
         let starts = |action: &Action| matches!(action, Action::Boot(_));

@@ -1,4 +1,4 @@
-//! How much of an animation each step of a run gets. Phases have the same time on screen as on the page.
+//! Assigns screen time to each step of an animation. Phases last as long as they do on the page.
 
 use crate::mon::Span;
 use crate::player::Player;
@@ -7,7 +7,7 @@ use crate::player::phases::Phases;
 /// Unless the animation has to keep the page's time, a steady period takes at most this many microseconds.
 const LONGEST_STEADY_US: u64 = 1_600_000;
 
-/// It also speeds up the repeated rounds of an election storm, whose messages would make the file much larger.
+/// The speedup for the repeated rounds of an election storm, whose messages would make the file much larger.
 const STORM_SPEEDUP: u64 = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

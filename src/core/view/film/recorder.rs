@@ -1,4 +1,4 @@
-//! Takes a picture at each step of a run, and puts what it saw together.
+//! Captures a frame at each step of a run, and assembles the frames into an animation.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -20,7 +20,7 @@ use crate::view::still::{HEAD, room_of, title};
 use crate::view::wording::Line;
 use crate::view::{Layout, Room, Scene, StagePicture, gather, note};
 
-/// What a flight is too short for to be seen, in milliseconds.
+/// Messages with less screen time are omitted, because they would not be noticed.
 const FLIGHT_LEAST_MS: u32 = 300;
 /// Dimmed messages take longer to notice, and they make up much of a file.
 const DIMMED_FLIGHT_LEAST_MS: u32 = 900;
@@ -28,7 +28,7 @@ const DIMMED_FLIGHT_LEAST_MS: u32 = 900;
 /// Monitors, labels and links change only at multiples of this time.
 const TICK_MS: u32 = 200;
 
-/// The last picture stands so long before the film begins again.
+/// How long the last frame is shown before the animation repeats.
 const END_MS: u32 = 2_500;
 
 const NOTE: Type = Type::new("ink", 16.0);
@@ -37,19 +37,19 @@ const MARGIN: f32 = 20.0;
 const PROGRESS: f32 = 3.0;
 
 type Steps<T> = Vec<(usize, T)>;
-/// From which step on something can be seen, and until which.
+/// The ranges of steps in which a shape is visible.
 type Seen = Vec<Range<usize>>;
 
 struct Flown {
     scale: f32,
-    /// Its appearance at each step. An animation keeps one for the whole flight.
+    /// The message's appearance at each step. An animation uses one for the whole flight.
     looks: Vec<(Emphasis, Option<MessageLabel>)>,
     way: Steps<Point>,
 }
 
 struct Ring {
     scene: Scene,
-    /// What of the scene rests.
+    /// The scene without its moving parts.
     rests: Scene,
     layout: Layout,
     below: Vec<Shape>,
@@ -75,13 +75,13 @@ pub(super) struct Recorder<'a> {
     below: Layers,
     follows: Layers,
     above: Layers,
-    /// By kind, as the page draws them, and in the order in which they were sent.
+    /// The paths of messages, ordered by kind as the page draws them, and then by send order.
     flown: BTreeMap<(Kind, u32), Flown>,
-    /// When messages of a kind are held at a place, whichever of a queue is there just then.
+    /// The steps in which held messages are shown at each position, whichever message represents the queue.
     held: BTreeMap<HeldKey, (Vec<Shape>, Seen)>,
-    /// The timers, by the place of their monitor and their colour.
+    /// The timer arcs, keyed by their monitor's position and their color.
     timers: BTreeMap<(u32, u32, &'static str), (f32, Steps<f32>)>,
-    /// The instant of the note that is shown.
+    /// The time of the note that is currently shown.
     told: Option<Time>,
     still: Option<Vec<Shape>>,
 }
@@ -124,7 +124,7 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    /// Takes a picture of the present instant.
+    /// Captures a frame at the player's current time.
     pub fn record(&mut self, player: &Player) {
         let (step, now) = (self.steps.len(), player.now());
         self.steps.push(now);
@@ -191,7 +191,7 @@ impl<'a> Recorder<'a> {
         lines.map(|(line, nth)| Shape::text(line, (MARGIN, base(nth)), NOTE)).collect()
     }
 
-    /// Where everything that moves is at this step.
+    /// Records the positions of messages and timer arcs at this step.
     fn follow(&mut self, step: usize) {
         for mark in self.moving.marks.iter().filter(|mark| !mark.held) {
             let scale = self.moving.scale;
@@ -208,7 +208,7 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    /// Which messages are held from this step on.
+    /// Records the messages that are held at this step.
     fn hold(&mut self, step: usize) {
         for mark in self.moving.marks.iter().filter(|mark| mark.held) {
             let key = (mark.x.to_bits(), mark.y.to_bits(), mark.kind, mark.queue);
@@ -230,7 +230,7 @@ impl<'a> Recorder<'a> {
         &self.phases
     }
 
-    /// The film, when each step is shown at this of its milliseconds.
+    /// Builds the animation. `times` gives each step's start in milliseconds.
     pub fn develop(self, times: &[u32]) -> Film {
         let end = times.last().copied().unwrap_or_default();
         let length = end + END_MS;
@@ -279,7 +279,7 @@ impl<'a> Recorder<'a> {
         for ((kind, _), flown) in self.flown {
             let Some(&(emphasis, label)) = flown.looks.get(flown.looks.len() / 2) else { continue };
             let least_ms = if emphasis == Emphasis::Dimmed { DIMMED_FLIGHT_LEAST_MS } else { FLIGHT_LEAST_MS };
-            // In between it was held.
+            // A gap in the steps means that the message was held.
             for way in flown.way.chunk_by(|one, next| next.0 <= one.0 + 1) {
                 let way: Vec<_> = way.iter().map(|(step, (x, y))| (time(*step), [*x, *y])).collect();
                 if way[way.len() - 1].0 >= way[0].0 + least_ms {
@@ -308,7 +308,7 @@ impl<'a> Recorder<'a> {
     }
 }
 
-/// What of a scene rests: no countdown, nothing on its way.
+/// Returns a copy of the scene without countdowns and messages in flight.
 fn resting(scene: &Scene) -> Scene {
     let now = scene.now;
     let mut scene = Scene {

@@ -1,4 +1,4 @@
-//! A run as a row of pictures, one for each step.
+//! Exports a run as slides, one for each step.
 
 use super::Shot;
 use super::recorder::Recorder;
@@ -7,14 +7,14 @@ use crate::player::{Player, Target};
 use crate::scenario::Scenario;
 use crate::view::still::Picture;
 
-/// The sides of a slide, in pixels.
+/// The width and height of a slide, in pixels.
 const SIDES: (f32, f32) = (800.0, 450.0);
 
-/// Nobody shows more slides of one run.
+/// The maximum number of slides for a run without notes.
 const SLIDES: usize = 100;
 
-/// One picture for each step of a stretch: for each note, or, where nobody tells the run, for each
-/// thing that is done and each leader that is elected.
+/// Returns a slide for each note in the shot's range. A run without notes gets one for each action and each elected
+/// leader.
 pub fn slides(scenario: &Scenario, shot: &Shot) -> Vec<Picture> {
     let mut player = Player::new(scenario.clone());
     let mut steps: Vec<Time> = player.steps().collect();
