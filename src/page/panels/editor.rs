@@ -1,4 +1,4 @@
-//! The entry of the scenario editor.
+//! The tab of the scenario editor.
 
 use monscope_core::internal::Strings;
 use yew::prelude::*;

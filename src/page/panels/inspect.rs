@@ -1,4 +1,4 @@
-//! Inspect: everything that a monitor knows, beside the truth; or what Ceph would print of it.
+//! The Inspect panel: a monitor's state compared with the actual cluster, or formatted as Ceph's status output.
 
 use monscope_core::mon::MonId;
 use monscope_core::scenario::StateName;
@@ -22,10 +22,9 @@ pub const PANEL: PanelEntry =
 
 const BAR: u32 = 132;
 
-/// The most messages told one by one.
 const WIRE: usize = 12;
 
-/// Up to so many monitors, the scores of the heat map are written out.
+/// The heat map shows numeric scores only for clusters up to this size.
 const WRITTEN: usize = 6;
 
 #[component]
@@ -33,7 +32,7 @@ fn InspectView() -> Html {
     let page = &use_page();
     use_run(&page.run, |run| run.revision().redraws);
     let lang = page.lang;
-    // What Ceph would print, if not the fields.
+    // The Ceph command whose output is shown, or `None` for the field view.
     let command = use_state(|| None::<Command>);
     let copied = use_state(|| false);
     let event = asked(page);
@@ -77,7 +76,7 @@ fn InspectView() -> Html {
     }
 }
 
-/// The monitor as it stands on the stage, small.
+/// Renders a small version of the monitor's symbol on the stage.
 fn disc(view: &Inspect) -> Html {
     let state = svg::state_class(view.state);
     let left = view.timers.iter().find_map(|timer| timer.left);
@@ -93,11 +92,10 @@ fn disc(view: &Inspect) -> Html {
     }
 }
 
-// -- fields
 
 fn fields(page: &PageHandle, view: &Inspect) -> Html {
     let lang = page.lang;
-    // Where elections go by them, they come first.
+    // The scores come first if they determine the outcome of elections.
     let (first, last) = match &view.scores {
         Some(scores) if scores.decide => (heat(scores, lang), Html::default()),
         Some(scores) => (Html::default(), heat(scores, lang)),
@@ -227,13 +225,12 @@ fn wire(page: &PageHandle, view: &Inspect) -> Html {
     section(lang, Phrase::InspectWire, &view.wire_count, rows)
 }
 
-// -- scores
 
 fn number(ten_thousandths: u32) -> String {
     format!("{}.{:04}", ten_thousandths / 10_000, ten_thousandths % 10_000)
 }
 
-/// The scores: a row for who reports, a column for whom it is about.
+/// Renders the connectivity scores, with a row for each reporting monitor and a column for each peer.
 fn heat(scores: &Scores, lang: Lang) -> Html {
     let written = scores.ranks.len() <= WRITTEN;
     let cell = |(from, to, cell): (usize, usize, Option<Cell>)| {
@@ -241,7 +238,7 @@ fn heat(scores: &Scores, lang: Lang) -> Html {
             return html! { <td class="blank"></td> };
         };
         let score = number(cell.score.into());
-        // A score is between 0 and 1; most of what differs lies close to 1.
+        // Scores range from 0 to 1 but cluster near 1, so the shades are finer there.
         let shade = match cell.score {
             9_990.. => "h5",
             9_900.. => "h4",
@@ -290,7 +287,6 @@ fn heat(scores: &Scores, lang: Lang) -> Html {
     )
 }
 
-// -- as Ceph prints it
 
 fn ceph(
     page: &PageHandle,

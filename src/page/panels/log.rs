@@ -1,4 +1,4 @@
-//! The log: one line an event. Only the lines in sight are made, however long it is.
+//! The Log panel, with one line per event. The list is virtualized: only the visible rows are rendered.
 
 use monscope_core::mon::MonId;
 use monscope_core::sim::EventId;
@@ -17,15 +17,15 @@ use crate::page::widgets::{choice, select};
 pub const PANEL: PanelEntry =
     PanelEntry { id: "log", title: Phrase::LogTitle, key: "3", view: |_| html! { <LogView /> } };
 
-/// The height of a row in pixels, more where a thumb is to hit it (the style sheet says the same).
+/// Returns the row height in pixels, which is larger on touchscreens. Must match the style sheet.
 fn row_height() -> usize {
     if has_coarse_pointer() { 44 } else { 20 }
 }
 
-/// Rows made above and below those in sight.
+/// The number of extra rows rendered above and below the viewport.
 const SPARE: usize = 8;
 
-/// The rows, and the run they were made of: which scenario, and how often its known future was dropped.
+/// The log's rows, and the load and fork counts of the run that they were built from.
 #[derive(Default)]
 struct Kept {
     log: Log,
@@ -33,7 +33,7 @@ struct Kept {
 }
 
 impl Kept {
-    /// Keeps up with the run; begins anew when it is another one, or another part of it is wanted.
+    /// Appends new events, or rebuilds the log if the run or the filter has changed.
     fn follow(&mut self, run: &RunHandle, filter: &Filter) {
         run.with_player(|player| {
             let version = (run.revision().loads, player.forks());
@@ -46,7 +46,7 @@ impl Kept {
     }
 }
 
-/// What is in sight, and where the keys are.
+/// The range of visible rows.
 #[derive(Clone, Copy, PartialEq)]
 struct Sight {
     first: usize,
@@ -67,7 +67,7 @@ fn LogView() -> Html {
     kept.follow(&page.run, &filter);
     let count = kept.log.rows().len();
     let present = kept.log.rows_upto(last_logged);
-    // Its style sheet may come after it; and windows change.
+    // The height changes when the style sheet loads late or the window is resized.
     let height = use_state(|| 0);
     let set_height = height.setter();
     use_element(&list, (), move |list: Element| {
@@ -91,7 +91,7 @@ fn LogView() -> Html {
             }
         })
     };
-    // Somebody who scrolls back wants to read.
+    // Stop following new events when the user scrolls up.
     let hold = {
         let (follow, list) = (follow.setter(), list.clone());
         Callback::from(move |up: bool| {
@@ -122,7 +122,7 @@ fn LogView() -> Html {
     let first = first.min(count.saturating_sub(sight.shown));
     let last = (first + sight.shown + 2 * SPARE).min(count);
     let shown = page.run.with_player(|player| {
-        // With its place as its key, a row that stays is not touched.
+        // Keying rows by index lets yew reuse those that stay visible.
         let row = |(place, row): (usize, &LogRow)| {
             let at = (place == at).then_some("at");
             let event = row.event();
@@ -183,7 +183,7 @@ fn LogView() -> Html {
     }
 }
 
-/// Why there is no line.
+/// Returns the message that explains why the log has no lines.
 const fn nothing(log: &Log) -> Phrase {
     if log.all() == 0 { Phrase::LogEmpty } else { Phrase::LogNothing }
 }
@@ -192,7 +192,7 @@ fn row_id(place: usize) -> String {
     ["log-", &place.to_string()].concat()
 }
 
-/// `127 lines`, `33 of 127`.
+/// Formats the line count as `127 lines`, or as `33 of 127` when filtered.
 fn how_many(log: &Log, lang: Lang) -> String {
     let (n, all) = (log.lines(), log.all());
     if n == all {
@@ -204,7 +204,7 @@ fn how_many(log: &Log, lang: Lang) -> String {
     Phrase::LogSome.with("n", u64::from(n)).with("all", u64::from(all)).text(lang)
 }
 
-/// A click on a line goes to its event.
+/// Returns a handler that selects the event of the clicked line.
 fn on_click(choose: &Callback<EventId>) -> Callback<MouseEvent> {
     let choose = choose.clone();
     Callback::from(move |click: MouseEvent| {
@@ -217,7 +217,7 @@ fn on_click(choose: &Callback<EventId>) -> Callback<MouseEvent> {
     })
 }
 
-/// Arrow keys go from line to line, Enter goes to its event.
+/// Returns a handler that moves between lines with the navigation keys, and selects an event with Enter or Space.
 fn on_key(
     rows: &[LogRow],
     at: usize,
@@ -265,9 +265,8 @@ fn on_key(
     })
 }
 
-/// Notes which rows are in sight, if others are than before.
+/// Updates `viewport` if the list was resized or has scrolled far enough to need new rows.
 fn look_at(list: &Element, sight: &UseStateHandle<Sight>) {
-    // Positions of a list are small numbers that aren't negative.
     let first = list.scroll_top().max(0) as usize / row_height();
     let shown = list.client_height().max(0) as usize / row_height() + 1;
     if sight.first.abs_diff(first) >= SPARE / 2 || sight.shown != shown {
@@ -275,13 +274,13 @@ fn look_at(list: &Element, sight: &UseStateHandle<Sight>) {
     }
 }
 
-/// Holds the place of rows that are not made. The one of all rows lies behind them: what could be scrolled before they
-/// are made anew can be scrolled all the time, or WebKit goes back.
+/// Reserves the height of rows that are not rendered. A full-height spacer behind the list keeps its scroll height
+/// stable during a render, without which WebKit scrolls back.
 fn spacer(class: &'static str, rows: usize) -> Html {
     html! { <svg {class} width="1" height={(rows * row_height()).to_string()} aria-hidden="true"></svg> }
 }
 
-/// What is wanted: kinds, a monitor, a branch.
+/// Renders the filters for event kind, monitor and branch.
 fn filters(page: &PageHandle, filter: &UseStateHandle<Filter>) -> Html {
     let lang = page.lang;
     let change = |change: fn(&mut Filter, usize)| {

@@ -1,6 +1,6 @@
-//! The panels beside the stage, or under it. Where there is much room the first stands beside the others.
+//! The tabbed panels beside or below the stage. A wide page shows Why next to a second panel.
 //!
-//! A panel is a file with its entry; [`PANELS`] lists them. Tabs, keys, help and the address take it from there.
+//! Each panel's module defines a [`PanelEntry`]. Tabs, shortcuts, help and URLs are all derived from [`PANELS`].
 
 mod editor;
 mod inspect;
@@ -22,13 +22,13 @@ use super::browser::{SizeWatch, icon, use_element};
 use super::state::{Change, PageHandle, use_page, use_run};
 use super::widgets::{icon_button, on_tab_key};
 
-/// From this width on, in pixels, two panels stand side by side (the style sheet says the same).
+/// From this page width, two panels are shown side by side. Must match the style sheet.
 const WIDE: i32 = 1600;
-/// Up to this width the panels stand under the stage (the style sheet says the same).
+/// Up to this page width, the panels are below the stage. Must match the style sheet.
 const NARROW: i32 = 959;
 
 pub struct PanelEntry {
-    /// Its name in the document and, if the address knows it, in `panel=` and `show=`.
+    /// Identifies the panel in the DOM and, where supported, in the `panel` and `show` URL parameters.
     pub id: &'static str,
     pub title: Phrase,
     pub key: &'static str,
@@ -38,13 +38,13 @@ pub struct PanelEntry {
 pub const PANELS: [&PanelEntry; 6] =
     [&why::PANEL, &sequence::PANEL, &editor::PANEL, &inspect::PANEL, &log::PANEL, &what_if::PANEL];
 
-/// The panel as the address names it.
+/// Returns the URL option for the panel with this id, if there is one.
 pub fn in_address(id: &str) -> Option<Panel> {
     let found = IN_ADDRESS.iter().find(|(name, _)| *name == id);
     found.map(|(_, panel)| *panel)
 }
 
-/// The panels that are there.
+/// Returns the panels that the page currently offers.
 pub fn there(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
     let panels = PANELS.into_iter().filter(|panel| panel.id != editor::PANEL.id || !page.run.story().is_shown());
     panels.filter(|panel| in_address(panel.id).map_or(page.parts.all(), |part| page.parts.has(part)))
@@ -52,7 +52,7 @@ pub fn there(page: &PageHandle) -> impl Iterator<Item = &'static PanelEntry> {
 
 #[derive(PartialEq, Properties)]
 pub struct PanelsProps {
-    /// Beside a story, only the essential tabs are shown.
+    /// Whether a story is shown, which hides all but the essential tabs.
     pub quiet: bool,
 }
 
@@ -130,7 +130,7 @@ fn use_room(node: &NodeRef) -> Room {
     *room
 }
 
-/// The tabs, with Why the way to the events beside this one, and the panel that is open.
+/// Renders a row of tabs and the open panel. Why also gets buttons for the previous and next event.
 fn side(page: &PageHandle, panels: &[&PanelEntry], open: &PanelEntry, style: Style) -> Html {
     let is_summary = style.quiet && !is_expanded(page);
     let event_buttons = (open.id == why::PANEL.id && !is_summary).then(|| why::beside_buttons(page));

@@ -70,7 +70,7 @@ fn reveal_current(list: &NodeRef) {
 
 fn row(page: &PageHandle, told: &Told, key: String, is_current: bool) -> Html {
     let lang = page.lang;
-    // The end of its millisecond, so that the event has happened.
+    // Seek to the end of the millisecond, so that the event has already happened.
     let at = Time(told.at_ms * 1_000 + 999);
     let cause = |cause: &String| {
         html! { <p class="cause">{ with_code(&Phrase::RecordedCause.with("what", cause).text(lang)) }</p> }

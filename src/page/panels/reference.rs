@@ -58,7 +58,7 @@ pub fn ReferenceView(props: &ReferenceProps) -> Html {
     html! { <Window title={lang.say(Phrase::ManualTitle)} keeps=false>{ children }</Window> }
 }
 
-/// The text is in the worker, so that it adds nothing to the page's first download.
+/// Loads a section of the manual from the worker, which keeps the text out of the page's initial download.
 async fn load_section((topic, lang): (Topic, Lang)) -> Option<Section> {
     match run_job(Job::Manual(topic), Vec::new(), lang, &AbortController::new().ok()?, |_| ()).await? {
         Response::Section(section) => Some(section),

@@ -1,6 +1,6 @@
-//! What if: what the loss of each monitor, and of each pair, would come to.
+//! The What if panel: the outcome of losing each monitor and each pair of monitors.
 //!
-//! The answers come in while the panel is open, a few milliseconds of work between two pictures.
+//! The results are computed while the panel is open, for a few milliseconds in each frame.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -25,26 +25,26 @@ pub const PANEL: PanelEntry = PanelEntry {
     view: |page| html! { <WhatIfView moment={Moment::of(page)} /> },
 };
 
-/// Asks what the loss of these would come to.
+/// Opens the panel and highlights the case in which the `lost` monitors fail.
 pub fn ask(page: &PageHandle, lost: Vec<MonId>) {
     page.dispatch(Change::Tab(PANEL.id));
     page.dispatch(Change::Lost(lost));
 }
 
-/// The work between two pictures, in milliseconds.
+/// The computation time per frame.
 const SLICE_MS: f64 = 4.0;
 
-/// Events between two looks at the clock: about a third of a millisecond.
+/// The number of events between two checks of the deadline. They take about a third of a millisecond.
 const CHUNK: u32 = 150;
 
-/// How long before the loss an opened run is entered.
+/// A case's run opens this long before the failure.
 const BEFORE: Span = Span::from_secs(1);
 
-/// The axis of seconds: its length in pixels, and what it spans.
+/// The width of the outage axis, and the duration that it covers.
 const AXIS_PX: u64 = 84;
 const AXIS: Span = Span::from_secs(20);
 
-/// Up to so many monitors, pairs are told in words.
+/// In larger clusters, the table of pairs shows icons instead of text.
 const WORDY: usize = 6;
 
 #[derive(PartialEq, Properties)]
@@ -80,7 +80,7 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
     };
     let panel = use_node_ref();
     let whatif = &*kept.borrow();
-    // Before there are cases nothing is there to be seen.
+    // Scroll again once the cases have been rendered.
     let is_empty = whatif.cases().is_empty();
     let deps = (page.lost.clone(), is_empty);
     use_element(&panel, deps, |panel: Element| {
@@ -102,7 +102,7 @@ fn WhatIfView(props: &WhatIfProps) -> Html {
     }
 }
 
-/// Works between pictures until everything is answered; makes a new picture with every answer.
+/// Runs the analysis in animation frames until it is complete, and renders again after each new result.
 #[hook]
 fn use_work(kept: &Rc<Kept>, moment: Moment) {
     let answered = use_state(|| 0_usize);
@@ -111,7 +111,7 @@ fn use_work(kept: &Rc<Kept>, moment: Moment) {
         let frame = Rc::new(RefCell::new(None));
         let said = Rc::new(Cell::new(usize::MAX));
         work_on(&frame, &kept, said, setter);
-        // Dropped with it, no further frame comes.
+        // Dropping the handle cancels the next frame.
         move || drop(frame.take())
     });
 }
@@ -144,7 +144,7 @@ fn work_on(
     *frame.borrow_mut() = Some(next);
 }
 
-/// Puts the run that stands for a case on the stage, shortly before the loss.
+/// Opens the representative run of a case, shortly before the failure.
 fn open_run(page: &PageHandle, kept: &Kept, lost: Vec<MonId>) {
     let whatif = kept.borrow();
     let found = whatif.cases().iter().find(|case| case.lost == lost).and_then(|case| {
@@ -154,7 +154,7 @@ fn open_run(page: &PageHandle, kept: &Kept, lost: Vec<MonId>) {
     });
     if let Some((mut document, at)) = found {
         if document.origin == Origin::Written {
-            // It is no longer what its author told.
+            // The author's title no longer describes the run.
             let names: Vec<String> = lost.iter().map(|mon| page.full_name(*mon)).collect();
             let mons = page.lang.list(&names);
             document.title = Phrase::WhatIfRun.with("mons", &mons).text(page.lang);
@@ -172,19 +172,19 @@ struct Answers<'a> {
 }
 
 impl Answers<'_> {
-    /// `mon.a`, `mon.a and mon.b`.
+    /// Formats a list of monitors, such as `mon.a and mon.b`.
     fn names(&self, mons: &[MonId]) -> String {
         let names: Vec<String> = mons.iter().map(|mon| self.page.full_name(*mon)).collect();
         self.lang.list(&names)
     }
 
-    /// The cases in which so many are lost.
+    /// Returns the cases in which `lost_count` monitors fail.
     fn cases(&self, lost: usize) -> impl Iterator<Item = &Case> {
         let cases = self.whatif.cases().iter();
         cases.filter(move |case| case.lost.len() == lost)
     }
 
-    /// How many can be lost, in a sentence.
+    /// Renders a sentence on how many failures the cluster tolerates.
     fn summary(&self) -> Html {
         let lang = self.lang;
         if self.whatif.is_hopeless() {
@@ -278,7 +278,7 @@ impl Answers<'_> {
         }
     }
 
-    /// `nobody leads: 2 of 5 are left, 3 are needed`.
+    /// Explains why no leader is elected, with the remaining and required numbers of monitors.
     fn nobody(&self, case: &Case) -> Html {
         let all = self.whatif.monmap_size();
         let phrase = if case.left < self.whatif.needed() { Phrase::WhatIfNobody } else { Phrase::WhatIfNever };
@@ -314,7 +314,7 @@ impl Answers<'_> {
         }
     }
 
-    /// A cell for each pair.
+    /// Renders a triangular table with a cell for each pair of monitors.
     fn pairs(&self) -> Html {
         let lang = self.lang;
         let pairs: Vec<&Case> = self.cases(2).collect();

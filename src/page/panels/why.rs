@@ -1,5 +1,4 @@
-//! Why: who leads and why; then the selected event, or the latest of interest: what happened, what led to it, what came
-//! of it, and every step of the decision.
+//! The Why panel. It explains who leads, and the causes, effects and decision steps of the selected or latest event.
 
 use monscope_core::internal::{Strings, milestones};
 use monscope_core::lesson::{Lesson, Phase, TaskStatus};
@@ -21,14 +20,14 @@ use crate::page::state::{Change, Dialog, Pace, PageHandle, RunHandle, use_page, 
 pub const PANEL: PanelEntry =
     PanelEntry { id: "why", title: Phrase::WhyTitle, key: "1", view: |_| html! { <WhyView /> } };
 
-/// Causes shown at first, and how many of the earliest are among them.
+/// The number of rows in a collapsed list of causes, and how many of them show the earliest causes.
 const CAUSES: usize = 8;
 const CAUSES_LAST: usize = 2;
 
 /// A larger cluster has an election event in almost every frame, so the panel follows only its phases.
 const MAX_MONITORS_PER_EVENT: usize = 7;
 
-/// A step along causes and effects: what was selected before, and when, and where it led.
+/// A jump to a cause or effect, with the previous selection and time for the Back button.
 #[derive(Clone, Copy, PartialEq)]
 struct Followed {
     from: Option<EventId>,
@@ -36,7 +35,7 @@ struct Followed {
     to: EventId,
 }
 
-/// The event to explain: the selected one, else the latest that the page explains.
+/// Returns the event to explain: the selected one, or else the latest relevant one.
 pub fn asked(page: &PageHandle) -> Option<EventId> {
     page.run.with_player(|player| {
         let selected = page.event.filter(|id| player.known_event(*id).is_some());
@@ -75,7 +74,6 @@ fn WhyView() -> Html {
     use_refresh(&page.run);
     let is_outdated = is_outdated(page);
     let event = asked(page).filter(|_| !is_outdated);
-    // The same event, explained once.
     let told = {
         let (run, lang) = (page.run.clone(), page.lang);
         use_memo((event, page.run.revision().history), move |(event, _)| {
@@ -201,7 +199,7 @@ fn answered(page: &PageHandle, InShort { sentence, more }: &InShort) -> Html {
     }
 }
 
-/// What will come of an act, else who leads and why.
+/// Returns the forecast for the latest action if there is one, or else a summary of who leads and why.
 fn in_short(page: &PageHandle, ahead: Option<&Ahead>) -> InShort {
     let coming = ahead.and_then(|ahead| ahead.say(page.run.now(), page.lang));
     match coming {
@@ -210,7 +208,7 @@ fn in_short(page: &PageHandle, ahead: Option<&Ahead>) -> InShort {
     }
 }
 
-/// Does the page still show where the last step led?
+/// Whether the target of the last jump is still selected.
 fn is_on_way(page: &PageHandle, way: &[Followed]) -> bool {
     way.last().is_some_and(|last| page.event == Some(last.to))
 }
@@ -247,7 +245,7 @@ fn head(head: &Head) -> Html {
 /// A branch as a link to its entry in the reference.
 fn link(branch: Branch, words: Html, class: &'static str, page: &PageHandle) -> Html {
     let name = Phrase::WhyReference.with("id", branch.id()).text(page.lang);
-    // The numbers lead to the same window as the ids: one stop a row is enough for the Tab key.
+    // A row's number and id open the same dialog, so only the id is a tab stop.
     let tabindex = (class == "no").then_some("-1");
     html! {
         <button type="button" {class} {tabindex} title={name.clone()} aria-label={name}
@@ -260,7 +258,7 @@ fn id_link(branch: Branch, page: &PageHandle) -> Html {
 }
 
 fn decision(list: &List, page: &PageHandle) -> Html {
-    // Up to its end the handler went along the rail.
+    // The handler passed through every row before the one at which it returned.
     let end = list.rows.iter().position(|row| row.end).unwrap_or(0);
     let row = |(place, row)| step_row(row, place < end, page);
     html! {
@@ -292,7 +290,7 @@ fn step_row(row: &Row, on_way: bool, page: &PageHandle) -> Html {
     html! {
         <li class={classes!(mark, row.inner.then_some("inner"), on_way.then_some("way"))}
             aria-current={(row.mark == Reached::Taken).then_some("step")}>
-            // A decision of one step has no number; what is missing leaves its room to the words.
+            // A decision with a single step has no number, so its text takes the full width.
             if !row.label.is_empty() {
                 if let Some(branch) = row.branch {
                     { link(branch, label, "no", page) }
@@ -314,7 +312,7 @@ fn step_row(row: &Row, on_way: bool, page: &PageHandle) -> Html {
     }
 }
 
-/// A button that sets a break point: the next time that this monitor takes the branch at which this event ended.
+/// Renders a button that sets a breakpoint on the monitor and the final branch of `event`.
 pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static str) -> Html {
     // Breakpoints apply to the first run of a comparison.
     if page.run.is_second() {
@@ -332,7 +330,7 @@ pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static st
     });
     let onclick = page.on(move |page, _: MouseEvent| {
         let text = found.map(|(_, id, rank)| format!("branch {id} mon {rank}"));
-        // It is one of the forms, of a monitor and a branch that are there.
+        // The condition is always valid, because the monitor and the branch exist.
         if text.is_some_and(|text| page.run.add_breakpoint(&text).is_ok()) {
             page.dispatch(Change::Stops(true));
         }
@@ -344,7 +342,8 @@ pub fn stop_button(page: &PageHandle, event: Option<EventId>, class: &'static st
     }
 }
 
-/// All that was asked and done, and what changed. Who doesn't look at it does without: it is the longest part of all.
+/// Renders every step of the decision and its state changes. This is the longest section, so it is built only when
+/// open.
 fn every_step(told: &Why, page: &PageHandle) -> Html {
     if told.steps.is_empty() {
         return Html::default();
@@ -405,7 +404,7 @@ fn causes(
         1 => lang.owned(Phrase::WhyCause),
         n => Phrase::WhyCauses.with("n", n as u64).text(lang),
     };
-    // The latest and the earliest say most.
+    // Collapse the middle, because the latest and the earliest causes are the most informative.
     let (first, hidden) = if all || causes.len() <= CAUSES {
         (causes.len(), 0)
     } else {
@@ -452,7 +451,7 @@ fn cause_line(page: &PageHandle, cause: &Cause, follow: &Callback<EventId>) -> H
     }
 }
 
-/// The way to the events before and after the one that is explained, and back to the latest.
+/// Renders the buttons that select the monitor's previous or next event, or follow the latest event.
 pub fn beside_buttons(page: &PageHandle) -> Html {
     let lang = page.lang;
     let event = asked(page);

@@ -1,5 +1,5 @@
-//! The settings of the run: each with its field, its unit, its default and a line about what it does. They stand beside
-//! the stage, so that what comes of them is seen; where there is little room, over it.
+//! The settings sheet, which restarts the run with new settings. It opens beside the stage so that their effect is
+//! visible, or over the stage on a narrow page.
 
 mod view;
 
@@ -20,18 +20,18 @@ use crate::page::state::{Change, Notice, PageHandle, use_page, use_run};
 use crate::page::widgets::use_borrowed_focus;
 use view::SettingsForm;
 
-/// So many lines of the script that were left out are named.
+/// The maximum number of dropped script actions that a notice lists.
 const NAMED: usize = 3;
 
-/// What somebody changed and did not start yet. It is kept while the panel is closed.
+/// Edited settings that have not been applied yet. They are kept while the sheet is closed.
 struct Draft {
-    /// Which of the scenarios that were put on the stage it is about.
+    /// The run's load count when the draft was created.
     loads: u32,
     present: Settings,
     settings: Settings,
-    /// Is what people did to be done again?
+    /// Whether to replay the user's actions in the new run.
     with_deeds: bool,
-    /// The run before this one, unless somebody put another scenario on the stage since.
+    /// The run before the last restart, unless another scenario has been loaded since.
     before: Option<Scenario>,
 }
 
@@ -76,7 +76,7 @@ struct BesideProps {
     children: Html,
 }
 
-/// The place of the panel. The focus moves into it and comes back; its keys don't reach the cluster.
+/// The container of the form. It holds the focus while open, and keeps keys from triggering the page's shortcuts.
 #[component]
 fn Beside(props: &BesideProps) -> Html {
     let page = &use_page();
@@ -117,7 +117,7 @@ impl Hands {
         self.on(move |hands, _| hands.change(&change))
     }
 
-    /// Begins the run anew, unless something is wrong: that gets the focus. `by` is what was pressed.
+    /// Restarts the run with the draft's settings, or focuses the first invalid field. `target` is the event's target.
     fn start(&self, by: Option<Element>) {
         let panel = by.and_then(|by| by.closest(".settings").ok()?);
         let before = self.page.run.with_player(|player| player.document());
@@ -131,15 +131,13 @@ impl Hands {
         let wrong = panel.and_then(|panel| panel.query_selector("[aria-invalid=true]").ok()?);
         if let Some(wrong) = wrong.and_then(|wrong| wrong.dyn_into::<HtmlElement>().ok()) {
             if let Ok(Some(closed)) = wrong.closest("details:not([open])") {
-                // An attribute of that name can be set.
                 let _ = closed.set_attribute("open", "");
             }
-            // A field can take the focus.
             let _ = wrong.focus();
         }
     }
 
-    /// To the run before this one; this one can be had back in the same way.
+    /// Swaps the current run with the one before the last restart.
     fn go_back(&self, by: Option<Element>) {
         let Some(before) = self.draft.borrow_mut().before.take() else {
             return;
@@ -149,7 +147,7 @@ impl Hands {
         self.begun(present, by.and_then(|by| by.closest(".settings").ok()?));
     }
 
-    /// A run has begun: the panel stays open where it leaves room to see it.
+    /// Resets the draft after a restart, and closes the sheet if it covers the stage.
     fn begun(&self, before: Scenario, panel: Option<Element>) {
         *self.draft.borrow_mut() = Draft::of(&self.page, Some(before));
         let leaves_room = panel.is_some_and(|panel| {
@@ -182,7 +180,7 @@ fn restart(page: &PageHandle, scenario: Scenario) {
     page.show(scenario, at);
 }
 
-/// What had to be left out, in words.
+/// Describes the parts of the scenario that were dropped because of the new settings.
 fn left_out(page: &PageHandle, left: &Left) -> Vec<Line> {
     let lang = page.lang;
     let mut lines = Vec::new();

@@ -1,4 +1,4 @@
-//! What the panel of settings is made of: groups of rows, and below them what begins a run.
+//! Renders the settings form: groups of fields, followed by the buttons that restart the run.
 
 use monscope_core::mon::Edition;
 use monscope_core::scenario::Session;
@@ -13,7 +13,7 @@ use crate::page::browser::icon;
 use crate::page::state::Change;
 use crate::page::widgets::icon_button;
 
-/// The identity of a setting's field, or of what tells about it.
+/// Returns the DOM id of a setting's field or, with a `suffix`, of its description or error.
 fn id(setting: Setting, what: &str) -> String {
     ["set-", &decimal(setting.place() as u64), what].concat()
 }
@@ -25,7 +25,7 @@ pub(super) struct SettingsForm<'a> {
 }
 
 impl SettingsForm<'_> {
-    /// All of it; `by_hand` things were done in this run.
+    /// Renders the whole form. `user_actions` is the number of actions that the user has applied in this run.
     pub(super) fn panel(&self, by_hand: usize) -> Html {
         let lang = self.lang;
         let oninput = self.hands.on(|hands, event: InputEvent| {
@@ -59,7 +59,7 @@ impl SettingsForm<'_> {
         html! { <button type="button" class="quiet" {onclick}>{ self.lang.say(words) }</button> }
     }
 
-    /// What was typed can be dropped; where nothing was, the run before can be had back.
+    /// Renders a button that discards the edits or, if there are none, restores the previous run.
     fn way_back(&self) -> Html {
         if self.draft.settings != self.draft.present {
             let drop = |draft: &mut Draft| draft.settings = draft.present.clone();
@@ -96,7 +96,7 @@ impl SettingsForm<'_> {
         }
     }
 
-    /// The three that matter most are open at first, and whatever is not as usual.
+    /// Renders a collapsible group. The three main groups, and any with non-default values, start expanded.
     fn group(&self, group: Group) -> Html {
         let settings = group.settings();
         let changed = |settings: &Settings| {
@@ -120,7 +120,7 @@ impl SettingsForm<'_> {
 
     fn row(&self, setting: Setting) -> Html {
         let lang = self.lang;
-        // Both latencies stand in one row.
+        // The minimum and maximum latency share a row.
         let second = match setting {
             Setting::Shortest => Some(Setting::Longest),
             Setting::Longest => return Html::default(),
@@ -204,7 +204,8 @@ impl SettingsForm<'_> {
         }
     }
 
-    /// The default, and the way back to it where it is not that; of what has none, the way back to the present run.
+    /// Renders a setting's default, as a reset button if the value differs. Without a default, it resets to the run's
+    /// value.
     fn usual(&self, setting: Setting, second: Option<Setting>) -> Html {
         let lang = self.lang;
         let all = [Some(setting), second];
