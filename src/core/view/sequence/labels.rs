@@ -50,7 +50,7 @@ impl<'a> Labels<'a> {
         Strings::SequenceExit.with("mon", self.name(monitor)).text(self.lang)
     }
 
-    /// `propose 5`, or `29 × ack 5` for merged acks.
+    /// Returns a message's label, such as `propose 5`, or `29 × ack 5` for merged acks.
     pub fn message(self, message: &Message) -> String {
         let kind = self.lang.kind(message.kind);
         let has_epoch = glyph::shows_epoch(message.kind) && message.epoch > 0;
@@ -76,7 +76,7 @@ impl<'a> Labels<'a> {
         line
     }
 
-    /// `16 probes (4 lost), 12 replies`
+    /// Returns a group's label, such as `16 probes (4 lost), 12 replies`.
     pub fn group(self, family: Family, messages: &[usize]) -> String {
         let mut fates: Vec<(Kind, Vec<Fate>)> = Vec::new();
         for message in messages.iter().map(|index| &self.sequence.messages[*index]) {
@@ -115,7 +115,7 @@ impl<'a> Labels<'a> {
         Strings::SequenceQuorum.with("mons", names.join(" ")).text(self.lang)
     }
 
-    /// What the diagram leaves out.
+    /// Returns the footnotes that list what the diagram omits.
     pub fn notes(self) -> Vec<String> {
         let Sequence { omits_earlier, omits_later, is_truncated, ref hidden, .. } = *self.sequence;
         let notes = [

@@ -6,7 +6,7 @@ use crate::mon::{Kind, MonId, State};
 const MIN_SPACING: f32 = 50.0;
 const MAX_SPACING: f32 = 180.0;
 
-/// Voters, monitors that are down, and the rest.
+/// The number of shared lifelines: one each for voters, monitors that are down, and the rest.
 const SHARED_LANES: usize = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -23,7 +23,7 @@ const HEADER_HEIGHT: f32 = 60.0;
 const TOUCH_ROW_HEIGHT: f32 = 44.0;
 const LINE_HEIGHT: f32 = 16.0;
 const FONT_SIZE: f32 = 12.0;
-/// The most messages that an expanded group shows.
+/// The maximum number of messages shown in an expanded group.
 const MAX_EXPANDED: usize = 40;
 
 const TEXT: Type = Type::new("ink-2", FONT_SIZE);
@@ -36,7 +36,7 @@ pub struct SequenceOptions {
     /// The width of the font, relative to the assumed one.
     pub text_scale: f32,
     pub lang: Lang,
-    /// Makes every row tall enough to tap.
+    /// Whether to make every row tall enough to tap.
     pub is_touch: bool,
     /// The events of the expanded rows. `None` for an image, in which rows cannot be expanded.
     pub expanded: Option<BTreeSet<u32>>,
@@ -64,7 +64,7 @@ pub struct SequenceLayout {
     pub header_height: f32,
     pub body: Vec<Shape>,
     pub areas: Vec<SequenceArea>,
-    /// What the diagram leaves out.
+    /// Footnotes that list what the diagram omits.
     pub notes: Vec<String>,
 }
 
@@ -163,7 +163,7 @@ impl Canvas<'_> {
                 _ => self.labels.count(Strings::SequenceOthers, lane.members.len()),
             };
             let room = (self.lanes.spacing - 4.0).min(2.0 * (self.width - lane.x));
-            // The prefix `mon.` and the role are the first to go.
+            // If the name does not fit, drop the `mon.` prefix or the role first.
             let short =
                 lane.single().map_or_else(|| lane.members.len().to_string(), |it| self.labels.short_name(it).into());
             let name = if self.measure(&name, true) <= room { name } else { self.shorten(&short, room) };
@@ -190,7 +190,7 @@ impl Canvas<'_> {
         tails.find(|tail| self.measure(tail, true) <= room).unwrap_or_default()
     }
 
-    /// Draws the rows, and returns what lies behind them: the epoch bands and the lifelines.
+    /// Draws the rows, and returns their background: the epoch bands and the lifelines.
     fn rows(&mut self) -> (Vec<Shape>, Vec<Shape>) {
         let sequence = self.labels.sequence;
         let (mut bands, mut changes) = (Vec::new(), Vec::new());
@@ -250,7 +250,7 @@ impl Canvas<'_> {
         shapes
     }
 
-    /// Draws a row below the previous one, and returns the height at which it takes effect.
+    /// Draws a row below the previous one, and returns the y coordinate at which its state changes apply.
     fn row(&mut self, index: usize, row: &Row) -> f32 {
         let top = self.y;
         let is_group = matches!(row.content, Content::Group(..));
@@ -357,7 +357,7 @@ impl Canvas<'_> {
         self.pill(&text, members, &[Pen::fill("bg"), Pen::fill("leader").opacity(0.2)], "leader-ink")
     }
 
-    /// A strip with torn edges, which interrupts the lifelines.
+    /// Draws a pause as a band with jagged edges that interrupts the lifelines.
     fn gap(&mut self, text: &Line) -> f32 {
         let width = self.right - self.left;
         let lines = self.wrap(text, width - 12.0);

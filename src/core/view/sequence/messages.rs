@@ -1,4 +1,4 @@
-//! Draws messages: a dot at the sender, a mark at each receiver, a label, and the votes that an ack adds up to.
+//! Draws messages: a dot at the sender, a mark at each receiver, a label, and the vote count after an ack.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,10 +17,10 @@ const PAUSE: &str = "M-2-4V4M2-4V4";
 /// The distance from a lifeline to the tip of an arrow, and to a proposal that bends down beside it.
 const TIP_OFFSET: f32 = 5.0;
 const BEND_OFFSET: f32 = 19.0;
-/// With more monitors, the votes are one bar.
+/// With more monitors, the votes are drawn as one bar.
 const MAX_VOTE_BOXES: usize = 9;
 
-/// The mark for what became of a copy. `direction` is 1 for a message that travels to the right, and otherwise −1.
+/// Returns the mark for the outcome of one copy. `direction` is 1 if the message travels right, and otherwise −1.
 pub(super) fn fate_mark(fate: Fate, hue: &'static str, (x, y): Point, direction: f32) -> Shape {
     let head = |pen| Shape::path(pen, HEAD, [x, y, if direction < 0.0 { 180.0 } else { 0.0 }, 1.0]);
     match fate {
@@ -38,7 +38,7 @@ pub(super) struct Arrows<'a> {
     bounds: (f32, f32),
     text_scale: f32,
     is_wide: bool,
-    /// The height of each proposal that has been drawn.
+    /// The y coordinate of each proposal that has been drawn.
     proposals: BTreeMap<usize, f32>,
     /// Each emphasized proposal, with the lifelines on which it bends down to an ack.
     bends: BTreeSet<(usize, i32)>,
@@ -68,7 +68,7 @@ impl<'a> Arrows<'a> {
         for &(from, to, fate) in &copies {
             let (from_x, to_x) = (from as f32, to as f32);
             let direction = (to_x - from_x).signum();
-            // On a shared lifeline, the marks of different outcomes stand in a line.
+            // On a shared lifeline, the marks of different outcomes are drawn side by side.
             let earlier = previous.filter(|(lane, _)| *lane == to).map_or(0.0, |(_, count)| count + 1.0);
             previous = Some((to, earlier));
             let x = to_x - direction * (earlier * 14.0 + if fate < Fate::Lost { TIP_OFFSET } else { 0.0 });

@@ -323,7 +323,7 @@ impl<'a> Reader<'a> {
 
     fn add_row(&mut self, trigger: &Event, phase: Option<PhaseKind>, content: Content) {
         self.begin_step(trigger);
-        // Heads are drawn on the sending row, so a lifeline shows the state that the next row finds.
+        // Arrowheads are drawn on the sending row, so a lifeline shows the state at the start of the next row.
         while let Some(row) = self.out.rows.get_mut(self.unsettled).filter(|row| row.event < trigger.id) {
             row.states.clone_from(&self.states);
             self.unsettled += 1;

@@ -6,7 +6,7 @@ use crate::player::Player;
 use crate::player::phases::{Phase, PhaseKind, Phases};
 use crate::scenario::{Action, Scenario};
 
-/// The most rounds in one diagram.
+/// The maximum number of rounds in one diagram.
 pub(super) const MAX_ROUNDS: usize = 6;
 
 /// How far to look for an election if no end time is given.

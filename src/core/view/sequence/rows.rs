@@ -13,17 +13,17 @@ pub(super) type Monitors = BTreeSet<MonId>;
 /// A sequence diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sequence {
-    /// In the order of their ids.
+    /// The monitors, indexed by id.
     pub(super) participants: Vec<Participant>,
-    /// In order of sending.
+    /// The rows in send order.
     pub(super) rows: Vec<Row>,
-    /// The rows and groups refer to these by index.
+    /// All messages. Rows and groups refer to them by index.
     pub(super) messages: Vec<Message>,
     /// Monitors whose messages were left out, because they were on another side of a partition.
     pub(super) hidden: Monitors,
     pub(super) omits_earlier: bool,
     pub(super) omits_later: bool,
-    /// The diagram ends at its limit on rows or events.
+    /// Whether the diagram was cut off at its limit on rows or events.
     pub(super) is_truncated: bool,
 }
 
@@ -121,7 +121,7 @@ pub(super) enum Fate {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Votes {
-    /// Includes the candidate.
+    /// The monitors that voted for the candidate, including the candidate itself.
     pub voters: Monitors,
     /// The members of the candidate's monmap.
     pub electorate: Monitors,
@@ -172,7 +172,7 @@ impl Sequence {
 }
 
 impl Message {
-    /// Whether it stands for the acks of several monitors.
+    /// Whether this message combines the acks of several monitors.
     pub fn is_merged(&self) -> bool {
         self.transfers.iter().any(|transfer| transfer.from != self.sender)
     }

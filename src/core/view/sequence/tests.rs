@@ -1,3 +1,5 @@
+//! Tests sequence diagrams against the trace, and checks that their text fits.
+
 use super::labels::Labels;
 use super::rows::{Content, Fate, GapEnd, Monitors};
 use super::*;
@@ -100,7 +102,7 @@ fn check_against_trace(name: &str, scenario: &Scenario, sequence: &Sequence) {
         match end {
             GapEnd::Timer { monitor, timer, missing } => {
                 assert!(at_end.clone().any(|it| (it.mon, it.timer) == (Some(*monitor), Some(*timer))), "{context}");
-                // A winner's quorum consists of all the monitors that are not said to be missing.
+                // The winner's quorum consists of all monitors that are not listed as missing.
                 if let Some(victory) = at_end.find(|it| (it.kind, it.mon) == (EventKind::Victory, Some(*monitor))) {
                     let mut past = Player::new(scenario.clone());
                     past.advance_to(until);
