@@ -1,5 +1,4 @@
-//! What is read out: a line that is heard and not seen. Elections are told while time passes; whoever goes through
-//! them by hand hears what happens at each step.
+//! A live region for screen readers. It announces elections during playback, and each event when the user steps.
 
 use monscope_core::mon::Time;
 use monscope_core::view::Aloud;
@@ -9,12 +8,12 @@ use yew::prelude::*;
 use crate::page::browser::now_ms;
 use crate::page::state::{PageHandle, RunHandle, UiHandle, use_page, use_run};
 
-/// Between two sentences at least so much time passes; what isn't so any more by then is left out.
+/// The minimum time between announcements during playback. Changes that are outdated by then are skipped.
 const PAUSE_MS: f64 = 1_500.0;
 
 #[derive(PartialEq, Properties)]
 pub struct AloudProps {
-    /// It plays by itself in somebody's page: silent until somebody comes to it.
+    /// Whether to stay silent until the element is focused, as it should when it autoplays in a host page.
     pub unasked: bool,
 }
 
@@ -23,10 +22,10 @@ struct Reader {
     aloud: Aloud,
     words: String,
     said_ms: f64,
-    /// Somebody has come to the page.
+    /// Whether announcements have started.
     heard: bool,
     playing: bool,
-    /// Where the present was, up to which event, and how often the past had been changed.
+    /// The time, the last logged event and the history revision at the previous update.
     place: (Time, u32, u32),
 }
 

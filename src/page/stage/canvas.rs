@@ -12,16 +12,17 @@ use crate::page::browser::scripts;
 
 #[wasm_bindgen]
 extern "C" {
-    /// `Painter` of `www/workers/painter.js`, or who has one on another thread.
+    /// The `Painter` of `www/workers/painter.js`, or a proxy for one in a worker.
     pub type Painter;
 
+    /// Sets the palette and the font.
     #[wasm_bindgen(method)]
     fn dress(this: &Painter, colours: Array, font: &str);
 
     #[wasm_bindgen(method)]
     fn paint(this: &Painter, numbers: Float32Array, words: &str);
 
-    /// The same at once; only with a painter that is at hand.
+    /// Like `paint`, but synchronous. Available only for a painter on the main thread.
     #[wasm_bindgen(method)]
     fn draw(this: &Painter, numbers: Float32Array, words: &str);
 
@@ -34,9 +35,9 @@ extern "C" {
 
 pub struct Canvas {
     painter: Painter,
-    /// Pixels of the screen to each of the page.
+    /// Device pixels per CSS pixel.
     pub ratio: f32,
-    /// How much the style sheet enlarges it.
+    /// The element's CSS zoom.
     pub zoom: f32,
     pub size: (f32, f32),
 }
@@ -48,7 +49,7 @@ impl Drop for Canvas {
 }
 
 impl Canvas {
-    /// `None`, if nobody can paint it.
+    /// Returns `None` if no painter can be created for the canvas.
     pub fn new(canvas: &HtmlCanvasElement) -> Option<Self> {
         Some(Self { painter: scripts::painter(canvas, false)?, ratio: 1.0, zoom: 1.0, size: (0.0, 0.0) })
     }
@@ -57,15 +58,14 @@ impl Canvas {
         dress(&self.painter, theme);
     }
 
-    /// Looks how fine the screen is. True: another one than before, and all is to be painted anew.
+    /// Updates the pixel ratio. Returns whether it changed, which requires a full repaint.
     pub fn follow_screen(&mut self) -> bool {
         let ratio = window().map_or(1.0, |window| window.device_pixel_ratio());
-        // Never coarser than the page.
         let ratio = (ratio as f32 * self.zoom).clamp(1.0, 4.0);
         std::mem::replace(&mut self.ratio, ratio) != ratio
     }
 
-    /// Paints everything between two places anew.
+    /// Repaints the area between the x coordinates `from` and `to`.
     pub fn paint(&self, shapes: &[Shape], (from, to): (f32, f32)) {
         let mut commands = Commands::new(self.size, self.ratio, (from, to));
         commands.add(shapes);
@@ -85,7 +85,7 @@ fn dress(painter: &Painter, theme: &Palette) {
     painter.dress(colours.collect(), &theme.font);
 }
 
-/// A picture on a canvas of its own, with so many pixels to each of the page. `None`: the browser has none.
+/// Paints `shapes` on a new, detached canvas. Returns `None` if the browser cannot create one.
 pub fn painted(shapes: &[Shape], size: (f32, f32), theme: &Palette, fine: f32) -> Option<HtmlCanvasElement> {
     let canvas = new_canvas()?;
     let painter = scripts::painter(&canvas, true)?;
@@ -102,14 +102,14 @@ fn new_canvas() -> Option<HtmlCanvasElement> {
     canvas.dyn_into().ok()
 }
 
-/// The colours and the font that something in an element of the page has. `None`: the document refuses to say.
+/// Reads the colors and the font that apply inside `element`. Returns `None` on a DOM error.
 pub fn theme_of(element: &Element) -> Option<Palette> {
     let probe = element.owner_document()?.create_element("i").ok()?;
     let probe: HtmlElement = probe.dyn_into().ok()?;
     probe.set_hidden(true);
     element.append_child(&probe).ok()?;
     let style = window()?.get_computed_style(&probe).ok()??;
-    // A known property of an element is there, and takes a value.
+    // Reading or setting a standard property cannot fail.
     let read = |name| style.get_property_value(name).unwrap_or_default();
     let colours = HUES.map(|hue| {
         let value = ["var(--", hue, ")"].concat();
@@ -121,7 +121,7 @@ pub fn theme_of(element: &Element) -> Option<Palette> {
     Some(theme)
 }
 
-/// How wide a font is against the table of the core, measured on a canvas that nobody sees.
+/// Measures the width of `font` relative to the core's table of character widths.
 pub fn text_scale(font: &str) -> f32 {
     let measure = || {
         let context = new_canvas()?.get_context("2d").ok()??;
@@ -130,6 +130,6 @@ pub fn text_scale(font: &str) -> f32 {
         Some(context.measure_text(SAMPLE).ok()?.width() as f32)
     };
     let scale = measure().unwrap_or_default() / text_width(SAMPLE, 12.0, false, 1.0);
-    // A font that isn't there yet, or a strange one, must not break the layout.
+    // Ignore implausible results, so that an unusual or unloaded font cannot break the layout.
     if scale > 0.6 && scale < 1.4 { scale + 0.01 } else { 1.0 }
 }

@@ -1,4 +1,4 @@
-//! What the stage adds for two runs side by side: their difference, and a heading for each.
+//! The summary and headings that the stage shows for two runs side by side.
 
 use monscope_core::internal::{
     Strings, blocked_text, compared_real_run, comparison_warnings, real_difference, stopped_at,
@@ -39,7 +39,7 @@ pub fn use_room_for_two(root: &NodeRef, page: &PageHandle) {
     });
 }
 
-/// The sentence and the table. They take the place of the verdict.
+/// Renders the sentence and table that compare both runs, in place of the verdict.
 pub fn difference(first: &PageHandle, second: &PageHandle, has_notes: bool) -> Html {
     let lang = first.lang;
     let Difference { sentence, rows } = first.run.with_player(|one| {

@@ -1,10 +1,10 @@
-//! Display lists as elements of SVG, where something can be pressed, has the focus or is read out.
+//! Renders display lists as SVG elements, for shapes that must be clickable, focusable or accessible.
 
 use monscope_core::view::Shape;
 use monscope_core::view::draw::svg::element;
 use web_sys::Element;
 
-/// A new element of SVG, the last child of `parent`. `None`: the document refuses to make any.
+/// Appends a new SVG element to `parent`. Returns `None` on a DOM error.
 pub fn svg(parent: &Element, tag: &str, class: &str) -> Option<Element> {
     let document = parent.owner_document()?;
     let element = document.create_element_ns(Some("http://www.w3.org/2000/svg"), tag).ok()?;
@@ -14,12 +14,12 @@ pub fn svg(parent: &Element, tag: &str, class: &str) -> Option<Element> {
 }
 
 pub fn set(element: &Element, name: &str, value: &str) {
-    // Only a name that is none would be refused.
+    // Fails only for an invalid attribute name.
     let _ = element.set_attribute(name, value);
 }
 
-/// A group with an element for each shape. What has changed is made anew; the rest is left alone, so that a click isn't
-/// lost while a label counts down.
+/// An SVG group with one element per shape. Only changed shapes are replaced, so that a click is not lost while a label
+/// counts down.
 pub struct Drawn {
     group: Element,
     shapes: Vec<Shape>,
@@ -32,7 +32,7 @@ impl Drawn {
         Some(Self { group, shapes })
     }
 
-    /// Shows these shapes, and no others.
+    /// Updates the group to contain exactly `shapes`.
     pub fn show(&mut self, shapes: Vec<Shape>) {
         let children = self.group.children();
         for (place, shape) in shapes.iter().enumerate() {
@@ -41,7 +41,7 @@ impl Drawn {
             }
             match children.item(place as u32) {
                 Some(old) => old.set_outer_html(&element(shape)),
-                // What the core prints is SVG.
+                // Cannot fail, because the core generates valid SVG.
                 None => drop(self.group.insert_adjacent_html("beforeend", &element(shape))),
             }
         }

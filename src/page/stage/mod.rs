@@ -1,4 +1,4 @@
-//! The stage: the ring with its monitors, links and messages, what points at them, and what can be done there.
+//! The cluster view: the ring of monitors, links and messages, with its tooltips and input handling.
 
 pub mod announcements;
 pub mod canvas;
@@ -26,7 +26,7 @@ use pointer::{Press, use_press};
 use ring::{Marked, Ring};
 use svg::line;
 
-/// How near a click or the mouse must come to a message.
+/// The maximum distance from a message at which the mouse hovers over it.
 const REACH: f32 = 12.0;
 
 #[derive(PartialEq, Properties)]
@@ -53,7 +53,7 @@ pub fn Stage(props: &StageProps) -> Html {
         use_effect_with((ui.theme, ui.colours), move |_| ring.read_theme());
     }
     {
-        // What is said of a message goes along with it.
+        // Keep the tooltip beside the moving message.
         let (run, ring) = (run.clone(), ring.clone());
         use_effect_with(*hover, move |hover| {
             let subscription = hover.map(|id| run.subscribe(Pace::Frame, move || go_along(&ring, id)));
@@ -101,7 +101,7 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// A click on a message, a monitor or a link; one that asks for its menu is given `opens`.
+/// Returns the handler for a click or, with `is_context_menu`, a right click on a message, monitor or link.
 fn on_click(props: &StageProps, run: &RunHandle, ui: &UiHandle, press: &Press, opens: bool) -> Callback<MouseEvent> {
     let (run, ui, press) = (run.clone(), ui.clone(), press.clone());
     let (on_monitor, on_link) = (props.on_monitor.clone(), props.on_link.clone());
@@ -195,7 +195,7 @@ fn go_round(event: &KeyboardEvent, clockwise: bool) {
     };
     let next = next.and_then(|mon| mon.first_element_child());
     if let Some(next) = next {
-        // `focus` is the same in SVG; an element that can't take it keeps where it is.
+        // SVG elements have the same `focus` method as HTML elements.
         let _ = next.unchecked_into::<HtmlElement>().focus();
     }
 }
@@ -208,7 +208,7 @@ fn go_along(ring: &Ring, id: u32) {
     }
 }
 
-/// What the message under the mouse is, when it lands, and what it will do then.
+/// Renders the tooltip that describes the hovered message and its arrival.
 fn tip(hover: Option<u32>, run: &RunHandle, ring: &Ring, lang: Lang) -> Html {
     let told = hover.and_then(|id| run.with_player(|player| flight::told(player, id, lang)));
     let mark = hover.and_then(|id| ring.message(id));

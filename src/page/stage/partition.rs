@@ -1,4 +1,4 @@
-//! The buttons of a partition: Heal on the wall, and the caption of each side.
+//! The buttons of a network partition: Heal on the dividing line, and the caption of each side.
 
 use monscope_core::internal::{PartitionControls, SideControl, Strings};
 use monscope_core::scenario::Action;

@@ -1,4 +1,4 @@
-//! What a pressed pointer does on the stage: it takes hold of a message, or draws a line round monitors.
+//! Pointer gestures on the stage: pressing a moving message, and drawing a lasso around monitors.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,23 +13,23 @@ use yew::prelude::*;
 use super::ring::Ring;
 use crate::page::state::{Change, Held, Menu, PageHandle, RunHandle, Tool, UiHandle};
 
-/// How near a press must come to a message: it moves, and a finger is broad.
+/// The hit radius of a moving message, for mouse and touch.
 const REACH: (f32, f32) = (16.0, 26.0);
 
-/// A press that moves less than this is a click, in pixels: a mouse, and a finger.
+/// The distance at which a press becomes a drag, for mouse and touch.
 const CLICK: (f32, f32) = (5.0, 12.0);
 
-/// How far apart the corners of a line are, in pixels.
+/// The minimum distance between two points of the lasso.
 const STEP: f32 = 3.0;
 
 #[derive(Clone, Default, PartialEq)]
 enum Grip {
     #[default]
     Nothing,
-    /// It was pressed there, on this message if on any.
+    /// The position of the press, and the id of the message under it, if any.
     Pressed((f32, f32), Option<u32>),
     Draws(Vec<(f32, f32)>),
-    /// It has drawn one: the click that ends it is none.
+    /// A lasso was just completed, so the click event that follows is ignored.
     Drew,
 }
 
@@ -60,7 +60,7 @@ impl Press {
         html! { <svg class="lasso" aria-hidden="true"><path ref={self.path.clone()} /></svg> }
     }
 
-    /// Calls what is to be done with an event of the pointer, and where it is on the ring.
+    /// Returns a callback that passes an event and its position in ring coordinates to `handler`.
     pub fn on(&self, act: fn(&Self, &PointerEvent, (f32, f32))) -> Callback<PointerEvent> {
         let this = self.clone();
         Callback::from(move |event: PointerEvent| {
@@ -71,7 +71,7 @@ impl Press {
         })
     }
 
-    /// It is pressed: a message stops where it is until it is let go.
+    /// Starts a gesture. Pressing a message suspends playback until the pointer is released.
     pub fn down(&self, event: &PointerEvent, at: (f32, f32)) {
         if !event.is_primary() || self.run.is_recorded() {
             return;
@@ -84,7 +84,7 @@ impl Press {
         *self.grip.borrow_mut() = Grip::Pressed(at, message);
     }
 
-    /// The message under a press, if that is what it is for.
+    /// Returns the message under the pointer, unless another tool is active or the pointer is on a monitor.
     fn message(&self, event: &PointerEvent, (x, y): (f32, f32)) -> Option<u32> {
         if self.ui.tool != Tool::Select {
             return None;
@@ -100,12 +100,12 @@ impl Press {
         (!on_disc).then_some(mark.id)
     }
 
-    /// It moves: far enough from where it was pressed, it draws.
+    /// Starts or extends the lasso, once the pointer has moved far enough.
     pub fn moves(&self, event: &PointerEvent, at: (f32, f32)) {
         let mut grip = self.grip.borrow_mut();
         if let Grip::Pressed(from, message) = *grip {
             let finger = is_finger(event);
-            // With a finger the page is scrolled, unless a tool says what a drag is for.
+            // A touch drag scrolls the page, unless the Partition tool is active.
             let draws = match self.ui.tool {
                 Tool::Partition => true,
                 Tool::Select => !finger && message.is_none(),
@@ -168,7 +168,7 @@ impl Press {
         drop(held);
     }
 
-    /// Does a click belong to the press? Then it is done with here.
+    /// Ends the gesture on a click event. Returns whether the click was consumed.
     pub fn takes_click(&self) -> bool {
         self.let_go();
         match self.grip.take() {
@@ -197,7 +197,7 @@ impl Press {
             d.push_str(&[tenths(*x), tenths(*y)].join(" "));
         }
         if let Some(path) = self.path.cast::<Element>() {
-            // Only a name that is none would be refused.
+            // Fails only for an invalid attribute name.
             let _ = path.set_attribute("d", &d);
         }
     }
@@ -207,12 +207,12 @@ fn is_finger(event: &PointerEvent) -> bool {
     event.pointer_type() == "touch"
 }
 
-/// The pointer is followed wherever it goes, until it is let go.
+/// Captures the pointer, so that the gesture continues outside the stage.
 fn capture(event: &PointerEvent) {
     let target = event.target_dyn_into::<Element>();
     let stage = target.and_then(|target| target.closest(".ring").ok()?);
     if let Some(stage) = stage {
-        // It fails for a pointer that has gone; then nothing moves any more.
+        // Fails only if the pointer is no longer active.
         let _ = stage.unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
     }
 }

@@ -1,4 +1,4 @@
-//! What an author says: monitors with their discs, commands, and words that explain themselves.
+//! Renders notes and explanations with inline monitor icons, commands and glossary tooltips.
 
 use monscope_core::internal::{has_real_run, highlighted_monitor, icon_state};
 use monscope_core::mon::MonId;
@@ -22,19 +22,19 @@ pub fn told(run: &RunHandle) -> Option<MonId> {
     run.story().with_lesson(|lesson, player| highlighted_monitor(lesson, player, &scene))
 }
 
-/// What the author says now.
+/// Returns the scenario's note for the current time, if it applies to the run that is shown.
 pub fn note(page: &PageHandle) -> Option<String> {
     let note = page.run.with_player(|player| player.note_in(page.lang).map(str::to_owned));
     let has_real_run_ended = page.second().is_none() && page.run.with_player(|player| has_real_run(player.scenario()));
     note.filter(|_| !page.run.is_recorded() && !has_real_run_ended)
 }
 
-/// An author's text, which can be about either run of a comparison.
+/// Renders an author's text, which can be about either run of a comparison.
 pub fn view(page: &PageHandle, text: &str) -> Html {
     with_icons(page, text, page.run.second().map(|second| second.scene()).as_deref())
 }
 
-/// A text that is about the run of `page` only.
+/// Renders a text that is about the run of `page` only.
 pub fn of_run(page: &PageHandle, text: &str) -> Html {
     with_icons(page, text, None)
 }
@@ -75,7 +75,7 @@ fn take_punctuation<'a>(pieces: &mut [Piece<'a>], index: usize) -> (&'a str, &'a
     (before, after)
 }
 
-/// A word of the glossary: what it means stands below the text while it is pointed at or in focus.
+/// Renders a glossary term, which shows its definition on hover or focus.
 fn explained(term: &'static Term, word: &str) -> Html {
     html! { <GlossaryTerm {term} word={word.to_owned()} /> }
 }
@@ -89,7 +89,7 @@ struct GlossaryTermProps {
 #[component]
 fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     let page = &use_page();
-    // Until it is asked for, the definition stays out of the sentence, which can then be searched and copied whole.
+    // The definition is rendered only on demand, so that it does not interfere with searching or copying the sentence.
     let asked_for = use_state_eq(|| None::<&'static Term>);
     let ask = {
         let (asked_for, term) = (asked_for.setter(), *term);
@@ -106,7 +106,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
         })
     };
     let tooltip = use_node_ref();
-    // It may be at the end of a panel.
+    // The tooltip may extend past the bottom of a panel.
     use_element(&tooltip, *asked_for, |tooltip: Element| into_sight(&tooltip));
     let show = gallery::find(term.scenario).map(|entry| {
         let open = page.on(move |page, _: MouseEvent| page.tell(entry));
@@ -118,7 +118,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     let meaning = term.means(page.lang);
     html! {
         <span class="term" onmouseover={ask.reform(|_| ())} onfocusin={ask.reform(|_| ())}>
-            // No `button`: a comma after that may begin a line.
+            // A `button` element would let a following comma wrap onto the next line.
             <span role="button" tabindex="0" aria-label={format!("{word}: {meaning}")}>{ word.clone() }</span>
             if *asked_for == Some(*term) {
                 <span class="meaning" role="tooltip" ref={tooltip} ontransitionend={on_hidden}>
@@ -129,7 +129,7 @@ fn GlossaryTerm(GlossaryTermProps { term, word }: &GlossaryTermProps) -> Html {
     }
 }
 
-/// Text whose words of the glossary explain themselves, those aside that stood in the text before it.
+/// Renders `text` with tooltips for the glossary terms that do not already occur in `preceding`.
 pub fn with_terms(text: &str, before: &str) -> Html {
     let known = pieces(before, &[]);
     let is_known = |term| {

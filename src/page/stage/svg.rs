@@ -1,4 +1,4 @@
-//! Lines of text and the shapes of messages as nodes.
+//! Renders styled text, message icons and provenance marks as yew nodes.
 
 use monscope_core::mon::State;
 use monscope_core::view::Known;
@@ -18,7 +18,7 @@ pub fn line(line: &Line) -> Html {
     line.0.iter().map(run).collect()
 }
 
-/// The shape of a message, as an icon beside words that say what it is.
+/// Renders a message's icon. It is hidden from screen readers, so it needs a label beside it.
 pub fn glyph(glyph: Glyph, size: &'static str) -> Html {
     let class = match glyph.paint {
         Paint::Fill => "f",
@@ -31,7 +31,7 @@ pub fn glyph(glyph: Glyph, size: &'static str) -> Html {
     }
 }
 
-/// The class that gives something the colours of a monitor's state.
+/// Returns the CSS class with the colors of a monitor state.
 pub const fn state_class(state: State) -> &'static str {
     match state {
         State::Down => "st-down",

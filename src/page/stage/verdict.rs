@@ -1,4 +1,4 @@
-//! The verdict over the stage: who leads, or for how long nobody has.
+//! The headline above the stage: which monitor leads, or how long there has been no leader.
 
 use monscope_core::text::glossary::Term;
 use monscope_core::view::{Verdict, note};
@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::svg::line;
 use crate::page::state::{Pace, PageHandle, use_page, use_run_at};
 
-/// The verdict. With `has_notes` also the current note.
+/// Renders the verdict, followed by the current note if `has_notes` is set.
 pub fn with_note(page: &PageHandle, has_notes: bool) -> Html {
     html! {
         <div class="verdict" part="verdict">
@@ -26,7 +26,7 @@ fn Headline() -> Html {
     let v = use_run_at(Pace::Picture, &page.run.clone(), move |_| current(&page));
     let headline = v.headline.text();
     let calm = v.headline.0.len() == 1;
-    // What a word means is no part of the headline, for those who listen.
+    // Definitions go in an attribute, so that screen readers do not read them as part of the headline.
     let word = |word: &str| {
         let meaning = Term::of(word).map(|term| term.means(lang)).filter(|_| calm);
         html! { <><span data-meaning={meaning}>{ word.to_owned() }</span>{ " " }</> }

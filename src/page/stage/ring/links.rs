@@ -6,7 +6,7 @@ use web_sys::Element;
 
 use crate::page::stage::drawn::{Drawn, set, svg};
 
-/// What lies below the messages: links, outlines, and who follows whom.
+/// The SVG layer below the messages: outlines, links, and arrows that show which monitor follows which.
 pub(super) struct Under {
     pub(super) element: Element,
     pub(super) back: Drawn,
@@ -15,7 +15,7 @@ pub(super) struct Under {
     pub(super) follows: Drawn,
 }
 
-/// A link: what is seen of it, and a broad line that takes clicks.
+/// The visible shapes of a link, and a wider invisible line that receives clicks.
 struct Wire {
     link: Option<Link>,
     role: &'static str,

@@ -1,6 +1,6 @@
-//! The ring: monitors and links as SVG that changes on events, around a canvas for what moves.
+//! Draws the cluster in three layers: links in SVG, moving messages on a canvas, and monitors in SVG.
 //!
-//! yew knows one element of it: what is inside changes with every event.
+//! The content changes with every event, so it is updated directly. yew manages only the outer element.
 
 mod links;
 mod monitor;
@@ -31,13 +31,13 @@ use monitor::{Marks, Monitor, Press};
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Marked {
     pub selected: Option<MonId>,
-    /// The one that the note speaks of.
+    /// The monitor that the current note or hovered link refers to.
     pub told: Option<MonId>,
-    /// Those that are picked for the tool in hand.
+    /// The monitors picked for the active tool.
     pub picked: Vec<MonId>,
 }
 
-/// The ring of a run. Clones are the same ring.
+/// A shared handle to the cluster drawing of a run.
 #[derive(Clone)]
 pub struct Ring(Rc<Inner>);
 
@@ -60,11 +60,11 @@ struct Inner {
     over: Element,
     state: RefCell<State>,
     size: Cell<(f32, f32)>,
-    /// Whether the headline is beside or above it, rather than over it.
+    /// Whether the headline is beside or above the ring, rather than overlapping it.
     alone: Cell<bool>,
-    /// In a figure, the monitors and links are only pictures.
+    /// Whether the ring is in a figure, where monitors and links are not interactive.
     is_figure: Cell<bool>,
-    /// What ends with it: it is painted, and follows its size.
+    /// Keeps the repaint and resize callbacks registered for the lifetime of the ring.
     watches: RefCell<Option<Watches>>,
 }
 
@@ -72,15 +72,16 @@ type Watches = (Subscription, Option<SizeWatch>);
 
 struct State {
     canvas: Canvas,
-    /// How wide the page's font is against the table of the core.
+    /// The width of the page's font relative to the core's table of character widths.
     text: f32,
-    /// What moves, and what of it is on the canvas; `None`: something else.
+    /// The animated content of the current frame.
     moving: Moving,
+    /// The frame that is on the canvas, or `None` if it needs a repaint.
     painted: Option<Moving>,
     lang: Lang,
     marked: Marked,
     layout: Option<(Key, Rc<Layout>)>,
-    /// What the picture at rest was drawn for.
+    /// The source version, time and redraw count that the SVG layers were last drawn for.
     drawn: Option<(u64, Time, u32)>,
     monitors: Vec<(MonId, Monitor)>,
     partition: Option<PartitionControls>,
@@ -98,7 +99,7 @@ struct Key {
 }
 
 impl Ring {
-    /// Makes the ring in `parent`; it follows the run from now on. `None`: the browser can't draw it.
+    /// Creates a ring in `parent` and subscribes it to `run`. Returns `None` if the browser cannot draw it.
     pub fn new(parent: &Element, run: &RunHandle, lang: Lang) -> Option<Self> {
         let document = parent.owner_document()?;
         let element: HtmlElement = document.create_element("div").ok()?.unchecked_into();
@@ -161,7 +162,7 @@ impl Ring {
         &self.0.element
     }
 
-    /// Lets monitors stand out, and speaks that language.
+    /// Sets the highlighted monitors and the language, and repaints if either has changed.
     pub fn mark(&self, marked: Marked, lang: Lang) {
         {
             let mut state = self.0.state.borrow_mut();
@@ -189,7 +190,7 @@ impl Ring {
         self.0.measure();
     }
 
-    /// The message nearest to a point, if it is within `reach` px of it.
+    /// Returns the message nearest to a point, if it is within `radius` pixels.
     pub fn hit(&self, x: f32, y: f32, reach: f32) -> Option<FlyingMessage> {
         let state = self.0.state.borrow();
         state.moving.hit(x, y, reach).copied()
@@ -200,7 +201,7 @@ impl Ring {
         state.moving.find(&self.0.run.scene(), id).copied()
     }
 
-    /// Where a monitor stands, and the radius of its disc.
+    /// Returns a monitor's circle as `(x, y, radius)`.
     pub fn spot(&self, mon: MonId) -> Option<(f32, f32, f32)> {
         let state = self.0.state.borrow();
         let (_, layout) = state.layout.as_ref()?;
@@ -210,7 +211,7 @@ impl Ring {
 }
 
 impl Inner {
-    /// Says what the two pictures are.
+    /// Sets the accessible names of both SVG layers.
     fn name(&self, lang: Lang) {
         let under = &self.under.borrow().element;
         set(under, "aria-label", lang.say(Phrase::PageLinks));
@@ -219,7 +220,6 @@ impl Inner {
 
     fn measure(&self) {
         let element = &self.element;
-        // Sizes of a stage are small whole numbers.
         let size = (element.client_width() as f32, element.client_height() as f32);
         let ring = element.parent_element();
         let stage = ring.and_then(|ring| ring.parent_element());
@@ -238,7 +238,7 @@ impl Inner {
         }
         self.state.borrow_mut().drawn = None;
         if before.0 == (0.0, 0.0) {
-            // Only now it has a style to be asked for.
+            // Computed styles are available only once the element has been laid out.
             self.read_theme();
         } else {
             self.paint();
@@ -258,7 +258,7 @@ impl Inner {
         self.paint();
     }
 
-    /// Called every frame while time passes, and whenever the picture changed.
+    /// Updates the layers that are out of date. Called in every frame of playback and after any change.
     fn paint(&self) {
         let run = &self.run;
         let (mut scene, now) = (run.scene(), run.now());
@@ -271,7 +271,7 @@ impl Inner {
         if self.size.get().0 <= 0.0 {
             return;
         }
-        // Countdowns go on between events, at their own pace.
+        // The redraw count is part of the key, because countdowns advance between events.
         let wanted = (run.with_source(|source| source.version()), scene.now, run.revision().redraws);
         if state.drawn != Some(wanted) {
             state.drawn = Some(wanted);
@@ -328,7 +328,7 @@ impl Inner {
             (false, true) => Press::Selects,
             (false, false) => Press::OpensMenu,
         };
-        // A story keeps its controls few; its links stay clickable.
+        // A story exposes fewer buttons to screen readers, but its links stay clickable.
         let has_link_buttons = press == Press::OpensMenu && !self.run.story().is_followed();
         under.show(picture.links, if has_link_buttons { "button" } else { "img" });
         state.show_monitors(picture.discs, &self.over, press);
@@ -346,7 +346,7 @@ impl Inner {
         set(&self.element, "data-slide", if is_odd { "even" } else { "odd" });
     }
 
-    /// The place of everything, made again only when the room or the monitors have changed.
+    /// Returns the layout, which is cached until its [`LayoutKey`] changes.
     fn layout(&self, state: &mut State, scene: &Scene) -> Rc<Layout> {
         let notes = |player: &monscope_core::player::Player| !player.scenario().notes.is_empty();
         let monitors = scene.monitors.iter().filter(|mon| mon.exists());
@@ -359,7 +359,7 @@ impl Inner {
                 clear: if self.alone.get() {
                     Vec::new()
                 } else if self.run.is_recorded() {
-                    // There is no legend of messages.
+                    // A recording has no message legend to leave room for.
                     overlays(width, false).into_iter().filter(|_| width >= OVERLAYS_FROM).take(1).collect()
                 } else if self.run.story().is_followed() {
                     overlay_of_story(width)
@@ -397,7 +397,7 @@ impl State {
             }
             stays
         });
-        // Tab comes to one of them; from there, arrow keys go round.
+        // Only one monitor is a tab stop. The arrow keys reach the others.
         let there = |id: &MonId| discs.iter().any(|disc| disc.id == *id);
         let stop = self.marked.selected.filter(there);
         let stop = stop.or_else(|| Some(discs.first()?.id)).unwrap_or_default();

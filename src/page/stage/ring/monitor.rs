@@ -14,7 +14,6 @@ pub(super) struct Marks {
     pub(super) selected: bool,
     pub(super) told: bool,
     pub(super) picked: bool,
-    /// Does the Tab key stop at it?
     pub(super) stop: bool,
     pub(super) press: Press,
 }
@@ -31,7 +30,7 @@ pub(super) struct Monitor {
     shown: Option<(Disc, Marks)>,
     pub(super) element: Element,
     button: Element,
-    /// What takes clicks, and the ring of a selection.
+    /// The hit area and the selection halo.
     rings: [Element; 2],
     disc: Drawn,
     label: Drawn,
@@ -50,7 +49,7 @@ impl Monitor {
         Some(Self { shown: None, element, button, rings, disc, label: Drawn::new(&words)? })
     }
 
-    /// Is its state another one than that which is shown?
+    /// Whether `view` has a different state from the one last rendered.
     pub(super) fn changes_state(&self, disc: &Disc) -> bool {
         let before = self.shown.as_ref();
         before.is_some_and(|(shown, _)| shown.look != disc.look)
@@ -120,7 +119,7 @@ fn epoch_badge(disc: &Disc) -> Option<&Line> {
     disc.label.lines.iter().skip(1).find(|line| line.name).map(|badge| &badge.line)
 }
 
-/// How far outside a disc its mark runs: outside the timer, inside the words.
+/// Returns the gap between a monitor and its halo, which lies outside the timer arc and inside the labels.
 const fn halo(disc: f32) -> f32 {
     match disc {
         ..18.0 => 8.0,
