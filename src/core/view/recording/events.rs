@@ -19,7 +19,7 @@ impl From<Sure> for Known {
 struct Entry {
     at: Instant,
     what: What,
-    /// The index of its cause.
+    /// The index of the entry that caused this one.
     cause: Option<usize>,
 }
 
@@ -39,7 +39,7 @@ const MAX_DETECTION_US: i64 = 30 * SECOND;
 /// A command takes effect at once, but clocks differ slightly.
 const MAX_COMMAND_US: i64 = 5 * SECOND;
 
-/// The most log lines that are quoted for one event.
+/// The maximum number of log lines quoted for one event.
 const MAX_PROOF_LINES: usize = 20;
 
 fn entries(run: &Run) -> Vec<Entry> {
@@ -132,7 +132,7 @@ const fn reason(reason: Reason) -> Phrase {
     }
 }
 
-/// An event in words.
+/// The description of an event, with its evidence.
 pub(super) struct Sentence {
     pub at: Instant,
     pub text: String,

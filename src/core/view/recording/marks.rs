@@ -27,11 +27,11 @@ impl TimedMark {
 
 #[derive(Clone, Copy)]
 enum Duration {
-    /// From its first evidence on.
+    /// From the finding's first evidence on.
     Ongoing,
-    /// From its evidence until the monitor is in quorum again.
+    /// From the finding's evidence until the monitor is in quorum again.
     UntilRejoined,
-    /// From its first evidence to its last.
+    /// From the finding's first evidence to its last.
     WhileLogged,
 }
 
@@ -104,7 +104,7 @@ const fn label(finding: &Finding) -> Phrase {
     }
 }
 
-/// `peers` are the finding's other monitors.
+/// Returns the symbol for a finding on one monitor. `peers` are the finding's other monitors.
 fn symbol(finding: &Finding, peers: &[u8]) -> MarkSymbol {
     use Cause::*;
     match (finding.kind, peers) {
@@ -137,7 +137,7 @@ impl Recording {
         self.marks.iter().map(|it| FindingMark { is_active: it.is_active(now), ..it.mark.clone() }).collect()
     }
 
-    /// A finding is certain that a link is broken only if both ends are running.
+    /// Whether the monitor is an end of a confirmed broken link, which implies that it is running.
     pub(super) fn is_marked_running(&self, monitor: u8, now: Time) -> bool {
         let mut marks = self.marks.iter().filter(|it| it.mark.monitor == monitor && it.is_active(now));
         marks.any(|it| matches!(it.mark.symbol, MarkSymbol::Link(_)) && !it.mark.is_possible)

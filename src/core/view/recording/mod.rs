@@ -1,4 +1,4 @@
-//! What is known about a real cluster, as plain data. The worker builds it from logs or status output, and the page
+//! The observed history of a real cluster, as plain data. The worker builds it from logs or status output, and the page
 //! plays it with a [`Replay`].
 //!
 //! Times are microseconds from the start of the recording. Monitors are indices into its names.
@@ -76,16 +76,16 @@ enum Quorum {
 struct Monitor {
     /// `None` outside the monmap.
     rank: Option<u8>,
-    /// If not, `rank` is only its place in the ring, and must not be shown.
+    /// Whether `rank` is the real rank. If not, it is only a position on the ring, and must not be shown.
     is_rank_known: bool,
-    /// From its own status output.
+    /// The epoch from the monitor's own status output.
     epoch: Option<u32>,
-    /// Each lasts until the next.
+    /// The monitor's states in time order. Each period lasts until the next one starts.
     periods: Vec<Period>,
-    /// From each time on, whether it has left with `quorum exit`.
+    /// The times at which the monitor left with `quorum exit` (`true`) or took part again (`false`).
     exits: Vec<(u64, bool)>,
     starts: Vec<u64>,
-    /// When its process ended or went silent.
+    /// The times at which the monitor stopped or went silent.
     stops: Vec<u64>,
 }
 
@@ -143,7 +143,7 @@ struct Event {
     /// The kind of incident. `None` for the call and the result of an election.
     incident: Option<String>,
     monitors: Vec<u8>,
-    /// The index of the event that led to it.
+    /// The index of the event that caused this one.
     cause: Option<usize>,
     lines: Vec<Proof>,
 }

@@ -1,4 +1,4 @@
-//! Builds a recording from analysed logs.
+//! Builds a recording from analyzed logs.
 
 use super::events::{self, Sentence};
 use super::{Election, Event, Monitor, Period, Recording, Status};
@@ -8,7 +8,7 @@ use crate::text::Lang;
 use crate::view::Known;
 
 impl Recording {
-    /// What the logs show, with the events worded in `lang`.
+    /// Builds a recording from logs, with the events described in `lang`.
     pub(crate) fn of_run(run: &Run, lang: Lang) -> Self {
         let mut recording = Self::states_of(run);
         let members = Members::of(run);
@@ -25,7 +25,7 @@ impl Recording {
         recording
     }
 
-    /// Everything but the events, which depend on the language.
+    /// Builds a recording without the events, which depend on the language.
     pub(crate) fn states_of(run: &Run) -> Self {
         let (members, start) = (Members::of(run), run.from.unwrap_or_default());
         let time = |at: Instant| u64::try_from(at.since(start)).unwrap_or_default();

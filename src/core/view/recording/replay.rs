@@ -12,7 +12,7 @@ use crate::view::timeline::{Facts, Landmark, Notes, Scale};
 use crate::view::wording::{Lang, Phrase};
 use crate::view::{Direction, Provenance, Scene, Source, Stride, Told, Verdict};
 
-/// At speed 1, playback follows the shortened scale at this pace. A short outage then plays in real time, and a quiet
+/// At speed 1, playback follows the compressed scale at this pace. A short outage then plays in real time, and a quiet
 /// hour takes four seconds.
 const PIXELS_PER_SECOND: f64 = 40.0;
 
@@ -23,7 +23,7 @@ pub struct Replay {
     facts: Facts,
     changes: Vec<u64>,
     now: Time,
-    /// `now` on the shortened scale. It keeps the fractions that a slow speed adds each frame.
+    /// `now` on the compressed scale. A float preserves the fractions that a slow speed adds each frame.
     position: f64,
 }
 

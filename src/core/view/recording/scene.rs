@@ -11,7 +11,7 @@ use crate::view::timeline::facts::Step;
 use crate::view::timeline::{Annotations, Facts, Folding, LaneAnnotations};
 use crate::view::{Known, MonScene, Provenance, Scene};
 
-/// On the shortened scale, this much time is as wide as a message of a simulation.
+/// On the compressed scale, this much time is as wide as a message of a simulation.
 const TYPICAL_ELECTION: Span = Span::from_secs(2);
 
 impl Monitor {
@@ -112,7 +112,7 @@ impl Recording {
         let is_electing = state == Some(State::Electing) && participating;
         let acked = votes[id].filter(|_| is_electing);
         let voters: Vec<usize> = (0..votes.len()).filter(|voter| *voter == id || votes[*voter] == Some(id)).collect();
-        // Without a logged vote for it, nothing shows that it is a candidate.
+        // Only a logged vote from a peer shows that a monitor is a candidate.
         let is_candidate = is_electing && acked.is_none() && voters.len() > 1;
         let election = election.filter(|it| in_quorum && (it.quorum.is_empty() || it.quorum.contains(&(id as u8))));
         MonScene {
@@ -150,7 +150,7 @@ impl Recording {
         let processes = self.monitors.iter().flat_map(|monitor| monitor.starts.iter().chain(&monitor.stops));
         let instants = processes.copied().chain(self.events.iter().map(|event| event.at));
         let mut busy: Vec<(u64, u64)> = elections.chain(instants.map(|at| (at, at))).collect();
-        // Opening the scale out of order takes quadratic time.
+        // Expanding the scale out of order takes quadratic time.
         busy.sort_unstable();
         for (from, to) in busy {
             facts.open(Time(from), Time(to));

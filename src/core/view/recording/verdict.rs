@@ -1,4 +1,4 @@
-//! The headline over a recorded cluster. Unlike that of a simulation, it never counts on unknown states.
+//! The headline above a recorded cluster. Unlike a simulation's headline, it must allow for unknown states.
 
 use super::{Origin, Quorum, Recording, Status};
 use crate::mon::{MonId, State};
@@ -51,7 +51,7 @@ impl Recording {
         }
     }
 
-    /// `down: mon.a; electing: mon.b and mon.c`
+    /// Lists the monitors by state, as in `down: mon.a · electing: mon.b and mon.c`.
     fn states(&self, scene: &Scene, lang: Lang) -> Line {
         let mut groups: Vec<(&str, Vec<&MonScene>)> = Vec::new();
         for (mon, provenance) in scene.monitors.iter().zip(self.provenance(scene.now)) {
