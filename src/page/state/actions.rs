@@ -1,4 +1,4 @@
-//! What people do to the cluster, and which scenario they put on the stage.
+//! User commands: applying and undoing actions, and opening scenarios.
 
 use monscope_core::mon::{MonId, State, Time};
 use monscope_core::scenario::gallery::Entry;
@@ -12,7 +12,7 @@ use super::ui_state::{Change, Menu, Tool};
 use crate::page::browser::prefers_less_motion;
 
 impl PageHandle {
-    /// Does something to the cluster; says so when that can't be done.
+    /// Applies an action to the cluster, or shows an error if it is invalid.
     pub fn act(&self, action: Action) {
         self.forget_future();
         if self.is_editing() {
@@ -27,7 +27,7 @@ impl PageHandle {
         }
     }
 
-    /// Takes back the last thing a person did; when that was to open another run, it brings back the one before.
+    /// Undoes the user's last action. If this run has none, restores the previous run.
     pub fn take_back(&self) {
         if self.is_editing() {
             return self.undo_line();
@@ -39,13 +39,13 @@ impl PageHandle {
         self.forget_future();
     }
 
-    /// The action that [`Self::take_back`] would undo.
+    /// Returns the action that [`Self::undo`] would revert.
     pub fn last_action(&self) -> Option<Action> {
         let written = self.with_draft(|draft| draft.last_action().cloned());
         written.unwrap_or_else(|| self.run.with_player(|player| player.last_by_user().cloned())).map(|it| it.action)
     }
 
-    /// What lies in the future goes when somebody acts: it can't stay selected.
+    /// Deselects an event that lies in the future, which an action discards.
     fn forget_future(&self) {
         let happened = self.inspected().run.with_player(|player| player.world().last_event());
         if self.event.is_some_and(|event| event.get() > happened) {
@@ -53,7 +53,7 @@ impl PageHandle {
         }
     }
 
-    /// False: this tool has nothing to do with a monitor.
+    /// Applies `tool` to a monitor. Returns `false` for the Select tool or an unknown monitor.
     pub fn apply_to_monitor(&self, tool: Tool, id: MonId) -> bool {
         let scene = self.run.scene();
         let Some(mon) = scene.mon(id) else {
@@ -75,7 +75,7 @@ impl PageHandle {
             Tool::Cut => {
                 match self.picked.first() {
                     Some(first) if *first != id => {
-                        // Which way it is cut is asked there: by keyboard there is no other place for it.
+                        // Open the link's menu, which is a keyboard user's only way to choose the direction of the cut.
                         self.dispatch(Change::Open(Menu::Link(*first, id, None)));
                         self.dispatch(Change::Pick(*first));
                     }
@@ -87,7 +87,7 @@ impl PageHandle {
         true
     }
 
-    /// Cuts a link both ways; one that is cut is healed.
+    /// Cuts a link in both directions, or heals it if it is already cut.
     pub fn cut_or_heal(&self, from: MonId, to: MonId) {
         let both = true;
         let scene = self.run.scene();
@@ -100,7 +100,7 @@ impl PageHandle {
         });
     }
 
-    /// Parts these monitors from the rest, if there is one.
+    /// Partitions `side` from the remaining monitors, if there are any.
     pub fn cut_off(&self, side: &[MonId]) {
         if let Some(action) = self.run.with_player(|player| menu::cut_off(player, side)) {
             self.act(action);
@@ -122,7 +122,7 @@ impl PageHandle {
         self.dispatch(Change::Collapse);
     }
 
-    /// Puts a scenario on the stage, at this instant of it, and plays it.
+    /// Loads a scenario and plays it from `at`.
     pub fn show(&self, scenario: Scenario, at: Time) {
         self.put(scenario, at, true);
     }
@@ -149,7 +149,7 @@ impl PageHandle {
         self.dispatch(Change::Loaded);
     }
 
-    /// What [`Self::take_back`] brings back once nothing is left to undo in this run.
+    /// Returns the label for restoring the previous run, which [`Self::undo`] does once this run has no actions left.
     pub fn run_before(&self) -> Option<String> {
         self.run.with_previous(|scenario| {
             let title = title(scenario, self.lang);

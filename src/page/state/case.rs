@@ -9,7 +9,7 @@ use monscope_core::view::case::{Case, CaseReport, Symptom, Variant};
 use monscope_core::view::job::Progress;
 use web_sys::File;
 
-/// Compared by identity, because the UI state is compared after every change.
+/// An `Rc` that is compared by address, to keep the comparison of the UI state after every change cheap.
 pub struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
@@ -42,7 +42,7 @@ impl<T> Deref for Shared<T> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Cause {
     NewCase,
-    /// So many of the files were already part of the case.
+    /// Files were added. Holds the number of files that the case already had.
     Added(usize),
     Removed,
     /// The user has asked for the [`PreviousCase`].
@@ -56,7 +56,7 @@ pub enum Cause {
 pub struct Submission {
     pub cause: Cause,
     pub files: Vec<File>,
-    /// Whether it was saved before a reload.
+    /// Whether the evidence was restored from storage after a reload.
     pub is_restored: bool,
 }
 
@@ -65,12 +65,12 @@ impl Submission {
         Self { cause, files, is_restored: false }
     }
 
-    /// Whether the page started reading by itself.
+    /// Whether the evidence was submitted without a user action.
     pub const fn is_automatic(&self) -> bool {
         self.is_restored || matches!(self.cause, Cause::Document)
     }
 
-    /// Whether it is about another cluster than the case before it.
+    /// Whether the evidence starts a new case rather than updating or restoring one.
     pub const fn starts_case(&self) -> bool {
         !self.is_restored && matches!(self.cause, Cause::NewCase | Cause::Example(_) | Cause::Document)
     }
@@ -84,9 +84,9 @@ impl Submission {
 pub struct OpenCase {
     pub evidence: Shared<Submission>,
     pub case: Case,
-    /// With names, then without.
+    /// The original recording and the anonymized one.
     recordings: [Option<Rc<Recording>>; 2],
-    /// Whether a reload would lose it, although this page normally keeps its case.
+    /// Whether a reload would lose the case, although this page normally stores it.
     pub is_unsaved: bool,
 }
 
@@ -109,7 +109,7 @@ pub struct PreviousCase {
 pub struct CaseState {
     pub open: Option<Shared<OpenCase>>,
     pub previous: Option<PreviousCase>,
-    /// What the worker is reading. The open case stays until that succeeds.
+    /// The submission that the worker is reading. The open case stays until that succeeds.
     pub pending: Option<Shared<Submission>>,
     pub progress: Option<Progress>,
     pub is_stopping: bool,
@@ -123,7 +123,7 @@ pub struct CaseState {
     pub simulation: Option<(String, u32)>,
     /// A document was loaded and has not been examined yet. `true` if its run should stay in view.
     pub loaded_document: Option<bool>,
-    /// Its text, unless only a part of it could be read.
+    /// The text of the loaded document, unless only part of it could be parsed.
     pub document_text: Option<Rc<str>>,
     /// The keys of scenarios made from evidence. They outlive their case, because the scenarios do.
     pub derived_keys: Vec<String>,

@@ -20,7 +20,7 @@ impl Experiment {
         }
     }
 
-    /// One sentence on what it does.
+    /// Returns a one-sentence description of the experiment.
     pub const fn purpose(self) -> Phrase {
         match self {
             Self::Compare => Phrase::ExperimentComparePurpose,

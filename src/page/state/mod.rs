@@ -1,4 +1,4 @@
-//! The run on display, and what is open, selected or armed around it.
+//! The state that components share: the current run and the UI state.
 
 mod actions;
 pub mod case;
@@ -21,7 +21,7 @@ pub use run::{Held, Pace, RunHandle, Subscription, use_run, use_run_at};
 pub use sandbox::{SANDBOX_START, sandbox_scenario};
 pub use ui_state::{Axis, Change, Dialog, Menu, Notice, Parts, Theme, Tool, Ui, UiHandle, View};
 
-/// What every part of the page works with: the run, and the state of the page around it.
+/// The context that gives components access to the run and the UI state.
 #[derive(Clone, PartialEq)]
 pub struct PageHandle {
     pub run: RunHandle,
@@ -80,7 +80,7 @@ impl PageHandle {
         Callback::from(move |event| act(&page, event))
     }
 
-    /// What the press of a button changes.
+    /// Returns a click handler that dispatches `change`.
     pub fn press(&self, change: Change) -> Callback<MouseEvent> {
         self.on(move |page, _| page.dispatch(change.clone()))
     }
@@ -90,12 +90,12 @@ impl PageHandle {
         self.dispatch(Change::Say(Some(Notice { bad, lines })));
     }
 
-    /// A monitor's name, without `mon.`.
+    /// Returns a monitor's name without the `mon.` prefix.
     pub fn name(&self, mon: MonId) -> String {
         self.run.scene().mon(mon).map_or_else(|| "?".to_owned(), |mon| mon.name.clone())
     }
 
-    /// The same with it.
+    /// Returns a monitor's name with the `mon.` prefix.
     pub fn full_name(&self, mon: MonId) -> String {
         let name = self.name(mon);
         Phrase::Mon.with("mon", &name).text(self.lang)

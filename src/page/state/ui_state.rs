@@ -1,4 +1,4 @@
-//! What is open, selected or armed on the page; nothing of the cluster.
+//! The UI state, such as open menus, the selection and the active tool, and its reducer.
 
 use std::rc::Rc;
 
@@ -38,37 +38,37 @@ pub enum Axis {
 /// What a click on a monitor or link does.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum Tool {
-    /// Opens what can be done with it.
+    /// Opens the context menu.
     #[default]
     Select,
     Kill,
     Restart,
-    /// Stops it, or lets it go on.
+    /// Pauses or resumes a monitor.
     Pause,
     /// Cuts a link, or heals it.
     Cut,
-    /// Collects the monitors of one side.
+    /// Picks the monitors for one side of a partition.
     Partition,
-    /// Takes it out of the quorum, or lets it in.
+    /// Makes a monitor exit or reenter the quorum.
     Exit,
 }
 
-/// A list of things to do that is open.
+/// Identifies the open menu.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Menu {
     Monitor(MonId),
     /// The second level of a monitor's menu.
     MonitorMore(MonId),
-    /// At a point of the stage.
+    /// A link's menu, with the position on the stage where it was clicked, if any.
     Link(MonId, MonId, Option<(f32, f32)>),
-    /// For a message: the id of its send.
+    /// A message's menu, identified by the id of its send event.
     Message(u32),
-    /// For the monitors that are picked, at a point of the stage.
+    /// The menu for the picked monitors, at a position on the stage.
     Several(f32, f32),
     Flights,
     Share,
     Overlays,
-    /// What the bar has no room for on a narrow page.
+    /// The top bar's overflow menu on a narrow page.
     More,
 }
 
@@ -82,25 +82,23 @@ pub enum Dialog {
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Notice {
-    /// What was wrong (else: something to know).
     pub bad: bool,
-    /// What it says, line by line.
     pub lines: Vec<Line>,
 }
 
-/// The themes in the order of their button, as the page's attribute names them.
+/// The themes in the order that the button cycles through them, with their `data-theme` values.
 const THEMES: [(Theme, &str); 3] = [(Theme::Auto, "auto"), (Theme::Light, "light"), (Theme::Dark, "dark")];
 
-/// Which parts of the page are there.
+/// The parts of the page that are shown.
 #[derive(Clone, Default, PartialEq)]
 pub struct Parts {
-    /// Those that were asked for; `None`: all.
+    /// The parts listed in the `show` option, or `None` for all.
     pub named: Option<Vec<Panel>>,
     no_bar: bool,
 }
 
 impl Parts {
-    /// What an element asks for. Where only some parts are wanted on somebody's page, the bar isn't.
+    /// Derives the parts from the options. An embedded element that selects only some parts has no top bar.
     pub fn of(options: &PageOptions, standalone: bool) -> Self {
         let named = options.show.clone();
         Self { no_bar: options.embed || !standalone && named.is_some(), named }
@@ -124,7 +122,7 @@ impl Parts {
 pub struct Ui {
     pub lang: Lang,
     pub tool: Tool,
-    /// The monitors picked for it so far: an end of a link, one side of a partition.
+    /// The monitors picked for the active tool: one end of a link, or one side of a partition.
     pub picked: Vec<MonId>,
     pub selected: Option<MonId>,
     pub event: Option<EventId>,
@@ -139,30 +137,30 @@ pub struct Ui {
     pub dialog: Option<Dialog>,
     pub notice: Option<Notice>,
     pub theme: Theme,
-    /// Counts the times that the colours changed by themselves.
+    /// Counts changes of the computed colors, so that canvases know when to repaint.
     pub colours: u32,
     pub parts: Parts,
-    /// The panel beside the stage, by its id; empty: the first.
+    /// The id of the open panel, or empty for the first one.
     pub tab: &'static str,
-    /// Whose loss was asked about last.
+    /// The failed monitors of the case that is selected in the What if panel.
     pub lost: Vec<MonId>,
 
     pub dragging: bool,
-    /// Does a story go on by itself, once there was time to read its note?
+    /// Whether a story advances automatically, after enough time to read each note.
     pub by_itself: bool,
-    /// Does somebody want to know what led to all of it, while a story is told?
+    /// Whether the user has expanded the Why panel beside a story.
     pub explains: bool,
-    /// Ring and note fill the page, for people who sit far away.
+    /// Whether presenter mode is on, in which the cluster and the note fill the page.
     pub presents: bool,
-    /// Somebody has asked for a panel meanwhile.
+    /// Whether a panel has been opened in presenter mode.
     pub presents_panel: bool,
-    /// Nothing is shown, so that everybody looks at whoever speaks.
+    /// Whether the presenter has blanked the screen.
     pub blank: bool,
     /// Whether the less common tools are unfolded.
     pub all_tools: bool,
     /// Whether Why lists every step of a decision.
     pub every_step: bool,
-    /// Whether a story shows all time controls.
+    /// Whether the second row of playback controls is shown.
     pub time_controls: bool,
     pub view: View,
     /// The search in the list under Learn.
@@ -173,9 +171,9 @@ pub struct Ui {
 
 #[derive(Clone, PartialEq)]
 pub enum Change {
-    /// Takes a tool in hand; the one that is in hand is put down.
+    /// Activates a tool, or deactivates it if it is already active.
     Tool(Tool),
-    /// Picks a monitor for the tool, or leaves it out again.
+    /// Toggles whether a monitor is picked for the active tool.
     Pick(MonId),
     PickAll(Vec<MonId>),
     Select(Option<MonId>),
@@ -191,15 +189,15 @@ pub enum Change {
     CloseDialog,
     Say(Option<Notice>),
     Theme(Theme),
-    /// The colours have changed: the system's, or those of the page around.
+    /// The system or the host page has changed the colors.
     Colours,
     Parts(Parts),
     Tab(&'static str),
-    /// Whose loss is asked about.
+    /// Selects the What if case in which these monitors fail.
     Lost(Vec<MonId>),
 
     Dragging(bool),
-    /// Closes what is open, puts down the tool, selects nothing; one thing at a time.
+    /// Dismisses one thing, such as the open menu, the active tool or the selection.
     Escape,
     ByItself(bool),
     Explain,
@@ -264,7 +262,7 @@ impl Reducible for Ui {
             }
             Change::CloseDialog => {
                 ui.dialog = None;
-                // What was wrong with a document that was given up is no news any more.
+                // An error is no longer relevant once the dialog is dismissed.
                 ui.notice = ui.notice.take().filter(|notice| !notice.bad);
             }
             Change::Say(notice) => ui.notice = notice,
@@ -392,7 +390,7 @@ impl Ui {
         } else if self.time_controls && !self.presents {
             self.time_controls = false;
         } else if self.selected.take().is_none() {
-            // First the panel goes, then all of it.
+            // Close the presenter's panel first. The next Escape leaves presenter mode.
             self.presents = std::mem::take(&mut self.presents_panel);
         }
     }

@@ -20,9 +20,9 @@ const MAX_DRAFTS: usize = 20;
 pub struct SavedDraft {
     pub title: String,
     pub text: String,
-    /// The [`fingerprint`] of its run, by which a restored run finds its text.
+    /// The [`fingerprint`] of the draft's run, used to find the draft of a restored run.
     pub(super) run: u32,
-    /// Data from a real cluster must not outlive the tab.
+    /// Whether the draft has data from a real cluster, which must not outlive the tab.
     pub(super) is_private: bool,
 }
 
@@ -42,11 +42,11 @@ struct Stored {
     drafts: Vec<SavedDraft>,
 }
 
-/// The most recently edited draft comes first.
+/// The saved drafts, most recently edited first.
 #[derive(Default)]
 pub(super) struct Drafts {
     pub list: Rc<Vec<SavedDraft>>,
-    /// An element does not use its host page's storage.
+    /// Whether to use browser storage. An embedded element does not use its host page's.
     is_persistent: bool,
 }
 
@@ -93,7 +93,7 @@ fn storage(is_private: bool) -> Option<Storage> {
     if is_private { window()?.session_storage() } else { window()?.local_storage() }.ok()?
 }
 
-/// `None` if the drafts have an unknown format, and must not be overwritten.
+/// Reads the stored drafts. Returns `None` if they have an unknown format and must not be overwritten.
 fn read(storage: &Storage) -> Option<Vec<SavedDraft>> {
     let Some(json) = storage.get_item(KEY).ok()?.and_then(|text| JSON::parse(&text).ok()) else {
         return Some(Vec::new());

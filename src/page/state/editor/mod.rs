@@ -1,4 +1,4 @@
-//! The draft that is being edited, and the changes that keep its text and the run the same.
+//! The editor's state, which keeps the draft's text and the run in sync.
 
 mod drafts;
 mod opening;
@@ -43,7 +43,7 @@ struct EditorState {
     source: RefCell<Option<String>>,
     /// Text that was typed but not parsed yet.
     pending: RefCell<Option<(Rc<str>, Timeout)>>,
-    /// How long the last two updates took. One slow update alone may be chance.
+    /// How long the last two updates took. A single slow update may be an outlier.
     update_ms: Cell<[f64; 2]>,
     is_unsaved: Cell<bool>,
     draft_id: Cell<u32>,
@@ -117,7 +117,7 @@ impl PageHandle {
         self.with_draft(|_| ()).is_some()
     }
 
-    /// The user has changed the text.
+    /// Handles an edit. The update is deferred until a pause in typing if it would be slow.
     pub fn type_text(&self, text: &str) {
         let (page, run) = (self.clone(), self.run.first());
         let timer = Timeout::new(TYPING_PAUSE_MS, move || page.finish_typing());
@@ -154,7 +154,7 @@ impl PageHandle {
         }
     }
 
-    /// Nothing can be written into a text that cannot run. In that case, this tells the user.
+    /// Returns whether the draft is valid, and shows an error if not. Lines can be generated only in a valid draft.
     fn check_runnable(&self) -> bool {
         let is_runnable = self.with_draft(|draft| draft.analysis().scenario.is_some()) == Some(true);
         if !is_runnable {

@@ -48,7 +48,7 @@ impl PageHandle {
         let (run, state) = (self.run.first(), &self.editor.0);
         let (at, prefers_draft) = (run.target_moment().0, prefers_draft || self.is_default_sandbox());
         if self.find_draft() {
-            // What a learner did while trying the draft is not part of it.
+            // Actions applied while previewing the draft as a story are not written into it.
             if !run.story().is_shown() {
                 self.editor.with_session(|session| run.with_player(|player| session.draft.absorb(player)));
             }

@@ -120,7 +120,7 @@ impl Inner {
         }
     }
 
-    /// Returns `false` if the time ran out.
+    /// Seeks the second run to the first run's time. Returns `false` if that would block for too long.
     fn try_align_second(&self) -> bool {
         let Role::First(second) = &self.role else { return true };
         let (first, mut second) = (self.player.borrow(), second.borrow_mut());

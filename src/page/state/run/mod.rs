@@ -1,4 +1,4 @@
-//! The source that a page shows, its playback, and what is cached between frames.
+//! The simulation or recording that a page shows, with its playback state and caches.
 //!
 //! The run lives outside yew. The frame loop advances it and notifies its subscribers, each at its own [`Pace`].
 
@@ -72,7 +72,7 @@ struct Inner {
     phases: RefCell<Option<Phases>>,
     /// The recording that is shown instead of the player.
     recording: RefCell<Option<Rc<Recording>>>,
-    /// Plays that recording. As a trait object, its code is left out of the figure's wasm.
+    /// Plays `recording`. It is a trait object so that its code is left out of the figure's wasm.
     replay: RefCell<Option<Box<dyn Source>>>,
     playback: Rc<Playback>,
     /// Set by `autoplay=0`.
@@ -148,7 +148,6 @@ impl RunHandle {
         }))
     }
 
-    // -- queries
 
     pub fn with_player<T>(&self, read: impl FnOnce(&Player) -> T) -> T {
         read(&self.0.player.borrow())
@@ -194,7 +193,7 @@ impl RunHandle {
         }
     }
 
-    /// Whether a [`Held`] guard is suspending playback, for example while a menu is open.
+    /// Whether a [`PauseGuard`] is suspending playback, for example while a menu is open.
     pub fn is_held(&self) -> bool {
         self.0.playback.holds.get() > 0
     }
@@ -229,7 +228,6 @@ impl RunHandle {
         })
     }
 
-    // -- playback
 
     pub fn set_playing(&self, playing: bool) {
         if let Some(first) = self.0.first() {
@@ -279,7 +277,6 @@ impl RunHandle {
         self.0.after_edit();
     }
 
-    // -- actions
 
     pub fn act(&self, action: Action) -> Result<(), BadAction> {
         let result = self.player_mut().apply(action);
@@ -328,7 +325,7 @@ impl RunHandle {
         self.0.src.borrow().clone()
     }
 
-    /// Call this after [`Self::load`], which clears it.
+    /// Sets the scenario's URL. Call this after [`Self::load`], which clears it.
     pub fn set_src(&self, src: Option<Rc<str>>) {
         *self.0.src.borrow_mut() = src;
     }
@@ -394,7 +391,7 @@ impl Inner {
         self.after_edit();
     }
 
-    /// The known future may have been discarded.
+    /// Invalidates cached results after a change that may have discarded the simulated future.
     fn after_edit(&self) {
         self.update_revision(|revision| revision.history += 1);
         self.after_command();

@@ -19,7 +19,7 @@ impl RunHandle {
     /// Reads the phases of the simulation, brought up to date with the player.
     pub fn phases<T>(&self, read: impl FnOnce(&Phases, &Player) -> T) -> T {
         let player = self.0.player.borrow();
-        // In a nested call, the outer one has already done this.
+        // The borrow fails in a nested call, where the outer call has already updated the phases.
         if let Ok(mut phases) = self.0.phases.try_borrow_mut() {
             phases.get_or_insert_with(|| Phases::of(&player)).update(&player);
         }

@@ -28,7 +28,7 @@ impl Frame {
     }
 }
 
-/// What a [`Playback`] drives.
+/// A run that a [`Playback`] advances in each frame.
 pub(super) trait Driven {
     fn playback(&self) -> &Playback;
 
@@ -48,7 +48,7 @@ pub(super) struct Playback {
     /// Where playback pauses, instead of at the next step of a story.
     pub stop: Cell<Option<Time>>,
     pub is_off_screen: Cell<bool>,
-    /// The number of `Held` guards.
+    /// The number of live `PauseGuard`s.
     pub holds: Cell<u32>,
 
     pub schedule: RefreshSchedule,
@@ -56,7 +56,7 @@ pub(super) struct Playback {
     last_frame_ms: Cell<Option<f64>>,
 }
 
-/// Starts or stops the frame loop to match the current state. No frame is requested while time stands still.
+/// Starts or stops the frame loop to match the current state. No frames are requested while playback is paused.
 pub(super) fn reschedule(driven: &Rc<impl Driven + 'static>) {
     driven.playback().last_frame_ms.set(None);
     request_frame(driven);

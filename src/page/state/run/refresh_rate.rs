@@ -3,13 +3,11 @@
 
 use std::cell::Cell;
 
-/// The update interval of countdowns.
 const COUNTDOWN_MS: f64 = 200.0;
 
 /// The update interval of the text around the cluster.
 const TEXT_MS: f64 = 400.0;
 
-/// The update interval of the log.
 const LOG_MS: f64 = 1_000.0;
 
 /// The updates that are due in a frame.
@@ -19,7 +17,6 @@ pub(super) enum Due {
     Nothing,
     /// The countdowns, and optionally the text around the cluster.
     Countdowns { text: bool },
-    /// The log.
     Log,
 }
 

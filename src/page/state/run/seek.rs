@@ -116,7 +116,7 @@ impl Inner {
         Self::request_seek_frame(this);
     }
 
-    /// Seeks for at most `for_ms`. Returns whether the target was reached.
+    /// Seeks for at most `budget_ms`. Returns whether the target was reached.
     fn seek_for(&self, to: Time, for_ms: f64) -> bool {
         let second = self.second();
         let mut player = self.player.borrow_mut();

@@ -1,4 +1,4 @@
-//! Which source the page shows: the simulation, or a recording in front of it.
+//! Switches the page between the simulation and a recording of a real cluster.
 
 use std::rc::Rc;
 

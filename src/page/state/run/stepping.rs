@@ -49,7 +49,7 @@ impl RunHandle {
         }
     }
 
-    /// Sets or clears the section to loop. An empty section clears it.
+    /// Sets or clears the time range to loop. An empty range clears it.
     pub fn set_section(&self, section: Option<(Time, Time)>) {
         let Self(first) = self.first();
         first.shown_section().set(section.filter(|(from, to)| from < to));

@@ -11,7 +11,7 @@ use super::{Inner, RunHandle};
 
 #[derive(Default)]
 pub(super) struct StoryState {
-    /// Playback stops at each note after this instant; `None`: at none.
+    /// If set, playback pauses at each note after this time.
     pauses_at_notes: Cell<Option<Time>>,
     /// Created on first use.
     lesson: RefCell<Option<Lesson>>,
@@ -126,7 +126,7 @@ impl StoryHandle<'_> {
 
     pub fn command(&self, command: Command) {
         let playing = self.run.playing();
-        // Only a run with the user's actions in it is worth an undo. The command may end its task.
+        // Save the run for Undo only if it has user actions. Do so first, because the command may end the task.
         let before = (self.run.with_player(Player::by_hand) > 0).then(|| self.run.snapshot());
         let Some(plan) = self.run.0.with_lesson_mut(|lesson, player| lesson.handle(command, player, playing)) else {
             return;
@@ -154,7 +154,7 @@ impl RunHandle {
         StoryHandle { run: self }
     }
 
-    /// The user or a program has applied an action. If that left the story, the run shows what comes of it.
+    /// Starts playback after the first action in a story, so that the user sees its effect.
     pub(super) fn story_acted(&self) {
         if self.0.has_story() && self.with_player(Player::by_hand) == 1 {
             self.set_playing(true);
@@ -176,7 +176,7 @@ impl Inner {
         change(lesson.get_or_insert_with(|| Lesson::new(player.scenario())), &mut player)
     }
 
-    /// Another scenario was loaded.
+    /// Attaches the lesson to a newly loaded scenario. Progress is kept only if the same lesson is restarting.
     pub(super) fn story_loaded(&self) {
         if !self.story.restarting.take() {
             self.story.lesson.take();
@@ -184,7 +184,7 @@ impl Inner {
         self.with_lesson_mut(Lesson::attach);
     }
 
-    /// Playback is about to start or stop. A lesson begins paused at its first step.
+    /// Pauses at the first step if playback starts before a lesson has begun.
     pub(super) fn story_playing(&self, playing: bool) {
         if !playing || !self.has_questions() || !self.is_story_followed() {
             return;
@@ -197,7 +197,7 @@ impl Inner {
         });
     }
 
-    /// The page is about to be redrawn.
+    /// Updates the lesson before a redraw, and pauses if a question is open.
     pub(super) fn sync_story(&self) {
         self.with_lesson_mut(Lesson::sync);
         if self.question_open() {
@@ -205,7 +205,7 @@ impl Inner {
         }
     }
 
-    /// The section to repeat now.
+    /// Returns the time range that playback should currently repeat.
     pub(super) fn loop_section(&self) -> Option<(Time, Time)> {
         let (section, player) = (self.section.get(), self.player.borrow());
         let mut authored = player.scenario().loops.iter().map(|section| (section.from, section.to));
@@ -233,7 +233,7 @@ impl Inner {
         self.has_questions() && matches!(self.with_lesson(Lesson::phase), Phase::Question(_))
     }
 
-    /// Whether the page shows the story, be it followed or left.
+    /// Whether the page shows a story, even one that the user has left.
     fn has_story(&self) -> bool {
         self.has_questions() || self.notes_after().is_some() && self.player.borrow().steps().len() > 1
     }
