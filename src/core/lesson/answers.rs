@@ -1,4 +1,4 @@
-//! How answers are labelled, judged and reported.
+//! Labels, grades and reports the answers to a lesson's questions.
 
 use serde::Serialize;
 
@@ -60,7 +60,7 @@ fn range_of(text: &str, asked: Time) -> Option<(Span, Span)> {
     Some((since_question(from)?, since_question(to)?))
 }
 
-/// What the learner is told about a question once the run has shown its answer.
+/// The feedback on a question, shown once the run has revealed its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     pub right: bool,

@@ -28,7 +28,7 @@ use crate::player::Player;
 use crate::scenario::{By, Scenario};
 use task::{Attempt, Solution};
 
-/// What the learner sees. The numbers are indexes in [`Scenario::asks`].
+/// The state of a lesson as the learner sees it. The numbers are indexes in [`Scenario::asks`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Phase {
     Note,
@@ -60,7 +60,7 @@ pub enum Command {
     Return,
 }
 
-/// What the caller has to do after a [`Command`], in this order.
+/// The steps that the caller must apply after a [`Command`], in field order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// Replace the player with one for `player.begun_anew(false)`, and pass it to [`Lesson::attach`].
@@ -260,7 +260,7 @@ impl Lesson {
             (Command::Loop, _) => {
                 let (from, _) = self.pending_loop(player)?;
                 self.looping = self.step_index(player);
-                // Not through the plan: `sync` ends a loop as soon as the player is outside it.
+                // Seek now rather than through the plan, because `sync` ends a loop once the player is outside it.
                 player.seek(from);
                 return Some(Plan::play_from(from));
             }

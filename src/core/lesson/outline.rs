@@ -8,7 +8,7 @@ use crate::scenario::Scenario;
 use crate::scenario::gallery::{Entry, GALLERY, Group, matches_query};
 use crate::text::{Lang, Phrase, Said, Strings, parse_catalog};
 
-/// Limits the cost of a thumbnail.
+/// The latest simulated time of a lesson's thumbnail, which limits the cost of rendering it.
 const LATEST_THUMBNAIL: Time = Time::from_ms(60_000);
 
 /// Stories whose usual picture answers a question of the lesson beside them, with an earlier time in milliseconds.

@@ -1,4 +1,4 @@
-//! An attempt at a task: whether its goal was reached, and by allowed means.
+//! Tracks an attempt at a task: whether its goal was reached, using only the allowed actions.
 
 use crate::mon::Span;
 use crate::player::Player;
@@ -31,9 +31,9 @@ pub(crate) struct Solution {
 pub(super) struct Attempt {
     pub(super) ask: usize,
     pub(super) solved: bool,
-    /// A bookmark does not restore it.
+    /// How the task was solved. A bookmark does not restore this.
     pub(super) solution: Option<Solution>,
-    /// Why the goal is not a condition.
+    /// The error message, if the goal is not a valid condition.
     error: Option<Said>,
 }
 

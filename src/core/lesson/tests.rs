@@ -1,3 +1,5 @@
+//! Tests the lesson state machine, tasks, answers and stored progress.
+
 use super::*;
 use crate::mon::MonId;
 use crate::player::Clock;
@@ -44,7 +46,7 @@ impl Session {
         session
     }
 
-    /// What the page opens after a reload.
+    /// Returns the session that the page would restore after a reload.
     fn reloaded(&self, scenario: Scenario) -> Self {
         let (mut lesson, mut player) = (Lesson::new(&scenario), Player::new(scenario));
         lesson.resume(&self.lesson.bookmark(&self.player), &mut player);
