@@ -1,4 +1,4 @@
-//! The strip behind its canvases: what it knows, where somebody looks, and what has to be painted again.
+//! Paints the timeline's canvases incrementally, and manages its viewport.
 
 use monscope_core::internal::PhaseBar;
 use monscope_core::mon::Time;
@@ -16,51 +16,51 @@ use crate::page::browser::{put_at, zoom_of};
 use crate::page::stage::canvas::{Canvas, text_scale, theme_of};
 use crate::page::state::RunHandle;
 
-/// How far before the present, in pixels, what is painted may change with the next event: flights land, folds open.
+/// The width before the playhead that a new event can change, as messages arrive and compressed periods expand.
 const LIVE: f32 = 300.0;
 
-/// While time passes, the strip grows in steps of so many pixels.
+/// During playback, the timeline grows in steps of this width.
 const GROWS: f32 = 3.0;
 
-/// Below these heights in pixels, the timeline shows only lanes and waits, and only lanes.
+/// The minimum heights in pixels of the full style, and of the compact style, which shows only lanes and waits.
 const MIN_FULL_HEIGHT: f32 = 90.0;
 const MIN_COMPACT_HEIGHT: f32 = 52.0;
 
 /// Below this height, the timeline of a compared run has no room for an axis.
 const MIN_ALIGNED_HEIGHT: f32 = 40.0;
 
-/// The names of closer lanes would overlap.
+/// The minimum lane spacing in pixels at which labels do not overlap.
 const MIN_NAMED_PITCH: f32 = 9.0;
 
 /// A scale that fits everything is chosen for a multiple of this width in pixels, so that it rarely changes.
 const FIT_STEP: i64 = 48;
 
-/// Where the playhead is while a question is open, at most, as a part of the width.
+/// The rightmost position of the playhead while a question is open, as a fraction of the width.
 const QUESTION_POSITION: f32 = 0.45;
 
-/// What the page asks of the timeline.
+/// The page state that affects how the timeline is drawn.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Mode {
     pub presents: bool,
     pub tells_story: bool,
-    /// A question is open.
+    /// Whether a question is open.
     pub is_locked: bool,
-    /// The playhead is being dragged, so the view must not move.
+    /// Whether the playhead is being dragged, in which case the view must not move.
     pub is_dragged: bool,
     /// For one of two compared runs: where the scale that they share ends.
     pub aligned_end: Option<Time>,
     pub is_second: bool,
-    /// The phase bar is the axis.
+    /// Whether the phase bar is the axis.
     pub by_phase: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Viewport {
-    /// Is every second as wide as any other?
+    /// Whether time is drawn to scale, without compressing quiet periods.
     pub real_time: bool,
-    /// In millionths.
+    /// The zoom factor, in millionths.
     pub zoom: u64,
-    /// What stands at the left edge, in 256ths of a pixel from 0 s.
+    /// The scroll offset from time zero, in 256ths of a pixel.
     pub left: i64,
 }
 
@@ -72,7 +72,7 @@ struct Painted {
     known: u32,
     until: Time,
     dense: bool,
-    /// Playback repaints only the recent part, which can leave a centred label stale. Pausing repaints everything.
+    /// Playback repaints only the recent part, which can leave a centered label stale. Pausing repaints everything.
     playing: bool,
     kin: Option<EventId>,
     style: Style,
@@ -81,7 +81,7 @@ struct Painted {
 
 pub(super) struct Board {
     facts: Facts,
-    /// Which run the facts are of.
+    /// The load, source and fork counts of the run that `data` describes.
     version: Option<((u32, u32), u32)>,
     pub view: Viewport,
     /// The axis, if it is the phase bar. It replaces the viewport.
@@ -94,29 +94,29 @@ pub(super) struct Board {
     text: f32,
     parts: Parts,
     painted: Option<Painted>,
-    /// For which length and size the whole run was painted, and up to which pixel.
+    /// The duration, canvas size and rightmost pixel that the minimap was last painted for.
     whole_painted: Option<(Time, (f32, f32), i32)>,
     kin: Option<(EventId, Family)>,
     lang: Lang,
 }
 
-/// The elements that a board paints on and moves.
+/// The canvases and markers that a [`TimelineRenderer`] updates.
 pub(super) struct Parts {
     pub(super) lanes: Canvas,
     pub(super) whole: Canvas,
     pub(super) head: Marker,
-    /// What makes pale what lies after it.
+    /// Dims the area after the playhead.
     pub(super) after: Marker,
-    /// What hides the future while a question is open.
+    /// Hides the future while a question is open.
     pub(super) cover: Marker,
     /// Tells the style sheet where the lanes begin and end.
     pub(super) margins: Marker,
     pub(super) names: Marker,
-    /// What is played again and again.
+    /// Marks the range that loops.
     pub(super) section: Marker,
-    /// The ring round the event whose family stands out.
+    /// Circles the event whose causes and effects are highlighted.
     pub(super) spot: Marker,
-    /// The frame round what is in sight of the whole run.
+    /// Outlines the visible range on the minimap.
     pub(super) frame: Marker,
 }
 
@@ -140,7 +140,7 @@ impl Board {
         }
     }
 
-    /// Reads the colours and the font anew; everything is to be painted again.
+    /// Reloads the colors and the font, and invalidates both canvases.
     pub(super) fn read_theme(&mut self, strip: &Element) {
         let Some(theme) = theme_of(strip) else {
             return;
@@ -153,7 +153,7 @@ impl Board {
         self.stale();
     }
 
-    /// Takes the sizes of its two canvases, in CSS pixels.
+    /// Sets the sizes of both canvases, in CSS pixels.
     pub(super) fn set_sizes(&mut self, lanes: (f32, f32), whole: (f32, f32)) {
         (self.parts.lanes.size, self.parts.whole.size) = (lanes, whole);
         self.stale();
@@ -186,12 +186,12 @@ impl Board {
         }
     }
 
-    /// Whether it always shows the whole run, and cannot be zoomed.
+    /// Whether the timeline always shows the whole run and cannot be zoomed.
     fn is_overview(&self) -> bool {
         self.is_bare() || self.style() != Style::Full
     }
 
-    /// Whether it shows messages and marks, which can be selected.
+    /// Whether the timeline shows messages and marks, which can be selected.
     pub(super) fn has_events(&self) -> bool {
         !self.is_overview() && !self.facts.is_recorded()
     }
@@ -204,7 +204,7 @@ impl Board {
         strip.styled(self.style()).hiding_forecast(self.mode.is_locked)
     }
 
-    /// What an image must show to match the timeline, and its width. `None` if the timeline is only an overview.
+    /// Returns the range and width of an exported image that matches the timeline, if the timeline is zoomable.
     fn seen(&self) -> Option<(Window, f32)> {
         let Viewport { real_time, zoom, left } = self.view;
         let window = Window { real_time, zoom, left: Some(left) };
@@ -228,7 +228,6 @@ impl Board {
         }
     }
 
-    // -- moving
 
     /// Whether the axis is the phase bar, which cannot be zoomed or panned.
     pub(super) const fn has_fixed_axis(&self) -> bool {
@@ -250,7 +249,7 @@ impl Board {
         }
     }
 
-    /// Changes the scale; the present keeps its place, if it is in sight.
+    /// Switches between linear and compressed time. A switch resets the zoom and scrolls to the playhead.
     pub(super) fn set_real_time(&mut self, source: &dyn Source, real_time: bool) {
         if self.view.real_time != real_time {
             self.view.real_time = real_time;
@@ -260,7 +259,7 @@ impl Board {
         }
     }
 
-    /// Closer (by more than 1000 thousandths) or further away; what is at `x` stays there.
+    /// Multiplies the zoom by `factor_milli` thousandths, keeping the time at `x` in place.
     pub(super) fn zoom(&mut self, source: &dyn Source, x: f32, by_milli: u64) {
         let at = self.strip(source).time(x);
         let fit = self.fitting(source);
@@ -301,7 +300,7 @@ impl Board {
         self.view.left = self.view.left.min(end - shown).max(0);
     }
 
-    /// Brings an instant to a part of the width.
+    /// Scrolls so that the time `at` is at `fraction` of the width.
     pub(super) fn show(&mut self, source: &dyn Source, at: Time, part: f32) {
         let x = self.scale(source).x(at);
         self.view.left = x - (self.width() * part * SUB as f32) as i64;
@@ -313,7 +312,7 @@ impl Board {
         self.follows = true;
     }
 
-    /// Lets the family of an event stand out, or none.
+    /// Highlights the causes and effects of `event`, or clears the highlight.
     pub(super) fn set_kin(&mut self, player: &Player, event: Option<EventId>) {
         let event = event.filter(|_| self.has_events());
         if self.kin.as_ref().map(|(id, _)| *id) != event {
@@ -321,9 +320,8 @@ impl Board {
         }
     }
 
-    // -- painting
 
-    /// Brings everything up to date; called as often as countdowns move on, and whenever the picture changed.
+    /// Updates the canvases and markers. Called whenever the countdowns advance or the view changes.
     pub(super) fn update(&mut self, run: &RunHandle) {
         let Parts { lanes, whole, .. } = &mut self.parts;
         if lanes.follow_screen() | whole.follow_screen() {
@@ -335,7 +333,7 @@ impl Board {
         run.with_source(|source| {
             self.learn(source, version);
             self.go_along(source, run.playing());
-            // Canvases first: where the page paints them they ask for fonts, and wait for every change before that.
+            // Paint before changing the DOM: on the main thread, resolving a canvas font flushes pending styles.
             self.paint(source, run.playing());
             self.paint_whole(source);
             self.place_markers(source, run);
@@ -361,7 +359,7 @@ impl Board {
         source.update_facts(&mut self.facts);
     }
 
-    /// Keeps the present in sight: page by page, so that nothing has to be painted anew at every frame.
+    /// Keeps the playhead visible. Scrolls in jumps, to avoid a full repaint in every frame.
     fn go_along(&mut self, source: &dyn Source, playing: bool) {
         let width = self.width();
         if width <= 0.0 || self.has_fixed_axis() {
@@ -381,7 +379,7 @@ impl Board {
             }
             return;
         }
-        // Only a view that scrolls notes the time, so that it catches up when a comparison or an overview ends.
+        // Only a scrolling view records the time, so that it catches up when a comparison or an overview ends.
         let moved = std::mem::replace(&mut self.now, now) != now;
         let x = self.strip(source).x(now);
         if self.follows && moved {
@@ -404,7 +402,7 @@ impl Board {
         }
     }
 
-    /// A story that has moved on from the first election leaves it out.
+    /// Returns the earliest time to show. A story hides the first election once it has moved past it.
     fn first_shown(&self, now: Time) -> Time {
         let is_past = |end: &Time| self.facts.marks().iter().any(|mark| mark.at > *end && mark.at <= now);
         self.facts.startup_end().filter(|end| self.mode.tells_story && is_past(end)).unwrap_or_default()
@@ -503,13 +501,13 @@ impl Board {
         self.painted = Some(wanted);
     }
 
-    /// The whole run in real time, and the frame round what is in sight.
+    /// Paints the whole run to scale on the minimap, and outlines the visible range.
     fn paint_whole(&mut self, source: &dyn Source) {
         let canvas = &self.parts.whole;
         if canvas.size.0 <= 0.0 {
             return;
         }
-        // It grows in steps, so that it isn't painted anew for every event.
+        // Round the duration up, so that the minimap is not rescaled for every event.
         let until = source.end().0.max(1_000_000);
         let step = until.next_power_of_two() / 16;
         let is_recorded = self.facts.is_recorded();
@@ -522,7 +520,7 @@ impl Board {
             Some(painted) if (painted.0, painted.1) == (wanted.0, wanted.1) => painted.2,
             _ => i32::MIN,
         };
-        // Pixel by pixel: nothing changes there but at its end.
+        // Only the end of the run changes, so paint just the new pixels.
         if from != wanted.2 {
             let room = Room { width, height, text: self.text, bare: true };
             let strip = Strip::new(source, &self.facts, scale, 0, room, self.lang);

@@ -3,8 +3,7 @@
 use monscope_core::view::draw::svg::tenths;
 use web_sys::HtmlElement;
 
-/// An element over a canvas. It is touched only when it moves by a whole pixel: nothing else has to be drawn for what
-/// nobody sees.
+/// An element positioned over a canvas. To avoid needless rendering, it is updated only when it moves by a whole pixel.
 pub(super) struct Marker {
     element: HtmlElement,
     placed: Option<(i32, i32)>,
@@ -15,7 +14,7 @@ impl Marker {
         Self { element, placed: None }
     }
 
-    /// Calls `place` with the element when it is to stand somewhere else; `None` hides it.
+    /// Calls `apply` if the position has changed. A position of `None` hides the element.
     pub(super) fn show(&mut self, at: Option<(f32, f32)>, place: fn(&HtmlElement, f32, f32)) {
         let at = at.map(|(x, y)| (x as i32, y as i32));
         if std::mem::replace(&mut self.placed, at) != at {
@@ -27,11 +26,11 @@ impl Marker {
     }
 }
 
-/// Lets an element begin at a place; it has this width, unless that is 0.
+/// Moves `element` to `x`, and sets its width unless `width` is 0.
 pub(super) fn stretch(element: &HtmlElement, x: f32, width: f32) {
     let px = |length| tenths(length) + "px";
     let style = element.style();
-    // Setting a known property to a length is never refused.
+    // Setting a known property to a length cannot fail.
     let _ = style.set_property("transform", &["translateX(", &px(x), ")"].concat());
     if width > 0.0 {
         let _ = style.set_property("width", &px(width));

@@ -1,19 +1,19 @@
-//! Two fingers on the strip: apart they look closer, together further away, side by side elsewhere.
+//! Tracks two-finger gestures that zoom and pan the timeline.
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Fingers {
     down: [Option<(i32, f32)>; 2],
-    /// There were two, and one is still down: what it does alone means nothing.
+    /// Stays set until both fingers are lifted, so that the remaining finger does not start a drag.
     rest: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Pinch {
-    /// It moves by so many pixels.
+    /// The horizontal distance to pan.
     pub by: f32,
-    /// It comes closer about this place.
+    /// The x coordinate to zoom around.
     pub about: f32,
-    /// By how much, in thousandths.
+    /// The zoom factor, in thousandths.
     pub closer: u64,
 }
 
@@ -32,13 +32,13 @@ impl Fingers {
         self.rest &= self.down.iter().any(Option::is_some);
     }
 
-    /// Are there two, or were there just now?
+    /// Whether a pinch has started and at least one finger is still down.
     pub(super) const fn are_two(&self) -> bool {
         self.rest
     }
 
     pub(super) fn moves(&mut self, id: i32, x: f32) -> Option<Pinch> {
-        /// Closer together than this, they can't be told apart.
+        /// Smaller distances between the fingers are too imprecise to use.
         const NEAR: f32 = 24.0;
         let [Some(a), Some(b)] = self.down else {
             return None;
@@ -51,7 +51,6 @@ impl Fingers {
         Some(Pinch {
             by: before - about,
             about,
-            // At most as many as pixels on a screen.
             closer: (apart(c, d) / apart(a, b) * 1_000.0) as u64,
         })
     }

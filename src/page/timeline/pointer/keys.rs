@@ -1,4 +1,4 @@
-//! The timeline's keys: those of a slider, and those that zoom and pan.
+//! The timeline's keyboard controls: the standard slider keys, plus zooming and panning.
 
 use monscope_core::view::{Direction, Stride};
 use web_sys::KeyboardEvent;
@@ -7,11 +7,10 @@ use super::Hands;
 use crate::page::state::Change;
 use crate::page::timeline::canvas::Board;
 
-/// Keys move the view by this part of its width.
+/// A key press pans the view by this fraction of its width.
 const KEY_PAN: f32 = 0.25;
 
 impl Hands {
-    /// The keys of a slider, and those that look closer.
     pub(super) fn on_key(&self, event: &KeyboardEvent) {
         let other = event.ctrl_key() || event.meta_key() || event.alt_key();
         if !other && self.key(&event.key(), event.shift_key()) {

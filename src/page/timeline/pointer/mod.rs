@@ -1,4 +1,4 @@
-//! What pointer, wheel and keys do on the strip: travel, look closer or elsewhere, select.
+//! Handles pointer, wheel and keyboard input on the timeline: seeking, zooming, panning and selecting.
 
 mod keys;
 
@@ -28,18 +28,18 @@ use crate::page::browser::{SizeWatch, listen, put_at};
 use crate::page::stage::canvas::Canvas;
 use crate::page::state::{Axis, Change, Pace, PageHandle, RunHandle, Subscription, Theme, UiHandle, View};
 
-/// A press that moves less than this is a click, in pixels.
+/// A press that moves less than this is a click.
 const CLICK: f32 = 4.0;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Grip {
-    /// Nothing yet: it was pressed here.
+    /// The pointer was pressed at this x coordinate and has not been dragged yet.
     Pressed(f32),
-    /// It takes the present along; true: time passed before, and goes on after.
+    /// Dragging the playhead. Holds whether to resume playback afterward.
     Travels(bool),
-    /// It moves the view; where it was last.
+    /// Dragging the view. Holds the previous x coordinate.
     Pans(f32),
-    /// It draws a section to be played again and again, from this instant on.
+    /// Selecting a loop range that is anchored at this time.
     Loops(Time),
 }
 
@@ -51,9 +51,9 @@ pub(super) struct Hands {
     grip: Cell<Option<Grip>>,
 
     fingers: Cell<Fingers>,
-    /// The colours that it was painted in: a handle tells the latest ones, however old it is.
+    /// The theme and color revision last painted. Stored separately, because an old `UiHandle` yields the latest state.
     theme: Cell<(Theme, u32)>,
-    /// Up to which event it was said where the present is.
+    /// The last event or recording version seen, to detect when the ARIA values are outdated.
     told: Cell<u64>,
 
     lanes: HtmlElement,
@@ -130,7 +130,7 @@ impl Hands {
         }
     }
 
-    /// The page has changed; `verdict` is what is true now.
+    /// Updates the timeline after a render. `verdict` is the current headline, for screen readers.
     pub(super) fn update(&self, ui: UiHandle, verdict: &str) {
         let before = self.ui.replace(ui);
         let ui = self.ui.borrow().clone();
@@ -140,14 +140,14 @@ impl Hands {
         }
         self.run.with_source(|source| {
             self.board.borrow_mut().set_real_time(source, ui.axis == Axis::ToScale);
-            // While it has the focus each change is read out: then it waits until time does.
+            // Screen readers announce every change of a focused slider, so update that only while paused.
             let now = if self.run.is_recorded() { source.version() } else { self.run.revision().last_logged.into() };
             let told = self.told.replace(now) != now;
             if !self.run.playing() || told && !self.has_focus() {
                 self.say(source, ui.lang, verdict);
             }
         });
-        // While time passes it is painted at its own pace.
+        // During playback, the subscription triggers the repaints.
         if !self.run.playing() || before != ui {
             self.paint();
         }
@@ -174,7 +174,6 @@ impl Hands {
     }
 
     fn measure(&self) {
-        // Sizes of a strip are small whole numbers.
         let size = |e: &HtmlElement| (e.client_width() as f32, e.client_height() as f32);
         self.board.borrow_mut().set_sizes(size(&self.lanes), size(&self.whole));
         self.read_theme();
@@ -196,7 +195,6 @@ impl Hands {
         board.update(&self.run);
     }
 
-    // -- the pointer
 
     fn place(element: &Element, event: &MouseEvent) -> (f32, f32) {
         let bounds = element.get_bounding_client_rect();
@@ -236,7 +234,7 @@ impl Hands {
         }
     }
 
-    /// A finger does something; true: it is one of two.
+    /// Tracks a touch event. Returns whether it belongs to a pinch.
     fn on_finger(&self, event: &PointerEvent, x: f32) -> bool {
         if event.pointer_type() != "touch" {
             return false;
@@ -287,7 +285,7 @@ impl Hands {
             let strip = board.strip(source);
             let heights = strip.heights();
             let by_head = (strip.x(source.now()) - x).abs() < 7.0;
-            // Lanes without anything to select are there to travel on.
+            // Start scrubbing immediately where there is nothing to select.
             !board.has_events() || y > heights.bottom + 2.0 || y < heights.top - 2.0 || by_head
         });
         if at_once {
@@ -326,7 +324,7 @@ impl Hands {
 
     fn select(&self, found: Option<Found>) {
         let event = found.map(|found| found.event);
-        // What a long run does not keep any more, whoever goes there has again.
+        // A long run discards old events. Seeking to one simulates it again.
         let kept = |id: u32| self.run.with_player(|p| !p.known_between(id - 1, id).is_empty());
         if let Some(event) = event.filter(|event| !kept(event.get())) {
             self.run.go_to_event(event);
@@ -340,7 +338,7 @@ impl Hands {
         }
     }
 
-    /// Says what the pointer is over, and lets its family stand out.
+    /// Shows a tooltip for the hovered event, and highlights its causes and effects.
     fn hover_over(&self, found: Option<Found>, x: f32, y: f32) {
         if self.hover.replace(found) == found {
             return;
@@ -352,14 +350,14 @@ impl Hands {
         let track = self.lanes.parent_element().and_then(|track| track.dyn_into::<HtmlElement>().ok());
         let (left, width) = (track.map_or(0, |track| track.offset_left()) as f32, self.lanes.offset_width() as f32);
         let wide = tip.offset_width() as f32;
-        // On the other side, where there is no room.
+        // Flip the tooltip to the left if it would overflow.
         let beside = if x + 14.0 + wide > width { -14.0 - wide } else { 14.0 };
         put_at(tip, left + x + beside, y - 10.0);
         self.paint();
     }
 
     fn tell(&self, player: &Player, found: Found) -> Option<String> {
-        // A change is told with what was handled then.
+        // Describe a state change by the input that caused it.
         let event = subject(player, player.known_event(found.event)?);
         let said = log_line(player, event, self.ui.borrow().lang);
         let mon = said.mon.map_or_else(String::new, |(mon, _)| mon);
@@ -380,7 +378,7 @@ impl Hands {
         }
     }
 
-    /// A press on the whole run brings that place into sight; so does moving on with it.
+    /// Scrolls the timeline to the time that is pressed or dragged over on the minimap.
     fn on_whole(&self, event: &Event) {
         let Some(mouse) = event.dyn_ref::<MouseEvent>() else {
             return;
@@ -405,7 +403,7 @@ impl Hands {
             return;
         };
         let lanes = &self.lanes;
-        // In somebody's page the wheel scrolls that page, until the strip was clicked.
+        // On a scrollable page, leave the wheel to the page until the timeline is focused or Ctrl is held.
         if !self.has_focus() && !mouse.ctrl_key() && scrolls(lanes) || self.board.borrow().has_fixed_axis() {
             return;
         }
@@ -433,19 +431,18 @@ fn set(element: &Element, name: &str, value: &str) {
     let _ = element.set_attribute(name, value);
 }
 
-/// Moves of this pointer go to the element until it is let go; it has the focus.
+/// Captures the pointer for `element`, and focuses it.
 fn capture(element: &HtmlElement, event: &Event) {
     if let Some(pointer) = event.dyn_ref::<PointerEvent>() {
-        // It fails for a pointer that has gone; then nothing moves any more.
+        // Fails only if the pointer is no longer active.
         let _ = element.set_pointer_capture(pointer.pointer_id());
     }
-    // Whoever points needs no ring round it; a script that moves the focus would hand on the one that was there.
+    // Blur first, or the timeline would inherit the previous element's focus ring, which a pointer user does not need.
     let root = element.get_root_node().dyn_into::<ShadowRoot>().ok();
     if let Some(before) = root.and_then(|root| root.active_element()) {
-        // `blur`, all that is used of it, is the same in HTML and SVG.
+        // SVG elements have the same `blur` method as HTML elements.
         let _ = before.unchecked_into::<HtmlElement>().blur();
     }
-    // What can't take the focus leaves it where it is.
     let _ = element.focus();
 }
 
