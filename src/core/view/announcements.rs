@@ -1,7 +1,8 @@
-//! What is read out to somebody who listens: an election in three sentences, and never a number that counts.
+//! Screen reader announcements.
 //!
-//! While time passes: that no map can be updated any more, that an election begins, who has won with whom; and once,
-//! when it takes long. Whoever goes through time by hand hears where they are and what happened there.
+//! During playback, only three events of an election are announced: map updates become blocked, the election starts,
+//! and a leader wins. A long outage is announced once, and running counters never are. After a step or seek, the
+//! announcement gives the time and the latest event.
 
 use super::inspect::fields::Names;
 use super::log;
@@ -13,22 +14,22 @@ use crate::player::Player;
 use crate::scenario::{By, StateName};
 use crate::sim::{Event, EventKind};
 
-/// An outage this long is worth a sentence of its own: a cluster that finds out by itself is done by then.
+/// An outage this long gets its own announcement. A cluster that can recover unaided has done so by then.
 const LONG: Span = Span::from_secs(30);
 
-/// What somebody knows who has listened so far.
+/// The state of the cluster, at the level of detail that is announced.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Known {
-    /// Nothing yet.
+    /// No status has been announced yet.
     #[default]
     Nothing,
-    /// This monitor leads, in this epoch.
+    /// The leader and its epoch.
     Leads(MonId, Option<u32>),
-    /// No map can be updated.
+    /// Map updates are blocked, and no election has started.
     Nobody,
-    /// Nor can it, and there is an election.
+    /// Map updates are blocked, and an election is in progress.
     Election,
-    /// It has not been so for long.
+    /// Map updates have been blocked for at least `LONG_OUTAGE_THRESHOLD`.
     Long,
 }
 
@@ -47,18 +48,19 @@ impl Known {
     }
 }
 
-/// Knows what somebody has heard, and says what is new.
+/// Generates screen reader announcements, omitting what has already been announced.
 #[derive(Clone, Debug, Default)]
 pub struct Aloud {
     known: Known,
-    /// When the author's latest words were said that have been read out.
+    /// The time of the most recently announced scenario note.
     note: Option<Time>,
-    /// When the latest deed was done that has been read out.
+    /// The time of the most recently announced action.
     deed: Option<Time>,
 }
 
 impl Aloud {
-    /// Time has passed: what there is to say, if anything. What was not asked for in between is not told later.
+    /// Returns the announcement for the current time during playback, if any. States that came and went between two
+    /// calls are not announced.
     pub fn passes(&mut self, player: &Player, scene: &Scene, lang: Lang) -> Option<String> {
         let news = self.news(scene, player.now(), lang);
         let mut said: Vec<String> = self.deed(scene, news.is_some(), lang).into_iter().collect();
@@ -67,8 +69,8 @@ impl Aloud {
         (!said.is_empty()).then(|| said.join(" "))
     }
 
-    /// Somebody stopped time, went elsewhere in it or did something: where they are, what happened there last, and who
-    /// leads if that is news.
+    /// Returns the announcement after a pause, seek or user action: the time, the latest event, and the leader if it
+    /// has changed.
     pub fn arrives(&mut self, player: &Player, scene: &Scene, lang: Lang) -> String {
         let now = player.now();
         let mut said = vec![Phrase::AloudAt.with("at", thousandths(now.0)).text(lang)];
@@ -120,7 +122,7 @@ impl Aloud {
         }
     }
 
-    /// What somebody did, if it wasn't read out yet: it was the person who listens, or no map can be updated since.
+    /// Announces a new action if the user performed it or it caused the current outage.
     fn deed(&mut self, scene: &Scene, news: bool, lang: Lang) -> Option<String> {
         let cost = |deed: &&DeedScene| news && scene.unwritable_since == Some(deed.at);
         let by_user = |deed: &&DeedScene| deed.by == By::User;
@@ -134,7 +136,7 @@ impl Aloud {
         Some(Phrase::AloudSentence.with("what", &what).text(lang))
     }
 
-    /// What the author says at this time, if it wasn't read out yet.
+    /// Announces the current scenario note, unless it has already been announced.
     fn note(&mut self, player: &Player, lang: Lang) -> Option<String> {
         let notes = player.scenario().notes.iter();
         let note = notes.rev().find(|note| note.at <= player.now());
@@ -144,7 +146,7 @@ impl Aloud {
     }
 }
 
-/// `mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.`
+/// Returns the verdict as sentences: `mon.b leads in epoch 6. Quorum b c d e. mon.a is out of quorum.`
 fn who_leads(scene: &Scene, now: Time, lang: Lang) -> String {
     let verdict = verdict(scene, now, lang);
     let sentence = |line: &Line| {
@@ -158,7 +160,7 @@ fn who_leads(scene: &Scene, now: Time, lang: Lang) -> String {
     [sentence(&verdict.headline), sentence(&verdict.line)].join(" ").trim_end().to_owned()
 }
 
-/// `An election begins, called by mon.b, epoch 5.` `None`: nobody wants to lead yet.
+/// Returns `An election begins, called by mon.b, epoch 5.`, or `None` if there is no candidate yet.
 fn begins(scene: &Scene, lang: Lang) -> Option<String> {
     let stands = |m: &&MonScene| m.state == Some(StateName::Electing) && m.electing_me && m.participating;
     let candidates = || scene.monitors.iter().filter(stands);
@@ -168,7 +170,7 @@ fn begins(scene: &Scene, lang: Lang) -> Option<String> {
     Some(Phrase::AloudBegins.with("mons", &names).with("epoch", u64::from(epoch)).text(lang))
 }
 
-/// `mon.e: propose 5 from b, acked.`, `you killed mon.a.`
+/// Describes the latest event: `mon.e: propose 5 from b, acked.` or `you killed mon.a.`
 fn last_event(player: &Player, lang: Lang) -> Option<String> {
     let names = Names { player, lang };
     let event = player.events().iter().rev().find(|event| tells(player, event))?;
@@ -182,7 +184,8 @@ fn last_event(player: &Player, lang: Lang) -> Option<String> {
     Some(Phrase::AloudSentence.with("what", &said).text(lang))
 }
 
-/// Does it say what happened? What a monitor sent, or lost at once, only follows from that.
+/// Whether an event is worth announcing. Sends, state changes and immediate drops are only side effects of another
+/// event.
 fn tells(player: &Player, event: &Event) -> bool {
     let sent = || event.cause.and_then(|cause| player.event(cause));
     match event.kind {
@@ -192,7 +195,7 @@ fn tells(player: &Player, event: &Event) -> bool {
     }
 }
 
-/// What is paler for the eye comes after a comma for the ear.
+/// Converts a line to speech text. Dimmed runs are set off by a comma, so that the screen reader pauses.
 fn with_pauses(line: &Line) -> String {
     let mut out = String::new();
     for run in &line.0 {

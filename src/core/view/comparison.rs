@@ -1,4 +1,4 @@
-//! The words for two runs side by side: what to call each run, and how their outcomes differ.
+//! The text for a comparison of two runs: their labels, and how their outcomes differ.
 
 use super::comparison_bounds::stopped_at;
 use super::verdict::{Telling, action};
@@ -10,7 +10,7 @@ use crate::player::Player;
 use crate::scenario::{Change, Scenario};
 use crate::text::Strings;
 
-/// The sentence ignores smaller differences in the time blocked, which random latencies can cause.
+/// Smaller differences in the time blocked are not reported, because random latencies can cause them.
 pub(super) const MIN_BLOCKED_DIFFERENCE: Span = Span::from_ms(500);
 
 /// The names of the two runs of a comparison: `classic` and `connectivity`.
@@ -26,7 +26,8 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
             second.push(label(scenario, change, lang));
         }
     }
-    // Beside a changed setting, changed actions only adapt the script to it.
+    // Label the runs by their actions only if no setting differs. Otherwise the actions just adapt the script to the
+    // setting.
     if first.is_empty() {
         for change in &scenario.compare {
             match change {
@@ -43,7 +44,7 @@ pub fn labels(scenario: &Scenario, lang: Lang) -> [String; 2] {
     if first != second {
         return [first, second];
     }
-    // For example, the same action at two different times.
+    // Number identical labels, which occur when the same action runs at two different times, for example.
     let numbered = |number: u64| Phrase::CompareNumbered.with("label", &first).with("n", number).text(lang);
     [numbered(1), numbered(2)]
 }
@@ -62,7 +63,7 @@ fn label(scenario: &Scenario, change: &Change, lang: Lang) -> String {
     }
 }
 
-/// A row of the table.
+/// One run's row in the comparison table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub label: String,

@@ -32,7 +32,7 @@ impl HistogramAxis {
     }
 }
 
-/// 1, 2, 5, 10, 20, 50, …
+/// Returns the sequence 1, 2, 5, 10, 20, 50, …
 fn round_numbers() -> impl Iterator<Item = u64> {
     (0..15).flat_map(|exponent| [1, 2, 5].map(|digit| digit * 10_u64.pow(exponent)))
 }

@@ -64,7 +64,7 @@ pub enum Response {
 pub struct SearchReport {
     pub runs: u32,
     pub ignored_actions: usize,
-    /// The error describes what was searched.
+    /// The run that was found, or a description of what was searched without success.
     pub found: Result<FoundRun, String>,
 }
 

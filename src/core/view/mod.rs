@@ -1,8 +1,8 @@
-//! What is to be drawn at an instant, in plain numbers: no browser, no words of its own.
+//! View models: the shapes and text for one instant of a run, as plain data with no browser dependencies.
 //!
 //! ```text
-//! Scene (facts) + Layout (places) + words  ->  StagePicture (what rests, changes on events)  ->  Shapes
-//!                                          ->  Moving (what moves every frame)               ->  Shapes
+//! Scene (state) + Layout (geometry) + text ->  StagePicture (changes on events)  ->  Shapes
+//!                                          ->  Moving (changes every frame)      ->  Shapes
 //! ```
 
 pub mod announcements;

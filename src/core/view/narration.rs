@@ -10,7 +10,7 @@ use crate::player::phases::Focus;
 use crate::scenario::{Action, Scripted, StateName};
 use crate::text::{Lang, Strings};
 
-/// Removes what would give away the answer to an open question. What has already happened stays visible.
+/// Hides the parts of a scene that would reveal the answer to an open question. Past events stay visible.
 pub fn conceal_answer(scene: &mut Scene) {
     for mon in &mut scene.monitors {
         mon.timer = None;
@@ -18,7 +18,7 @@ pub fn conceal_answer(scene: &mut Scene) {
     // Messages sent at this instant are the reaction to the action that the question is about.
     let now = scene.now;
     scene.flights.retain(|flight| flight.sent < now);
-    // Phases look ahead, so the focus names the winner.
+    // Phases are computed ahead of time, so the focus would reveal the winner.
     scene.focus = Focus { side: std::mem::take(&mut scene.focus.side), ..Focus::default() };
 }
 
@@ -40,7 +40,7 @@ pub fn icon_state(mon: MonId, scene: &Scene, compared: Option<&Scene>) -> Option
     mon.state.filter(|_| !others.any(|other| other.name == mon.name && other.state != mon.state))
 }
 
-/// Which action solved the current task, and how long it took. This stays true if the run plays on.
+/// Describes the action that solved the current task, and how long it took. The text stays valid as the run continues.
 pub fn task_summary(lesson: &Lesson, scene: &Scene, lang: Lang) -> Option<String> {
     let solution = lesson.solution()?;
     let Scripted { at, action, by } = solution.action.clone();

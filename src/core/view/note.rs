@@ -1,22 +1,21 @@
-//! What an author says, as people read it: `words between backticks` are a command or a name, monitors and the words
-//! of the glossary are known by their names.
+//! Parses a scenario note into text, inline code, monitor names and glossary terms.
 
 use super::wording::{Line, Role};
 use crate::mon::MonId;
 use crate::text::glossary::Term;
 
-/// A piece of a note.
+/// A token of a parsed note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Piece<'a> {
     Text(&'a str),
     Code(&'a str),
     /// A monitor, written `mon.a`.
     Mon(MonId, &'a str),
-    /// A word of the glossary, the first time that it stands there.
+    /// The first occurrence of a glossary term in the note.
     Term(&'static Term, &'a str),
 }
 
-/// The text in its pieces. A backtick without a partner is itself. `names`: those of the monitors, without `mon.`.
+/// Splits a note into tokens. An unmatched backtick is treated as text. `names` are the monitor names without `mon.`.
 pub fn pieces<'a>(text: &'a str, names: &[&str]) -> Vec<Piece<'a>> {
     let mut found = Vec::new();
     let mut rest = text;
@@ -38,7 +37,7 @@ fn split_words<'a>(text: &'a str, names: &[&str], found: &mut Vec<Piece<'a>>) {
     while at < text.len() {
         let length = text[at..].find(|letter| !is_word(letter));
         let word = &text[at..at + length.unwrap_or(text.len() - at)];
-        // "lease timeout" is a term of its own.
+        // Prefer two-word terms, such as "lease timeout".
         let next_word = text[at + word.len()..].strip_prefix(' ').and_then(|rest| rest.split(|c| !is_word(c)).next());
         let pair = next_word.map(|next| &text[at..at + word.len() + 1 + next.len()]);
         let word = pair.filter(|pair| Term::of(pair.trim_end_matches('.')).is_some()).unwrap_or(word);
@@ -59,7 +58,8 @@ fn split_words<'a>(text: &'a str, names: &[&str], found: &mut Vec<Piece<'a>>) {
     }
 }
 
-/// What a word stands for, and how much of it that takes: the dot at the end of a sentence is no part of a name.
+/// Recognizes a monitor name or glossary term, and returns it with its length in bytes. Trailing punctuation is
+/// excluded.
 fn known<'a>(word: &'a str, names: &[&str], found: &[Piece<'_>]) -> Option<(Piece<'a>, usize)> {
     if let Some(name) = word.strip_prefix("mon.") {
         let fits = |(_, known): &(usize, &&str)| {
@@ -77,18 +77,18 @@ fn known<'a>(word: &'a str, names: &[&str], found: &[Piece<'_>]) -> Option<(Piec
     (!found.iter().any(told)).then_some((Piece::Term(term, word), word.len()))
 }
 
-/// How long somebody needs to read a text: to find it, and for each of its words, or half of that for a Chinese letter.
+/// Estimates the time needed to read a text: a fixed delay, plus 300 ms per word or 150 ms per Chinese character.
 pub fn reading_ms(text: &str) -> u32 {
     let pause = |byte| match byte {
         b' ' => 300,
-        // A Chinese letter begins with one of these.
+        // The UTF-8 lead bytes of Chinese characters.
         0xe3..=0xef => 150,
         _ => 0,
     };
     1_800 + text.bytes().map(pause).sum::<u32>()
 }
 
-/// The text as a line, in which commands stand out.
+/// Converts a note to a line in which inline code is emphasized.
 pub fn line(text: &str) -> Line {
     let mut line = Line::default();
     for piece in pieces(text, &[]) {

@@ -9,7 +9,7 @@ use crate::player::lead_in::SETTLE_TIME;
 use crate::player::phases::{PhaseKind, Phases};
 use crate::text::Strings;
 
-/// The width of a steady phase beside a round, as if it had this screen time in microseconds.
+/// The nominal screen time of a steady phase, which determines its width in the bar.
 const STEADY_WEIGHT: u64 = 800_000;
 
 /// The axis of a phase without a known end doubles from this length, so that the timeline is rarely repainted.
@@ -26,7 +26,7 @@ pub struct PhaseSegment {
     pub kind: PhaseKind,
     pub start: Time,
     pub end: Time,
-    /// Its share of the bar's width, from 0 to 1.
+    /// The segment's fraction of the bar's width, from 0 to 1.
     pub share: f32,
 }
 
@@ -44,7 +44,7 @@ pub struct PhaseBar {
 }
 
 impl PhaseBar {
-    /// The current round between its steady neighbours. During a steady phase, it is the round that led there.
+    /// Builds the bar for the current round and the steady phases around it. A steady phase shows the preceding round.
     ///
     /// Phases after the next unanswered question are left out.
     pub fn of(player: &Player, phases: &Phases) -> Self {
@@ -53,7 +53,7 @@ impl PhaseBar {
         let is_hidden = |index: usize| index > current && question.is_some_and(|at| all[index].start >= at);
         let shown = shown_range(player, phases).filter(|index| !is_hidden(*index));
         let is_asked = question == Some(player.now());
-        // These two names foretell a timeout, which an open question may be about.
+        // The names Detect and Wait imply a timeout, which could reveal the answer to an open question.
         let kind = |index: usize| match all[index].kind {
             PhaseKind::Detect | PhaseKind::Wait if is_asked && index == current => {
                 if player.world().serving().is_some() { PhaseKind::Quorum } else { PhaseKind::Blocked }
@@ -74,7 +74,7 @@ impl PhaseBar {
         let known = all.iter().take_while(|phase| phase.start <= player.known_until());
         let mut rounds: Vec<u32> = known.filter(|phase| !phase.kind.is_steady()).map(|phase| phase.round).collect();
         rounds.dedup();
-        // Before the first ack, only the future shows which candidate leads.
+        // Before the first ack, naming the leading candidate would reveal the answer.
         let is_undecided = is_asked && all[current].kind == PhaseKind::Propose;
         Self {
             candidate: shown.clone().find_map(|index| all[index].candidate).filter(|_| !is_undecided),

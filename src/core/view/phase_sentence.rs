@@ -14,7 +14,7 @@ use crate::text::Strings;
 /// With more missing voters than this, they are counted instead of named.
 const MAX_NAMES: usize = 3;
 
-/// What the sentence of a phase states.
+/// The statement that a phase's sentence makes about the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
     Leading {
@@ -185,7 +185,7 @@ impl Claim {
     }
 }
 
-/// The current state of one side. Each method returns its claim only if the claim holds.
+/// The current state of the cluster, or of one side of a partition. A method returns a claim only if it holds.
 struct Frame<'a> {
     player: &'a Player,
     phase: Phase,

@@ -8,7 +8,7 @@ use crate::player::Player;
 use crate::scenario::{Change, Scenario};
 use crate::text::{Lang, Phrase, Strings};
 
-/// The outcomes of both up to the player's current time.
+/// Compares the simulation with the real run, up to the player's current time.
 pub fn real_difference(player: &Player, real: &RealRun, lang: Lang) -> Difference {
     let [simulated_label, label] = labels(player.scenario(), lang);
     let simulated = row(player, simulated_label, lang);
@@ -37,7 +37,7 @@ pub fn has_real_run(scenario: &Scenario) -> bool {
     scenario.compare.iter().any(|change| matches!(change, Change::Real(_)))
 }
 
-/// An image shows only the simulation, so it must say so if its title and notes also describe a real run.
+/// Returns a caption prefix that marks an exported image as simulated, if its title and notes also describe a real run.
 pub(super) fn image_label(scenario: &Scenario, lang: Lang) -> Option<String> {
     has_real_run(scenario).then(|| [lang.say(Strings::RealSimulated), " · "].concat())
 }

@@ -1,4 +1,5 @@
-//! What stage, timeline, transport and export need from the thing they show: a simulation or a recording.
+//! The interface through which the cluster view, timeline, playback controls and exports read a simulation or a
+//! recording.
 
 use serde::{Deserialize, Serialize};
 
@@ -40,14 +41,14 @@ impl Known {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Provenance {
     pub known: Known,
-    /// It is known to be out of quorum, but not in which state.
+    /// Whether the monitor is known to be out of quorum, but its exact state is unknown.
     pub is_only_out: bool,
     pub is_rank_known: bool,
 }
 
 impl Provenance {
-    /// What is known about a monitor whose exact state is not. Membership of the quorum can be observed without a
-    /// state, and that it is running can be inferred.
+    /// Returns the label for a monitor whose exact state is unknown: out of quorum, in quorum (observed), or running
+    /// (inferred).
     pub(super) const fn partial_state(self, state: Option<State>) -> Option<Phrase> {
         match (state, self.known) {
             _ if self.is_only_out => Some(Phrase::RecordedOut),
@@ -66,7 +67,7 @@ pub struct Told {
     pub clock: String,
     pub known: Known,
     pub text: String,
-    /// What led to it, the direct cause first.
+    /// The chain of causes, starting with the direct cause.
     pub because: Vec<String>,
     pub lines: Vec<Proof>,
 }
@@ -79,7 +80,7 @@ pub struct Proof {
     pub text: String,
 }
 
-/// How far one step goes.
+/// The unit by which [`Source::skip`] moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stride {
     Event,
@@ -114,7 +115,7 @@ pub trait Source: Notes {
 
     fn skip(&mut self, stride: Stride, direction: Direction);
 
-    /// Changes whenever the scene does, apart from its instant.
+    /// Returns a value that changes whenever anything in the scene changes, except for the time.
     fn version(&self) -> u64;
 
     fn scene(&self) -> Scene;
@@ -125,7 +126,7 @@ pub trait Source: Notes {
     /// The headline for `scene`, which is the current one.
     fn verdict(&self, scene: &Scene, lang: Lang) -> Verdict;
 
-    /// The current instant as the transport shows it.
+    /// Formats the current time for the playback controls.
     fn clock_text(&self, lang: Lang) -> String;
 
     /// Facts for the timeline, to be kept up to date with [`Self::update_facts`].
@@ -139,7 +140,7 @@ pub trait Source: Notes {
     /// The title of an exported image, and a line of details.
     fn caption(&self, lang: Lang) -> (String, String);
 
-    /// The name for a file about the current instant.
+    /// Returns the file name for an export of the current instant.
     fn file_name(&self, extension: &str, lang: Lang) -> String;
 }
 

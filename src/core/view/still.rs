@@ -1,5 +1,4 @@
-//! The whole picture of an instant, to be kept: stage, verdict, legend and strip of time as the page shows them,
-//! without what one can press.
+//! Renders one instant as an image for export: the cluster view, verdict, legend and timeline, without controls.
 
 use super::draw::text_width::{text_width, wrapped};
 use super::draw::{Anchor, Form, Pen, Shape, Type, glyph, hand, svg};
@@ -26,7 +25,7 @@ use crate::player::phases::Phases;
 use crate::scenario::gallery::{Entry, GALLERY};
 use crate::scenario::{Origin, Scenario};
 
-/// A picture that is complete: any back end can show it.
+/// A self-contained image that any rendering backend can draw.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     pub size: (f32, f32),
@@ -35,21 +34,21 @@ pub struct Picture {
 }
 
 impl Picture {
-    /// On paper.
+    /// Creates a picture with an opaque background behind `shapes`.
     pub fn new(size: (f32, f32), title: String, mut shapes: Vec<Shape>) -> Self {
         shapes.insert(0, Shape::filled_box("bg", [0.0, 0.0, size.0, size.1]));
         Self { size, title, shapes }
     }
 }
 
-/// From this width on, in pixels, verdict and legend stand over the stage (the style sheet says the same).
+/// The minimum width, in pixels, at which the verdict and legend overlay the stage. Must match the style sheet.
 pub const OVERLAYS_FROM: f32 = 640.0;
 
-/// A stage that is narrower than this is a small picture beside the words.
+/// A stage narrower than this is a thumbnail and has no overlays.
 const THUMBNAIL: f32 = 200.0;
 
-/// Where words stand over a stage of this width: verdict and legend, or the way to the tour alone. With `notes`, what
-/// the author says stands there too.
+/// Returns the areas of the stage that text covers: the verdict and legend, or only the tour link on a narrow stage.
+/// `has_notes` reserves space for the scenario's notes.
 pub fn overlays(width: f32, notes: bool) -> Vec<Rect> {
     if width < OVERLAYS_FROM {
         let tour = Rect { right: 142.0, bottom: 46.0, ..Rect::default() };
@@ -65,7 +64,7 @@ pub fn overlays(width: f32, notes: bool) -> Vec<Rect> {
     vec![verdict, legend]
 }
 
-/// The same while a story is told: the verdict's headline alone.
+/// Returns the area of the stage that text covers during a story: only the verdict's headline.
 pub fn overlay_of_story(width: f32) -> Vec<Rect> {
     let headline = Rect { right: f32::min(368.0, width * 0.4), bottom: 76.0, ..Rect::default() };
     if width < OVERLAYS_FROM { Vec::new() } else { vec![headline] }
@@ -73,11 +72,11 @@ pub fn overlay_of_story(width: f32) -> Vec<Rect> {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Window {
-    /// Is every second as wide as any other?
+    /// Whether the time axis is linear.
     pub real_time: bool,
-    /// How close one looks, in millionths.
+    /// The zoom factor, in millionths.
     pub zoom: u64,
-    /// What stands at its left edge, in 256ths of a pixel from 0 s; `None`: the present is in sight.
+    /// The scroll offset from time zero, in 1/256 pixel. `None` keeps the current time in view.
     pub left: Option<i64>,
 }
 
@@ -90,24 +89,24 @@ impl Default for Window {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Still {
     pub width: f32,
-    /// The height of the stage, in pixels; strip and caption come below it.
+    /// The height of the stage in pixels, excluding the caption and timeline below it.
     pub height: f32,
-    /// How wide the font is, against the table of [`super::draw::text_width`].
+    /// The width of the font, relative to the metrics in [`super::draw::text_width`].
     pub text: f32,
     pub window: Window,
-    /// Messages stand in the middle of their way, as for those who prefer less motion.
+    /// Whether messages are drawn halfway along their links, as with reduced motion.
     pub calm: bool,
     pub lang: Lang,
 }
 
-/// Between stage and strip: when it is, and of what.
+/// The height of the caption between the stage and the timeline.
 const CAPTION: f32 = 44.0;
-/// To the right of the strip.
+/// The margin to the right of the timeline.
 const MARGIN: f32 = 16.0;
-/// The height of a lane of the strip, and of one among many.
+/// The normal height of a timeline lane, and the compact height for large clusters.
 const LANES: (f32, f32) = (24.0, 13.0);
 
-/// The width of a picture whose strip has lanes of this width, in pixels.
+/// Returns the width of a picture whose timeline lanes are `lane_width` pixels wide.
 pub fn width(lanes: f32) -> f32 {
     lanes + GUTTER + MARGIN
 }
@@ -116,7 +115,7 @@ pub(in crate::view) const HEAD: Type = Type::new("ink", 20.0).weight(600);
 const TEXT: Type = Type::new("ink-2", 13.0);
 const SMALL: Type = Type::new("ink-2", 12.0);
 
-/// What a run is called: by its author, or else by where it is from.
+/// Returns the scenario's title, or a default that depends on its origin.
 pub fn title(scenario: &Scenario, lang: Lang) -> &str {
     match &scenario.origin {
         _ if !scenario.title.is_empty() => scenario.title_in(lang),
@@ -125,7 +124,7 @@ pub fn title(scenario: &Scenario, lang: Lang) -> &str {
     }
 }
 
-/// What a file about the present instant is called: `leader-dies-25.482s.svg`.
+/// Returns the file name for an export of the current instant: `leader-dies-25.482s.svg`.
 pub fn file_name(player: &Player, ending: &str, lang: Lang) -> String {
     let mut name = run_name(player, lang);
     name.push('-');
@@ -133,14 +132,14 @@ pub fn file_name(player: &Player, ending: &str, lang: Lang) -> String {
     [&name, "s.", ending].concat()
 }
 
-/// What a file about the whole run is called, without its ending.
+/// Returns the file name for an export of the whole run, without the extension.
 pub fn run_name(player: &Player, lang: Lang) -> String {
     let scenario = player.scenario();
     let known = GALLERY.iter().find(|entry| entry.title() == scenario.title);
     known.map_or_else(|| slug(title(scenario, lang)), |entry| entry.slug.to_owned())
 }
 
-/// A title as a part of a file's name: letters and digits of any script, the rest a dash.
+/// Converts a title for use in a file name. Keeps letters and digits of any script, and replaces the rest with hyphens.
 fn slug(title: &str) -> String {
     let mut slug = String::new();
     for c in title.chars().take(60) {
@@ -210,7 +209,7 @@ pub(super) fn picture_of_scene(source: &dyn Source, scene: &Scene, bar: Option<&
     Picture::new((still.width, height), title, out)
 }
 
-/// The ring of monitors alone, with what the page says above it.
+/// Draws only the ring of monitors and the verdict.
 pub fn ring(scene: &Scene, still: &Still) -> Picture {
     let verdict = stage_verdict(scene, scene.now, still.lang);
     let words: Vec<Shape> = words_of(&verdict, f32::MAX, still.text).collect();
@@ -220,10 +219,11 @@ pub fn ring(scene: &Scene, still: &Still) -> Picture {
     Picture::new((still.width, still.height), String::new(), shapes)
 }
 
-/// The side of the small picture of a built-in scenario, in pixels.
+/// The width and height of a built-in scenario's thumbnail, in pixels.
 pub const SIGN: f32 = 48.0;
 
-/// That picture, for a page whose style sheet knows the colours: the moment that decides, as a ring without words.
+/// Returns the SVG elements of a built-in scenario's thumbnail: the unlabeled ring at the scenario's key moment. The
+/// page's style sheet supplies the colors.
 pub fn sign(entry: &Entry) -> String {
     thumbnail(entry.scenario(), entry.moment)
 }
@@ -262,7 +262,7 @@ pub(crate) fn thumbnail(scenario: Scenario, at: Time) -> String {
     shapes.iter().map(svg::element).collect()
 }
 
-/// Who leads, or why nobody does. What is wider than `room` is broken.
+/// Lays out the verdict as text shapes, wrapping the lines below the headline at `max_width`.
 pub(crate) fn words_of(verdict: &Verdict, room: f32, text: f32) -> impl Iterator<Item = Shape> {
     let mut headline = verdict.headline.clone();
     headline.append(&verdict.count);
@@ -273,7 +273,7 @@ pub(crate) fn words_of(verdict: &Verdict, room: f32, text: f32) -> impl Iterator
     std::iter::once(headline).chain(below.collect::<Vec<_>>())
 }
 
-/// The room that a text takes.
+/// Returns the bounding box of a text shape.
 pub(crate) fn room_of(words: &Shape, text: f32) -> Rect {
     let [left, base, size, _] = words.at[0];
     let wide = match &words.form {
@@ -283,7 +283,7 @@ pub(crate) fn room_of(words: &Shape, text: f32) -> Rect {
     Rect { left, top: base - size, right: left + wide, bottom: base + 4.0 }
 }
 
-/// As much of a text as fits into so many pixels.
+/// Truncates `text` to `width` pixels, appending an ellipsis if it was too long.
 fn cut(text: &str, width: f32, scale: f32) -> String {
     let mut used = 0.0;
     let fits = text.char_indices().find(|(at, c)| {
@@ -353,7 +353,7 @@ fn time(source: &dyn Source, bar: Option<&PhaseBar>, still: &Still, height: f32)
     }
     let scale = Scale::new(facts.folding(), !real_time, zoom, facts.until);
     let left = left.unwrap_or_else(|| {
-        // The present is in sight, with the most of what was before it.
+        // Keep the current time in view, near the right edge.
         let (now, wide) = (scale.x(facts.now), (room.width * SUB as f32) as i64);
         if now > wide { now - wide * 6 / 7 } else { 0 }
     });

@@ -1,4 +1,4 @@
-//! The pictures in the list under Learn.
+//! Thumbnails for the list of stories and lessons.
 
 use super::still::thumbnail;
 use crate::lesson::outline::LearnEntry;

@@ -1,5 +1,5 @@
-//! The verdict: who leads in which epoch with which quorum, or for how long map updates are blocked and why, in at most
-//! three lines.
+//! The verdict: a summary of at most three lines. It names the leader, epoch and quorum, or says why and for how long
+//! map updates have been blocked.
 
 use super::stage::scene::{DeedScene, MonScene, Scene};
 use super::wording::template::push_fixed;
@@ -17,20 +17,20 @@ const BOOTED_BY: Time = Time(1_000_000);
 /// A longer list of names is replaced by a count.
 const MAX_QUORUM_CHARS: usize = 60;
 
-/// What a person should be able to tell at a glance.
+/// A short summary of the cluster's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
-    /// `mon.a leads in epoch 4`, `Map updates blocked`.
+    /// The main statement, such as `mon.a leads in epoch 4` or `Map updates blocked`.
     pub headline: Line,
-    /// What of the headline counts on: `for 0.04 s`.
+    /// The running duration that follows the headline: `for 0.04 s`.
     pub count: Line,
-    /// Why, or with whom.
+    /// The quorum, or the reason why map updates are blocked.
     pub line: Line,
-    /// What somebody did that led to it; or what Ceph warns of, while all is well.
+    /// The action that caused the outage or, if there is a leader, any warning from Ceph.
     pub since: Line,
 }
 
-/// The verdict on a scene, shown at `now` (not before the instant of the scene).
+/// Returns the verdict for a scene at `now`, which must not precede the scene's time.
 pub fn verdict(scene: &Scene, now: Time, lang: Lang) -> Verdict {
     let look = Look { scene, lang };
     let mut verdict = Verdict {
@@ -69,7 +69,7 @@ pub(super) enum Startup {
     Electing,
 }
 
-/// How far a cluster without a leader is with its first election. `None` once something has gone wrong.
+/// Returns the progress of a leaderless cluster's first election, or `None` once something has gone wrong.
 pub(super) fn startup(scene: &Scene, now: Time) -> Option<Startup> {
     let is_first = scene.unwritable_since.is_none_or(|since| since == Time::ZERO) && now <= MAX_STARTUP;
     let has_fault = scene.last_deed.as_ref().is_some_and(|deed| !matches!(deed.action, Action::Boot(_)));
@@ -89,13 +89,13 @@ pub(super) fn lacks_majority(scene: &Scene) -> bool {
     running.clone().all(|m| reach(m.id) <= half)
 }
 
-/// `for 3.0 s`
+/// Formats the duration of an outage: `for 3.0 s`.
 pub(super) fn blocked_for(since: Option<Time>, now: Time, lang: Lang) -> Line {
     let span = since.and_then(|since| worth_saying(now.since(since), lang));
     span.map(|span| Phrase::VerdictFor.with("span", &span).line(lang)).unwrap_or_default()
 }
 
-/// `Quorum b c d e. mon.a is outside it.`
+/// Lists the quorum and the monitors that are out of it.
 pub(super) fn quorum_line(scene: &Scene, leader: &MonScene, lang: Lang) -> Line {
     Look { scene, lang }.quorum(leader)
 }
@@ -105,12 +105,12 @@ struct Look<'a> {
     lang: Lang,
 }
 
-/// A length of time in words, unless they would say that it is none.
+/// Formats a duration, or returns `None` if it would be displayed as zero.
 fn worth_saying(span: Span, lang: Lang) -> Option<String> {
     (span >= Span::from_ms(10)).then(|| lang.span(span))
 }
 
-/// A number that somebody may not know.
+/// Formats a number, or `?` if it is unknown.
 fn number(n: Option<u32>) -> String {
     n.map_or_else(|| "?".to_owned(), |n| n.to_string())
 }
@@ -133,7 +133,7 @@ impl Look<'_> {
         })
     }
 
-    /// The quorum, who is outside it, and a leader that does not know it has lost.
+    /// Lists the quorum, followed by either a stale leader or the monitors that are out of quorum.
     fn quorum(&self, leader: &MonScene) -> Line {
         let others = |m: &&MonScene| m.rank.is_some_and(|r| !leader.quorum.contains(r));
         let outside: Vec<&MonScene> = self.scene.monitors.iter().filter(others).collect();
@@ -159,7 +159,7 @@ impl Look<'_> {
         self.lang.list(&mons.iter().map(name).collect::<Vec<_>>())
     }
 
-    /// Why map updates are blocked.
+    /// Explains why map updates are blocked.
     fn why_none(&self) -> Line {
         let in_state = |state: StateName| self.scene.monitors.iter().filter(move |m| m.state == Some(state));
         let all = self.scene.monitors.iter().filter(|m| m.rank.is_some()).count();
@@ -193,7 +193,7 @@ impl Look<'_> {
             .line(self.lang)
     }
 
-    /// Somebody is in state leader without its whole quorum: they have not heard yet, are gone, or have moved on.
+    /// Describes the monitors that are in the leader state but lack part of their quorum, if there are any.
     fn leaders(&self) -> Option<Line> {
         let leads = |m: &&MonScene| m.state == Some(StateName::Leader) && !m.paused;
         let leaders: Vec<&MonScene> = self.scene.monitors.iter().filter(leads).collect();
@@ -208,7 +208,8 @@ impl Look<'_> {
         }
     }
 
-    /// What a leader's quorum lacks.
+    /// Explains why a leader's quorum is incomplete: its peons are unreachable, have not yet received the victory, or
+    /// are in a newer epoch.
     fn without(&self, leader: &MonScene) -> Line {
         let members: Vec<&MonScene> = leader.quorum.iter().filter_map(|rank| self.by_rank(rank)).collect();
         let blocks = |from, to, kind: Kind| {
@@ -254,7 +255,7 @@ impl Look<'_> {
         }
     }
 
-    /// `Ceph warns: mon.a and mon.c don't reach each other.`
+    /// Returns Ceph's warning about monitors that cannot reach each other, if there is one.
     fn warning(&self) -> Line {
         let splits = &self.scene.splits;
         let phrase = match splits.len() {
@@ -267,7 +268,8 @@ impl Look<'_> {
         phrase.with("mons", self.names(&ends.collect::<Vec<_>>())).with("n", splits.len() as u64).line(self.lang)
     }
 
-    /// `Because you killed mon.a.` With all of the time since then, when it is more than the headline says.
+    /// Names the action that caused the outage: `Because you killed mon.a.` Adds the total time blocked since that
+    /// action, if it differs from the headline's.
     fn because(&self, now: Time) -> Line {
         let everybody = |action: &Action| matches!(action, Action::Boot(mons) if mons.is_empty());
         let deed = self.scene.because.as_ref();
@@ -289,7 +291,7 @@ impl Look<'_> {
     }
 }
 
-/// What was done, as a clause: `you killed mon.a`.
+/// Describes a past action as a clause: `you killed mon.a`.
 pub fn did(deed: &DeedScene, scene: &Scene, lang: Lang) -> String {
     let who = lang.say(match deed.by {
         By::User => Phrase::WhoYou,
@@ -299,16 +301,16 @@ pub fn did(deed: &DeedScene, scene: &Scene, lang: Lang) -> String {
     action(&deed.action, &name, Telling::Past { who }, lang)
 }
 
-/// How an action is told.
+/// The grammatical form in which an action is described.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Telling<'a> {
-    /// As something that somebody did: `you killed mon.a`.
+    /// In the past tense: `you killed mon.a`.
     Past { who: &'a str },
     /// As a command: `kill mon.a`.
     Command,
 }
 
-/// An action in words; `name` gives the name of a monitor, without `mon.`.
+/// Describes an action. `name` returns a monitor's name without `mon.`.
 pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Telling<'_>, lang: Lang) -> String {
     let full = |id: &MonId| Phrase::Mon.with("mon", name(id)).text(lang);
     let [past, command, _] = action.told();
@@ -348,7 +350,7 @@ pub fn action<'n>(action: &Action, name: &dyn Fn(&MonId) -> &'n str, telling: Te
     }
 }
 
-/// `propose #3 a → b`: which one of its kind on that link, as documents name it.
+/// Identifies a message as scenarios do, by its type, ordinal and link: `propose #3 a → b`.
 fn one_message<'n>(message: &Address, name: &dyn Fn(&MonId) -> &'n str, lang: Lang) -> String {
     Phrase::OneMessage
         .with("kind", lang.kind(message.kind))
@@ -358,7 +360,7 @@ fn one_message<'n>(message: &Address, name: &dyn Fn(&MonId) -> &'n str, lang: La
         .text(lang)
 }
 
-/// How long messages take: `20–60 ms`, `1–2 s`.
+/// Formats a latency range: `20–60 ms`, `1–2 s`.
 pub fn range_words((shortest, longest): (Span, Span), lang: Lang) -> String {
     if shortest == longest {
         return lang.span_fine(shortest);
@@ -369,13 +371,13 @@ pub fn range_words((shortest, longest): (Span, Span), lang: Lang) -> String {
     phrase.with("from", &from).with("to", &to).text(lang)
 }
 
-/// How much is lost: `10 %`, `0.5 %`.
+/// Formats a loss rate: `10 %`, `0.5 %`.
 pub fn loss_words(share: Share, lang: Lang) -> String {
     let n = part_of(share.0.into(), 10_000);
     Phrase::Percent.with("n", &n).text(lang)
 }
 
-/// So many units, with as many decimals as it takes: at most three.
+/// Formats `n / unit` with up to three decimals and no trailing zeros.
 fn part_of(n: u64, unit: u64) -> String {
     let mut out = String::new();
     push_fixed(&mut out, n * 1_000 / unit, 3);
@@ -384,7 +386,7 @@ fn part_of(n: u64, unit: u64) -> String {
     out
 }
 
-/// The groups of a partition: `a b | c d e`.
+/// Formats the groups of a partition: `a b | c d e`.
 fn parts<'n>(groups: &[Vec<MonId>], name: &dyn Fn(&MonId) -> &'n str) -> String {
     let mut out = String::new();
     for (i, group) in groups.iter().enumerate() {

@@ -19,7 +19,7 @@ use crate::text::{Lang, Phrase, Said};
 use crate::view::Recording;
 use crate::view::diagnosis::guides;
 
-/// The summary counts the files instead of naming more than this.
+/// With more files than this, the summary gives a count instead of their names.
 const MAX_NAMED_FILES: usize = 4;
 
 /// Reads the files of one case.
@@ -32,7 +32,7 @@ pub struct Session {
 }
 
 impl Session {
-    /// `year` is assumed for timestamps that have none.
+    /// Creates a session. `year` is assumed for timestamps that have none.
     pub fn new(year: i64, lang: Lang) -> Self {
         let mut reader = Reader::new(Assumed { year, zone: 0 }, Window::default());
         reader.keep_masked_copy();
@@ -54,7 +54,7 @@ impl Session {
         self.warnings.push(warning.into().text(self.lang));
     }
 
-    /// `guide` returns the text of the troubleshooting guide with a title.
+    /// Diagnoses the files that were read. `guide` looks up a troubleshooting guide by its title.
     pub fn finish(self, guide: impl Fn(Phrase) -> Vec<Block>) -> Outcome {
         let Self { mut reader, lang, first_new_file, mut warnings } = self;
         let masked_files = reader.take_masked_copy();
@@ -84,7 +84,7 @@ impl Session {
     }
 }
 
-/// What is wrong with the files from index `first` on.
+/// Describes the problems with the files from index `first_file` on.
 fn refusal(input: &Reading, first: usize, lang: Lang) -> Vec<String> {
     let files = &input.evidence.files[first..];
     // Files from two clusters are refused together, whichever of them is new.
@@ -108,7 +108,7 @@ fn case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl Fn(Ph
     let has_status = input.evidence.has_status();
     // A few log lines beside status output would show less than the status does.
     let has_timeline = !run.is_empty() && !run.members().is_empty() && (!has_status || !run.elections.is_empty());
-    // An import would take one side of a conflict.
+    // An imported scenario could represent only one side of conflicting evidence.
     let imported = input.cluster.as_ref().ok().map(|opened| &opened.scenario).filter(|_| !report.quorum.has_conflict);
     let imported = imported.filter(|it| it.origin != Origin::Written && (has_status || run.is_empty()));
     let parts = Parts {
@@ -133,7 +133,7 @@ fn case(mut input: Reading, warnings: Vec<String>, lang: Lang, guide: impl Fn(Ph
     Case { method: input.evidence.install.method, named, anonymous, guides: guides.into() }
 }
 
-/// Everything in a case that has names.
+/// The parts of a case that contain real names and can be anonymized.
 struct Parts {
     evidence: Evidence,
     timeline: Option<Recording>,
@@ -143,7 +143,8 @@ struct Parts {
 }
 
 impl Parts {
-    /// `evidence` is already anonymized. Adds the monitors that it lacks to its real `names`.
+    /// Returns an anonymized copy, given the already anonymized `evidence`. Appends monitors that are missing from
+    /// `names`, the list of real names.
     fn anonymized(&self, evidence: Evidence, names: &mut Vec<String>) -> Self {
         let scenarios = self.imported.iter().chain(&self.like_logs);
         let simulated = scenarios.flat_map(|scenario| &scenario.monitors).map(|monitor| &monitor.name);
@@ -168,7 +169,7 @@ impl Parts {
         Self { evidence, timeline, imported, like_logs, is_anonymous: true }
     }
 
-    /// The `reports` differ only in their steps.
+    /// Builds a variant from `reports`, which differ only in their next steps.
     fn into_variant(self, run: &Run, reports: &[Report; Method::ALL.len()], lang: Lang) -> Variant {
         let complete = &reports[0];
         let Self { evidence, timeline, imported, like_logs, is_anonymous } = self;
@@ -216,7 +217,7 @@ fn summary(files: &[String], run: &Run, lang: Lang) -> String {
     summary.with("files", files).text(lang)
 }
 
-/// Where the simulated cluster may differ from the real one.
+/// Lists the ways in which the simulated cluster may differ from the real one.
 fn assumptions(scenario: &Scenario, lang: Lang) -> Vec<String> {
     let mut remarks = scenario.import_remarks.clone();
     if let Origin::Ceph { led: Led::Mon(observed), .. } = scenario.origin

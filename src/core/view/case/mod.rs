@@ -18,7 +18,7 @@ pub use report::{CaseReport, Entry};
 pub use simulations::{Simulation, SimulationKind, cluster_key};
 pub use symptom::Symptom;
 
-/// What some files turned out to be.
+/// The result of reading a set of files.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Outcome {
     Case(Box<Case>),
@@ -27,7 +27,7 @@ pub enum Outcome {
         text: String,
         remarks: Vec<String>,
     },
-    /// Why the files are of no use.
+    /// The reasons why the files cannot be used.
     Refused(Vec<String>),
 }
 
@@ -48,16 +48,16 @@ pub struct Variant {
     pub summary: String,
     /// Input that was skipped or read only in part.
     pub warnings: Vec<String>,
-    /// In the order of [`Method::ALL`].
+    /// One report per deployment method, in the order of [`Method::ALL`].
     reports: [CaseReport; Method::ALL.len()],
-    /// What was observed, for the stage.
+    /// The observed run, for the cluster view.
     pub recording: Option<Recording>,
     /// The cluster as a scenario, in the text format.
     pub scenario: Option<String>,
     /// The [`cluster_key`] of the scenario and of the simulations.
     pub keys: Vec<String>,
     pub simulations: Vec<Simulation>,
-    /// What the simulations assume.
+    /// The assumptions that the simulations make.
     pub assumptions: Vec<String>,
     private: private::Private,
 }
@@ -75,7 +75,7 @@ pub struct Guide {
     pub blocks: Vec<Block>,
 }
 
-/// As in all texts of a report, code is enclosed in backticks.
+/// A paragraph or list in a guide. Inline code is enclosed in backticks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Block {
     Paragraph(String),

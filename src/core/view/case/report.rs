@@ -13,13 +13,13 @@ use crate::view::Recording;
 pub struct CaseReport {
     /// For logs without status output: the date, the number of elections and the main cause.
     pub headline: Option<String>,
-    /// Whether there is a quorum.
+    /// The sentence that states whether there is a quorum.
     pub verdict: String,
-    /// What follows from the verdict.
+    /// The consequences of the verdict.
     pub detail: Option<String>,
     pub has_no_fault: bool,
     pub findings: Vec<Entry>,
-    /// What to collect, if the evidence is inconclusive.
+    /// Steps for collecting more evidence, if the evidence is inconclusive.
     pub next: Vec<NextStep>,
     /// How many elections the logs show, and whether that is normal.
     pub elections: Option<String>,
@@ -35,18 +35,19 @@ pub struct CaseReport {
 /// A finding or an event.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Entry {
-    /// Events have none.
+    /// The severity of a finding, or `None` for an event.
     pub severity: Option<Severity>,
     pub confidence: Confidence,
     pub title: String,
     pub likely: Option<String>,
     pub when: Option<String>,
-    /// When it began in the recording, in microseconds.
+    /// The start time in the recording, in microseconds.
     at_us: Option<u64>,
-    /// Not in [`CaseReport`], where a private field would break struct literals in released programs.
+    /// Whether the findings are shown before the verdict. Stored here because a private field in [`CaseReport`] would
+    /// break struct literals in released programs.
     precedes_verdict: bool,
     pub evidence: Vec<Quote>,
-    /// Includes the lines that `evidence` omits.
+    /// The total number of evidence lines, including those that `evidence` omits.
     line_count: usize,
     pub next: Vec<NextStep>,
     pub learn_more: Option<LearnMore>,
@@ -58,10 +59,10 @@ impl Entry {
     }
 }
 
-/// What a report needs besides the diagnosis.
+/// The inputs that a report needs besides the diagnosis.
 pub(super) struct Context<'a> {
     pub run: &'a Run,
-    /// `None` unless it has a timeline.
+    /// `None` if the case has no timeline.
     pub recording: Option<&'a Recording>,
     pub has_status: bool,
 }
@@ -102,13 +103,13 @@ pub fn findings_come_first(report: &CaseReport) -> bool {
     report.findings.first().is_some_and(|finding| finding.precedes_verdict)
 }
 
-/// `Evidence (3)`, or `Evidence (50 of 312)`.
+/// Returns a label such as `Evidence (3)` or `Evidence (50 of 312)`.
 pub fn evidence_label(entry: &Entry, lang: Lang) -> String {
     let phrase = if entry.line_count > entry.evidence.len() { Strings::CaseSomeQuotes } else { Phrase::CaseQuotes };
     phrase.with("count", entry.evidence.len() as u64).with("total", entry.line_count as u64).text(lang)
 }
 
-/// `2026-11-23`, or `2026-11-23 to 2026-11-25`.
+/// Formats a date range as `2026-11-23` or `2026-11-23 to 2026-11-25`.
 fn dates(from: logs::Instant, to: Option<logs::Instant>, lang: Lang) -> String {
     let [from, to] = [from, to.unwrap_or(from)].map(logs::Instant::date);
     if from == to { from } else { Phrase::LogsTo.with("from", from).with("to", to).text(lang) }
@@ -117,7 +118,7 @@ fn dates(from: logs::Instant, to: Option<logs::Instant>, lang: Lang) -> String {
 impl Context<'_> {
     fn finding(&self, report: &Report, index: usize, lang: Lang) -> Entry {
         let finding = &report.findings[index];
-        // The finding's own evidence can be an election that followed the fault.
+        // Prefer the start of the events, because the finding's own evidence can be an election after the fault.
         let events = report.events.iter().filter(|it| it.explained_by.contains(&index) && it.episode.occurrences == 1);
         let start = events.map(Event::start).min().or(finding.when.as_ref().map(|when| when.span.from));
         Entry {

@@ -13,12 +13,12 @@ use crate::view::diagnosis::{Runs, Show};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Simulation {
     pub kind: SimulationKind,
-    /// What is done in it, such as "Start mon.c".
+    /// The simulated action, such as "Start mon.c".
     pub label: String,
-    /// Its predicted result.
+    /// The predicted result.
     pub result: Option<String>,
     pub scenario: String,
-    /// Where playback starts.
+    /// The time at which playback starts.
     pub at_ms: u64,
 }
 
@@ -46,7 +46,8 @@ impl Simulation {
     }
 }
 
-/// The fixes first, then the monitors that are out of quorum, the loss of each member, and the cluster itself.
+/// Returns the simulations for status output, in this order: fixes, monitors that are out of quorum, the loss of each
+/// member, and the unchanged cluster.
 pub(super) fn of_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec<Simulation> {
     let Some(found) = Runs::new(scenario, report, lang) else { return Vec::new() };
     let fixes = found.cures.into_iter().map(|cure| Simulation::new(SimulationKind::Fix, cure.show, Some(cure.text)));
@@ -70,7 +71,7 @@ pub(super) fn of_status(scenario: &Scenario, report: &Report, lang: Lang) -> Vec
     simulations
 }
 
-/// Identifies the cluster that a scenario simulates, whatever is done to it.
+/// Returns a key that identifies the cluster that a scenario simulates, regardless of its actions.
 pub fn cluster_key(scenario: &Scenario) -> String {
     let name = |mon: &MonId| scenario.monitors.get(mon.index()).map_or("", |monitor| &monitor.name);
     let mut words: Vec<&str> = match &scenario.origin {

@@ -6,7 +6,8 @@ use crate::diagnosis::{Finding, Method, NextStep, QuorumState, Report};
 use crate::scenario::Scenario;
 use crate::text::Lang;
 
-/// `per_method` has the same report for packages, cephadm and Rook. Returns `None` if the scenario was not imported.
+/// Builds the `diagnosis` line, or returns `None` if the scenario was not imported. `per_method` holds the same report
+/// for packages, cephadm and Rook.
 pub fn diagnosis_line(scenario: &Scenario, report: &Report, per_method: [&Report; 3], lang: Lang) -> Option<Diagnosis> {
     let Runs { leader, alive, needed, cures, outside, losses } = Runs::new(scenario, report, lang)?;
     let summary = &report.quorum;

@@ -19,7 +19,8 @@ pub use runs::{Cure, Loss, Show};
 pub struct Diagnosis {
     /// Whether the input shows a quorum. `false` does not prove that there is none.
     pub quorum: bool,
-    /// If the input does not name the leader, the lowest rank under the `classic` strategy; `notes` then says so.
+    /// The leader. If the input does not name it and the strategy is `classic`, the lowest rank is assumed, and `notes`
+    /// says so.
     pub leader: Option<String>,
     pub monitors: usize,
     /// How many monitors were heard from, and how many a quorum needs.
@@ -27,10 +28,10 @@ pub struct Diagnosis {
     pub needed: usize,
     /// The verdict, then the findings that `outside` does not have.
     pub says: Vec<String>,
-    /// Simulated.
+    /// Simulated ways to restore the quorum.
     pub cures: Vec<Cure>,
     pub outside: Vec<Outside>,
-    /// Simulated. The leader is last.
+    /// The simulated effect of losing each member. The leader is last.
     pub losses: Vec<Loss>,
     pub notes: Vec<String>,
     pub checks: Vec<Check>,
@@ -49,7 +50,8 @@ pub struct Check {
     pub rook: String,
 }
 
-/// The guide to monmap surgery is never offered: no input proves that the other monitors are lost for good.
+/// Returns the titles of the troubleshooting guides that apply. The guide to editing the monmap is never offered,
+/// because no input proves that the other monitors are permanently lost.
 pub(super) fn guides(report: &Report) -> [Phrase; 3] {
     let has_skew = report
         .findings

@@ -41,7 +41,7 @@ impl Reason {
         matches!(self, Self::NotRunning)
     }
 
-    /// `None` for findings about the cluster as a whole.
+    /// Returns the reason for a cause, or `None` if the cause concerns the whole cluster.
     const fn of(cause: Cause) -> Option<Self> {
         Some(match cause {
             Cause::Isolated | Cause::NoLeader | Cause::BrokenLink | Cause::Disagreement => return None,

@@ -19,10 +19,10 @@ const LEAD_IN: Span = Span::from_secs(1);
 /// A run to replay.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Show {
-    /// What is done in it.
+    /// The simulated action, such as "Start mon.c".
     pub label: String,
     pub scenario: String,
-    /// Where the replay starts.
+    /// The time at which the replay starts.
     pub at_ms: u64,
 }
 
@@ -34,21 +34,21 @@ pub struct Cure {
     pub takes_ms: Option<u64>,
     pub text: String,
     pub show: Show,
-    /// The range over several runs.
+    /// The range of `takes_ms` over several runs.
     pub takes_range_ms: Option<[u64; 2]>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Loss {
     pub mon: String,
-    /// The quorum ends without it.
+    /// Whether losing this monitor breaks the quorum.
     pub fatal: bool,
-    /// How long map updates are blocked if it restarts, and if it stays down. `None`: until it is back.
+    /// How long map updates are blocked if the monitor restarts, and if it stays down. `None` means until it returns.
     pub restart_ms: Option<u64>,
     pub stop_ms: Option<u64>,
     pub text: String,
     pub show: Show,
-    /// The ranges over several runs.
+    /// The ranges of `restart_ms` and `stop_ms` over several runs.
     pub restart_range_ms: Option<[u64; 2]>,
     pub stop_range_ms: Option<[u64; 2]>,
 }

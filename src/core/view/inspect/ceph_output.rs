@@ -1,7 +1,7 @@
-//! What Ceph's own commands would print of a monitor at this instant.
+//! Renders a simulated monitor's state as the output of Ceph's status commands.
 //!
-//! The form is that of `ceph daemon mon.X mon_status` and `quorum_status`, in the keys of the monitor's release. What
-//! is not modelled (dates, feature bits that were never recorded, feature maps) is left out.
+//! The format is that of `ceph daemon mon.X mon_status` and `quorum_status` in the monitor's release. Values that are
+//! not modeled (dates, feature maps, and feature bits that were never recorded) are omitted.
 
 use serde::Serialize;
 use serde_json::ser::{PrettyFormatter, Serializer};
@@ -45,7 +45,7 @@ impl Command {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Printed {
     pub text: String,
-    /// Is it about the election?
+    /// Whether the line is highlighted because it concerns the election.
     pub strong: bool,
 }
 
@@ -53,7 +53,7 @@ const FSID: &str = "6d6f6e73-636f-7065-8000-000000000001";
 
 const STRONG: [&str; 4] = ["state", "election_epoch", "quorum_leader_name", "rank"];
 
-/// What the command prints; `None`: the process does not run, so that nobody answers.
+/// Returns the command's output, or `None` if the monitor is down.
 pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printed>> {
     let m = player.world().monitor(mon);
     if m.state == State::Down {
@@ -80,7 +80,7 @@ pub fn print(player: &Player, mon: MonId, command: Command) -> Option<Vec<Printe
     Some(String::from_utf8(text).ok()?.lines().map(line).collect())
 }
 
-/// The feature bits that real monitors printed: what they require, and what their quorum has in common.
+/// The `required_con` and `quorum_con` feature bits recorded from real monitors.
 const BITS: [(Release, [&str; 2]); 2] = [
     (Release::LUMINOUS, ["153140804152475648", "4611087853745930235"]),
     (Release::PACIFIC, ["2449958747317026820", "4540138314316775423"]),
@@ -95,7 +95,7 @@ struct HealthCheck {
 struct Printer<'a> {
     player: &'a Player,
     m: &'a Monitor,
-    /// In whose keys it is printed.
+    /// The release whose output format is used.
     release: Release,
 }
 
@@ -124,14 +124,14 @@ impl<'a> Printer<'a> {
         }
     }
 
-    /// The one address that older programs look for.
+    /// Returns the single address that older clients read.
     fn addr(&self, addr: Addr, protocols: Protocols) -> String {
         let addrs = self.addrs(addr, protocols);
         let plain = addrs.last().map_or(":", |(_, addr)| addr.as_str());
         [plain, "/0"].concat()
     }
 
-    /// `{"addrvec": […]}`, or what older releases have instead.
+    /// Returns a monitor's addresses as `{"addrvec": […]}`.
     fn addrvec(&self, addr: Addr, protocols: Protocols) -> Value {
         let addrs = self
             .addrs(addr, protocols)
@@ -140,7 +140,7 @@ impl<'a> Printer<'a> {
         vec![Field::new("addrvec", addrs.collect::<Value>())].into()
     }
 
-    /// A peer as it stands in a line: `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]`, or `mon.0 10.0.0.1:6789/0`.
+    /// Formats a peer as `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]`, or as `mon.0 10.0.0.1:6789/0` before Nautilus.
     fn peer(&self, addr: Addr) -> String {
         if self.release < Release::NAUTILUS {
             let rank = self.m.monmap.rank_of_addr(addr);
@@ -229,7 +229,7 @@ impl<'a> Printer<'a> {
         lines
     }
 
-    /// Ceph also prints the latency of each measurement, which is not simulated.
+    /// Returns the `MON_CLOCK_SKEW` check. Ceph also prints each measurement's latency, which is not simulated.
     fn clock_skew(&self) -> Option<HealthCheck> {
         let skews = self.player.world().clock_warning();
         let seconds = |span: Span| Number::millionths(span.0);
@@ -267,7 +267,7 @@ impl<'a> Printer<'a> {
         Field::new("quorum", ranks.collect::<Value>())
     }
 
-    /// For how many whole seconds it has been in its quorum.
+    /// Returns the number of whole seconds for which the monitor has been in its quorum.
     fn quorum_age(&self) -> Option<Field> {
         let (since, _) = self.m.latest_quorum?;
         let age = self.player.now().since(since).0 / 1_000_000;
@@ -275,7 +275,8 @@ impl<'a> Printer<'a> {
         is_said.then(|| Field::new("quorum_age", age))
     }
 
-    /// A cluster that was never in a quorum requires nothing yet, and a process that wasn't knows of no quorum's.
+    /// Returns the `features` object. The required features are empty until the cluster's first quorum, and the quorum
+    /// features until this process first joins one.
     fn features(&self, required: bool) -> Field {
         let m = self.m;
         let mut features = Vec::new();
@@ -302,7 +303,7 @@ impl<'a> Printer<'a> {
         all.push(Field::new(mon, names.into_iter().collect::<Value>()));
     }
 
-    /// Ceph's names of monitor features, up to those of this release.
+    /// Returns Ceph's names for the monitor features that exist in this release.
     fn feature_names(&self, features: Features) -> Vec<&'static str> {
         let number = |name| match name {
             "elector-pinging" => Release::PACIFIC,
@@ -313,7 +314,7 @@ impl<'a> Printer<'a> {
             let has = features.and(feature.bit) == feature.bit;
             if has && number(feature.name) <= self.release {
                 names.push(feature.name);
-                // It came with mimic, and nobody lacks one of the two.
+                // `osdmap-prune` was introduced in Mimic, so the two features always appear together.
                 names.extend((feature.name == "mimic").then_some("osdmap-prune"));
             }
         }
@@ -326,7 +327,7 @@ impl<'a> Printer<'a> {
         names
     }
 
-    /// Those it is a provider for, each as bare values; and whom it copies from.
+    /// Returns the synchronization fields: the monitor's clients as a flat list of values, and its own provider.
     fn sync(&self) -> Vec<Field> {
         let mut clients: Vec<Value> = Vec::new();
         for client in &self.m.sync_clients {
@@ -341,7 +342,7 @@ impl<'a> Printer<'a> {
                 },
                 expires.into(),
                 client.position.into(),
-                // The last key of a full copy: stores have no keys here.
+                // The last key of a full sync. Simulated stores have no keys.
                 ",".into(),
             ]);
         }
@@ -381,10 +382,10 @@ impl<'a> Printer<'a> {
         Field::new("monmap", all)
     }
 
-    /// How the map has them elect.
+    /// Returns the monmap's election settings.
     fn rules(&self, map: &MonMap) -> [Field; 5] {
         let rules = &map.rules;
-        // Until reef, a colon and a blank belong to these two keys.
+        // Before Reef, these two keys end in a colon and a space.
         let old = self.release < Release::REEF;
         let key = |plain, with_colon| if old { with_colon } else { plain };
         let disallowed = key("disallowed_leaders", "disallowed_leaders: ");
@@ -424,7 +425,7 @@ impl<'a> Printer<'a> {
         all
     }
 
-    /// A text, or a list of pairs since 19.2.4.
+    /// Formats a CRUSH location: a string, or since 19.2.4 a list of key-value pairs.
     fn location(&self, site: Option<&str>) -> Value {
         if self.release < Release::SQUID {
             let site = site.map_or_else(String::new, |site| ["datacenter=", site].concat());

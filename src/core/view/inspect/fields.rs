@@ -1,4 +1,4 @@
-//! What a monitor knows, field by field, under the names that Ceph's code gives them.
+//! A monitor's state as a list of fields, named as in Ceph's source code.
 
 use crate::mon::elector::AnyElector;
 use crate::mon::monmap::MonMap;
@@ -65,7 +65,7 @@ impl Names<'_> {
         u8::try_from(name).map_or_else(|_| String::new(), |name| self.mon(MonId(name)))
     }
 
-    /// What somebody did, as a clause: `you killed mon.a`.
+    /// Describes the action behind an event as a clause: `you killed mon.a`.
     pub fn deed(&self, event: &Event) -> String {
         let done = self.player.action(event);
         done.map_or_else(String::new, |scripted| self.did(scripted))
@@ -112,7 +112,7 @@ pub fn fields(names: Names<'_>, m: &Monitor) -> Vec<Field> {
     teller.fields
 }
 
-/// The fields that differ between two moments of a monitor; its timers at the instant `at` of the later one.
+/// Describes the fields and timers that differ between two states of a monitor. `at` is the time of the later state.
 pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) -> Vec<Story> {
     let lang = names.lang;
     let (old, new) = (fields(names, before), fields(names, after));
@@ -122,7 +122,7 @@ pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) ->
         let Some(is) = same(was.name, was.home).filter(|is| is.value != was.value) else {
             continue;
         };
-        // The epoch on disk follows the one in memory: that is said there.
+        // The stored epoch follows the one in memory, so both changes are reported in one line.
         if was.home == Home::Disk && was.name == STORED_EPOCH && before.elector.epoch() != after.elector.epoch() {
             continue;
         }
@@ -138,7 +138,7 @@ pub fn changes(names: Names<'_>, before: &Monitor, after: &Monitor, at: Time) ->
     stories
 }
 
-/// `3 (mon.d) → 2 (mon.c)`.
+/// Formats a changed field: `3 (mon.d) → 2 (mon.c)`.
 fn told(lang: Lang, was: &Field, is: &Field) -> Line {
     let with = |field: &Field| match field.who.as_str() {
         "" => field.value.clone(),
@@ -214,12 +214,12 @@ impl FieldWriter<'_> {
         self.in_memory(name, braces(&set.to_string()));
     }
 
-    /// A rank, and whose it is.
+    /// Adds a rank field, annotated with the monitor that has the rank.
     fn rank(&mut self, name: &'static str, rank: Option<Rank>) {
         let value = rank.map_or_else(|| String::from("-1"), |rank| decimal(rank.0.into()));
         let who = match rank {
             Some(rank) => self.names.rank(&self.m.monmap, rank),
-            // A monitor without a rank of its own is somebody all the same.
+            // A monitor's own rank of -1 only means that it is not in the monmap, so it gets no annotation.
             None if name == "rank" => None,
             None => Some(self.phrase(Phrase::WhyNobody)),
         };
@@ -329,7 +329,7 @@ impl FieldWriter<'_> {
     }
 }
 
-/// Whose number that is: its last two digits are a rank.
+/// Returns the rank that issued a proposal number, which is encoded in its last two digits.
 fn promised_to(pn: u64) -> Option<Rank> {
     (pn >= 100).then_some(Rank((pn % 100) as u8))
 }

@@ -1,4 +1,4 @@
-//! A message on its way, looked at closely: what it is, when it lands, and what it will do then.
+//! Details of a message in flight: its type, its arrival time, and its effect on the receiver.
 
 use crate::mon::Time;
 use crate::player::Player;
@@ -13,24 +13,25 @@ use crate::view::wording::{Lang, Line, Phrase};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Told {
     pub icon: Glyph,
-    /// `propose 9 from mon.c to mon.d`
+    /// The message's description: `propose 9 from mon.c to mon.d`.
     pub what: Line,
-    /// When it lands and what it will do then: the run is deterministic. Or what holds it.
+    /// The arrival time and effect, which are known because the run is deterministic, or the reason why the message is
+    /// held.
     pub lands: String,
     pub branches: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coming {
-    /// Names it: the id of its send.
+    /// The ID of the send event, which identifies the message.
     pub id: u32,
     pub icon: Glyph,
-    /// `propose 9 c → d`
+    /// The message's short description: `propose 9 c → d`.
     pub words: Line,
     pub due: String,
 }
 
-/// The message that was sent by the event of that id, if it is still on its way; of two alike, the first to land.
+/// Returns the in-flight message sent by event `id`. If it was duplicated, returns the copy that arrives first.
 pub fn find(player: &Player, id: u32) -> Option<&Flight> {
     let flights = player.world().wire().flights();
     let same = flights.filter(|flight| flight.sent_by.get() == id);
@@ -49,12 +50,12 @@ pub fn told(player: &Player, id: u32, lang: Lang) -> Option<Told> {
     Some(Told { icon: glyph::of(flight.message.body.kind()), what, lands, branches })
 }
 
-/// The messages on their way, `most` of them, and how many more there are: the next to land first, what is held last.
+/// Returns up to `limit` in-flight messages in order of arrival, with held messages last, and the number omitted.
 pub fn coming(player: &Player, most: usize, lang: Lang) -> (Vec<Coming>, usize) {
     let mut flights: Vec<&Flight> = player.world().wire().flights().collect();
     flights.sort_by_cached_key(|flight| u64::from(flight.sent_by.get()));
     flights.sort_by_cached_key(|flight| flight.due.map_or(u64::MAX, |due| due.0));
-    // Of two alike only one can be named.
+    // Duplicates share an ID, so only the first can be selected.
     let mut seen = std::collections::BTreeSet::new();
     flights.retain(|flight| seen.insert(flight.sent_by));
     let told = |flight: &&Flight| {
@@ -77,7 +78,7 @@ pub fn coming(player: &Player, most: usize, lang: Lang) -> (Vec<Coming>, usize) 
     (flights.iter().take(most).map(told).collect(), more)
 }
 
-/// Does it stand before a receiver that is stopped? Then nothing can be done to it any more.
+/// Whether the message has arrived and is waiting for a paused receiver. Such a message can no longer be manipulated.
 pub fn has_arrived(player: &Player, flight: &Flight) -> bool {
     flight.due.is_some_and(|due| due <= player.now())
 }
@@ -93,7 +94,7 @@ fn name(flight: &Flight, lang: Lang) -> String {
     phrase.with("kind", lang.kind(kind)).with("epoch", u64::from(epoch.unwrap_or_default())).text(lang)
 }
 
-/// When it lands and what comes of that, and the branches taken.
+/// Describes a message's arrival time and effect, and lists the branches that the receiver will take.
 fn landing(player: &Player, flight: &Flight, lang: Lang) -> (String, String) {
     let alone =
         |phrase: Phrase| (phrase.with("peer", super::fields::name(player, flight.to)).text(lang), String::new());
@@ -111,7 +112,7 @@ fn landing(player: &Player, flight: &Flight, lang: Lang) -> (String, String) {
         ends && event.cause == Some(flight.sent_by)
     };
     let Some(end) = foreseen.iter().find(its) else {
-        // It will be held before it lands, or its receiver stopped.
+        // Before the message arrives, it will be held or its receiver will be paused.
         return alone(Phrase::FlightWillWait);
     };
     let left = lang.span_fine(end.at.since(player.now()));

@@ -1,4 +1,4 @@
-//! Everything that one monitor knows, beside the truth.
+//! The Inspect panel: one monitor's state, and how its view of the cluster compares with the actual state.
 
 pub mod ceph_output;
 pub mod fields;
@@ -19,9 +19,9 @@ use fields::{Field, Home, Names, timer_name};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Inspect {
-    /// Its name, with `mon.`.
+    /// The monitor's name, including the `mon.` prefix.
     pub name: String,
-    /// Its rank as its disc has it; empty outside the map.
+    /// The rank shown in the cluster view. Empty if the monitor is not in the monmap.
     pub rank: String,
     pub state: StateName,
     pub about: Line,
@@ -29,7 +29,7 @@ pub struct Inspect {
     pub disk: Vec<Known>,
     pub memory: Vec<Known>,
     pub timers: Vec<Countdown>,
-    /// The messages on their way to it, the next one first; then those it sent itself.
+    /// The messages in flight: incoming ones in order of arrival, then outgoing ones.
     pub wire: Vec<Coming>,
     pub wire_count: String,
     pub scores: Option<Scores>,
@@ -39,7 +39,7 @@ pub struct Inspect {
 pub struct Belief {
     pub what: &'static str,
     pub believes: String,
-    /// What is true; stands out where it is something else.
+    /// The actual value, emphasized if it differs from the monitor's belief.
     pub truth: Line,
 }
 
@@ -47,16 +47,16 @@ pub struct Belief {
 pub struct Known {
     pub name: &'static str,
     pub value: String,
-    /// What that means, or what it was before it changed.
+    /// An explanation of the value, or the previous value if it has changed.
     pub note: String,
-    /// Did it change with the latest event?
+    /// Whether the monitor's latest event changed the value.
     pub changed: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Countdown {
     pub name: &'static str,
-    /// What is left of it, in thousandths; `None`: it does not run.
+    /// The remaining fraction in thousandths, or `None` if the timer is not armed.
     pub left: Option<u16>,
     pub words: String,
 }
@@ -73,11 +73,11 @@ pub struct Coming {
 pub struct Scores {
     pub decide: bool,
     pub ranks: Vec<Rank>,
-    /// What each rank reports of each other; `None`: nothing.
+    /// The score that each rank reports for each peer, or `None` if there is no report.
     pub cells: Vec<Vec<Option<Cell>>>,
-    /// Their totals now, in ten-thousandths.
+    /// The current total score of each rank, in ten-thousandths.
     pub live: Vec<u32>,
-    /// Their totals frozen for this round; empty when nothing is frozen.
+    /// The total scores frozen for the current election round. Empty if none are frozen.
     pub frozen: Vec<u32>,
 }
 
@@ -87,7 +87,7 @@ pub struct Cell {
     pub alive: bool,
 }
 
-/// What a monitor knew before its latest event, by which it is told what that changed.
+/// A snapshot of a monitor's fields before its latest event, used to show what the event changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Before {
     at: Time,
@@ -95,7 +95,7 @@ pub struct Before {
 }
 
 impl Before {
-    /// What was known before an event that a monitor handled. It is run again for that, so keep it.
+    /// Takes the snapshot before an event that a monitor handled. This replays part of the run, so cache the result.
     pub fn of(player: &Player, id: EventId, lang: Lang) -> Option<Self> {
         let at = player.known_event(id)?.at;
         let watched = player.look(id)?;
@@ -104,7 +104,7 @@ impl Before {
     }
 }
 
-/// The latest event of a monitor that is more than what goes on all the time.
+/// Returns the latest event that a monitor handled, ignoring routine traffic.
 pub fn latest(player: &Player, mon: MonId) -> Option<EventId> {
     let own = |event: &&Event| event.mon == Some(mon) && event.kind.is_handled() && is_essential(event);
     let events = player.events().iter().rev().take(EVENTS_MOST);
@@ -113,7 +113,7 @@ pub fn latest(player: &Player, mon: MonId) -> Option<EventId> {
 
 const EVENTS_MOST: usize = 20_000;
 
-/// Takes a monitor apart at the player's present instant; `before` says what its latest event changed.
+/// Inspects a monitor at the player's current time. Fields that differ from `before` are marked as changed.
 pub fn inspect(player: &Player, mon: MonId, before: Option<&Before>, lang: Lang) -> Inspect {
     let teller = Inspector { names: Names { player, lang }, m: player.world().monitor(mon), before, lang };
     let fields = teller.known();
@@ -158,7 +158,7 @@ impl Inspector<'_> {
     }
 
     fn rank_words(&self) -> String {
-        // The dead keep their seat in the map.
+        // A monitor that is down keeps its rank in the monmap.
         let seat = if self.is_up() { self.m.rank } else { self.player().world().seat_of(self.m.id) };
         seat.map_or_else(String::new, |rank| decimal(rank.0.into()))
     }
@@ -177,7 +177,6 @@ impl Inspector<'_> {
             .toned_line(Tone::of(self.m.state), self.lang)
     }
 
-    // -- beliefs
 
     fn beliefs(&self) -> Vec<Belief> {
         if !self.is_up() {
@@ -264,7 +263,6 @@ impl Inspector<'_> {
         self.belief(Phrase::InspectVotes, believes, &truth, "")
     }
 
-    // -- fields
 
     fn known(&self) -> Vec<(Home, Known)> {
         let now = fields::fields(self.names, self.m);
@@ -307,14 +305,13 @@ impl Inspector<'_> {
         };
         let (running, idle): (Vec<Timer>, Vec<Timer>) =
             Timer::ALL.into_iter().partition(|timer| self.m.armed(*timer).is_some());
-        // Those that everybody has; the others are told while they run.
+        // The other timers are listed only while they are armed.
         let usual = [Timer::Election, Timer::Probe, Timer::LeaseTimeout];
         let idle = idle.into_iter().filter(|timer| usual.contains(timer));
         let all: Vec<Timer> = running.into_iter().chain(idle).collect();
         all.iter().map(countdown).collect()
     }
 
-    // -- the wire
 
     fn wire(&self) -> (Vec<Coming>, String) {
         let me = self.m.id;
@@ -368,7 +365,6 @@ impl Inspector<'_> {
         (flights.iter().map(coming).collect(), count)
     }
 
-    // -- scores
 
     fn scores(&self) -> Option<Scores> {
         let logic = &self.m.elector.modern()?.logic;
@@ -396,7 +392,7 @@ pub(super) fn ten_thousandths(billionths: i64) -> u32 {
     ((billionths.max(0) + 50_000) / 100_000) as u32
 }
 
-/// The monitor to take apart when nobody chose one: who leads, or the living one with the lowest rank.
+/// Returns the monitor to inspect by default: the leader, or else the running monitor with the lowest rank.
 pub fn first(player: &Player) -> MonId {
     let world = player.world();
     let rank = |m: &&Monitor| {

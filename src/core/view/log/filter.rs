@@ -1,4 +1,4 @@
-//! Which lines of the log are wanted.
+//! Filters for the Log panel.
 
 use crate::mon::{Branch, Kind, MonId, Timer};
 use crate::sim::{Event, EventKind};
@@ -6,7 +6,7 @@ use crate::view::wording::Phrase;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kinds {
-    /// All but leases, their renewal, pings and probes (not the replies).
+    /// All events except leases, lease renewals, pings and probes. Probe replies are included.
     #[default]
     Essential,
     All,
@@ -16,14 +16,14 @@ pub enum Kinds {
     Paxos,
     Sync,
     Timers,
-    /// Messages that were lost, or thrown away unread.
+    /// Messages that were lost or discarded by the receiver.
     Dropped,
     Epochs,
     Deeds,
 }
 
 impl Kinds {
-    /// All of them, as they are offered.
+    /// All variants, in menu order.
     pub const ALL: [Self; 10] = [
         Self::Essential,
         Self::All,
@@ -85,20 +85,20 @@ impl Kinds {
     }
 }
 
-/// Which lines are wanted.
+/// The criteria that an event must meet to appear in the log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
     pub kinds: Kinds,
-    /// Of which monitor; `None`: of all.
+    /// The monitor to show, or `None` for all monitors.
     pub mon: Option<MonId>,
-    /// Only where a branch was taken whose id begins like this, in capitals or not; empty: all.
+    /// A case-insensitive prefix of the ID of a branch that the event took. An empty prefix matches all events.
     pub branch: String,
 }
 
 impl Filter {
-    /// Is this line wanted?
+    /// Whether an event matches the filter.
     pub fn passes(&self, event: &Event) -> bool {
-        // What somebody did concerns everybody.
+        // Actions are shown regardless of the selected monitor.
         let mon = |mon: MonId| event.mon == Some(mon) || event.kind == EventKind::User;
         self.kinds.passes(event)
             && self.mon.is_none_or(mon)
@@ -111,7 +111,7 @@ impl Filter {
     }
 }
 
-/// Is it more than what goes on all the time?
+/// Whether an event is more than routine traffic, such as leases, pings and probes.
 pub fn is_essential(event: &Event) -> bool {
     match event.kind {
         EventKind::Deliver | EventKind::Drop => {
@@ -122,7 +122,7 @@ pub fn is_essential(event: &Event) -> bool {
     }
 }
 
-/// Was a message lost, or thrown away?
+/// Whether a message was lost or discarded by its receiver.
 fn is_dropped(event: &Event) -> bool {
     use Branch as B;
     event.kind == EventKind::Drop

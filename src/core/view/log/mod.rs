@@ -1,4 +1,4 @@
-//! The log: which events make a line, and what the line says.
+//! The Log panel: selects the events to list, and formats each as a line.
 
 mod filter;
 
@@ -20,21 +20,21 @@ use crate::sim::invariants::Property;
 use crate::sim::trace::Loss;
 use crate::sim::{Event, EventId, EventKind};
 
-/// A quiet stretch at least this long is told by a line of its own.
+/// A gap between events of at least this length gets its own row.
 const QUIET: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogRow {
-    /// An event: its place in the run.
+    /// An event, by its zero-based index in the run.
     Event(u32),
     Quiet(Span),
-    /// A long run has no lines before this. Something happened at this event (its place in the run) before them: who
-    /// goes there has the lines around it again.
+    /// A placeholder for the discarded events of a long run. Holds the index of the last mark among them; seeking to
+    /// that mark restores the lines around it.
     Earlier(u32),
 }
 
 impl LogRow {
-    /// The event to which somebody goes who chooses this row.
+    /// Returns the event to seek to when this row is selected.
     pub fn event(&self) -> Option<EventId> {
         match self {
             Self::Event(place) | Self::Earlier(place) => NonZeroU32::new(place + 1).map(EventId),
@@ -48,7 +48,7 @@ pub struct Log {
     rows: Vec<LogRow>,
     lines: u32,
     all: u32,
-    /// Where the events that it was made of begin, and up to which it has read them.
+    /// The ID of the first available event. The log is rebuilt when this changes.
     begin: u32,
     read: u32,
     last_at: Option<Time>,
@@ -56,12 +56,12 @@ pub struct Log {
 }
 
 impl Log {
-    /// An empty log of what `filter` lets through.
+    /// Creates an empty log that lists the events matching `filter`.
     pub fn new(filter: Filter) -> Self {
         Self { filter, ..Self::default() }
     }
 
-    /// What it lets through.
+    /// Returns the log's filter.
     pub const fn filter(&self) -> &Filter {
         &self.filter
     }
@@ -75,13 +75,15 @@ impl Log {
         self.lines
     }
 
-    /// How many there were, had everything been let through.
+    /// Returns the number of lines that the log would have without its filter.
     pub const fn all(&self) -> u32 {
         self.all
     }
 
-    /// Reads what has happened since the last time: events in a row, of which the first ones may be gone by now, and
-    /// the marks of the whole run. When others were dropped, start with a new log.
+    /// Appends rows for the events added since the last call.
+    ///
+    /// `events` must be consecutive, but its oldest entries may have been discarded. `marks` covers the whole run. If
+    /// any other events were discarded, create a new log instead.
     pub fn read(&mut self, events: &[Event], marks: &[Event]) {
         let Some(first) = events.first().map(|first| first.id.get()) else {
             return;
@@ -114,10 +116,10 @@ impl Log {
         }
     }
 
-    /// How many of the rows tell of the first `events` events.
+    /// Returns the number of rows that belong to the run's first `events` events.
     pub fn rows_upto(&self, events: u32) -> usize {
         let after = |row: &LogRow| matches!(row, LogRow::Event(place) if *place >= events);
-        // A quiet stretch belongs to the line that ends it.
+        // A gap row belongs to the event that ends the gap.
         let (mut low, mut high) = (0, self.rows.len());
         while low < high {
             let middle = (low + high) / 2;
@@ -132,17 +134,17 @@ impl Log {
     }
 }
 
-/// Is there anything to say about it? What left, and what changed, is told by what was handled.
+/// Whether an event gets its own line. Sends and state changes are covered by the event that caused them.
 fn is_told(event: &Event) -> bool {
     !matches!(event.kind, EventKind::Send | EventKind::State | EventKind::Epoch)
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// When, in seconds with three decimals.
+    /// The time in seconds, with three decimals.
     pub at: String,
     pub event: EventId,
-    /// Whom it is about: the name without `mon.`, and what it does after the event.
+    /// The monitor's name without `mon.`, and its state after the event.
     pub mon: Option<(String, Option<State>)>,
     pub icon: Option<Glyph>,
     pub words: Line,
@@ -178,8 +180,8 @@ pub fn line(player: &Player, event: &Event, lang: Lang) -> LogLine {
     }
 }
 
-/// What comes of an event, in a few words; `foreseen` has those that lead to it from the present on, if it is still to
-/// happen.
+/// Briefly describes an event's outcome. For an event that has not happened yet, `future_events` must contain the
+/// events from now until then.
 pub fn outcome(player: &Player, event: &Event, foreseen: &[Event], lang: Lang) -> String {
     let teller = LineWriter { player, event, foreseen, lang };
     teller.outcome()
@@ -188,7 +190,8 @@ pub fn outcome(player: &Player, event: &Event, foreseen: &[Event], lang: Lang) -
 /// The longest name that fits the log's column.
 const NAME_MAX: usize = 9;
 
-/// A monitor's name for a narrow column. A long one loses its domain and its beginning, if it stays unique.
+/// Shortens a monitor's name for a narrow column by dropping its domain and leading characters, unless the result would
+/// be ambiguous.
 pub fn short_name(player: &Player, mon: MonId) -> String {
     let monitors = &player.scenario().monitors;
     let Some(MonSpec { name, .. }) = monitors.get(mon.index()) else { return String::from("?") };
@@ -206,12 +209,12 @@ pub fn short_name(player: &Player, mon: MonId) -> String {
     if monitors.iter().filter(|spec| shorten(&spec.name) == short).count() == 1 { short } else { name.clone() }
 }
 
-/// What the monitor does after it; what somebody does to it takes effect only in what follows.
+/// Returns the monitor's state after an event, or `None` for an action, which takes effect only in later events.
 fn state_after(event: &Event) -> Option<State> {
     (event.kind != EventKind::User).then_some(event.state)
 }
 
-/// `propose 9`, `collect`; empty when it is about no message.
+/// Returns the label of an event's message, such as `propose 9` or `collect`. Empty if there is no message.
 pub fn message(lang: Lang, event: &Event) -> String {
     let Some(kind) = event.message else {
         return String::new();
@@ -234,7 +237,7 @@ pub fn icon(event: &Event) -> Option<Glyph> {
     }
 }
 
-/// The ids of the branches; a procedure's name is said once.
+/// Lists the IDs of the branches taken, without repeating a procedure's name: `PROPOSE-4 7a`.
 pub fn branches(event: &Event) -> String {
     let (mut out, mut said) = (String::new(), "");
     for branch in event.branches() {
@@ -253,7 +256,7 @@ pub fn branches(event: &Event) -> String {
 struct LineWriter<'a> {
     player: &'a Player,
     event: &'a Event,
-    /// What is foreseen up to it, if it is still to happen.
+    /// The events from now until `event`, if it has not happened yet.
     foreseen: &'a [Event],
     lang: Lang,
 }
@@ -335,7 +338,7 @@ impl LineWriter<'_> {
         Phrase::LogViolation.with("what", what).with("why", why).line(self.lang)
     }
 
-    /// What became of it, in a few words.
+    /// Briefly describes the event's outcome.
     fn outcome(&self) -> String {
         if let Some(loss) = self.event.loss {
             return self.lang.owned(lost(loss));
@@ -353,7 +356,7 @@ impl LineWriter<'_> {
         Phrase::verbatim(self.lang.outcome(branch)).with("state", state).text(self.lang)
     }
 
-    /// `vote 2 of 3`: how many votes the candidate has now, counted in the trace.
+    /// Describes the candidate's vote count, as reconstructed from the trace: `vote 2 of 3`.
     fn vote(&self) -> String {
         let event = self.event;
         let all = self.player.scenario().seats();

@@ -1,6 +1,6 @@
-//! What can be done at this instant with a monitor, a link, a message or several monitors: the page's menus, in words.
+//! Context menus: the actions available for a monitor, a link, a message or a group of monitors.
 //!
-//! What can't be done is there too, with the reason.
+//! Unavailable actions are listed too, with the reason.
 
 mod place;
 
@@ -19,7 +19,7 @@ use crate::scenario::{Action, Address, Deed, HealLink, How, Session, Share, Star
 
 const DELAYS: [Span; 3] = [Span::from_ms(100), Span::from_secs(1), Span::from_secs(10)];
 
-/// How long messages may take: in a room, in a country, round the world, over a sick network.
+/// Latency presets: a local network, a national link, an intercontinental link, and a degraded network.
 const LATENCIES: [(Span, Span); 4] = [
     (Span::from_ms(1), Span::from_ms(5)),
     (Span::from_ms(20), Span::from_ms(60)),
@@ -29,7 +29,7 @@ const LATENCIES: [(Span, Span); 4] = [
 
 const LOSSES: [Share; 4] = [Share::NONE, Share(10_000), Share(100_000), Share(500_000)];
 
-/// 8 s is longer than a lease, and a jump of that size triggers the lease timeout.
+/// Clock offset presets. 8 s is longer than a lease, and a jump of that size triggers the lease timeout.
 const CLOCKS: [ClockOffset; 3] = [ClockOffset::from_ms(-8_000), ClockOffset::ZERO, ClockOffset::from_ms(8_000)];
 
 const COMMITS: [u32; 3] = [1, 100, 1_000];
@@ -46,7 +46,7 @@ pub struct Menu {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// What its items have in common: `Delay by`. Empty: each speaks for itself.
+    /// The group's heading, such as `Delay by`. Empty if the items need none.
     pub title: &'static str,
     pub choice: bool,
     pub items: Vec<Item>,
@@ -57,16 +57,16 @@ pub struct Item {
     pub words: String,
     pub does: Does,
     pub in_force: bool,
-    /// Why it can't be done; empty: it can.
+    /// The reason why the item is disabled. Empty if it is enabled.
     pub refused: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Does {
     Act(Action),
-    /// It opens the menu of the link between these.
+    /// Opens the menu for the link between two monitors.
     Link(MonId, MonId),
-    /// It shows what the loss of these would come to.
+    /// Shows what would happen if these monitors failed.
     WhatIf(Vec<MonId>),
 }
 
@@ -75,6 +75,7 @@ impl Item {
         Self { words: words.into(), does, in_force: false, refused: String::new() }
     }
 
+    /// Disables the item with `reason`, unless `reason` is empty or the item is already disabled.
     fn unless(mut self, refused: &str) -> Self {
         if self.refused.is_empty() {
             self.refused.push_str(refused);
@@ -122,7 +123,7 @@ pub fn link(player: &Player, a: MonId, b: MonId, lang: Lang) -> Menu {
     }
 }
 
-/// What can be done with the message that was sent by the event of that id. `None`: it isn't on its way any more.
+/// Returns the menu for the message sent by event `id`, or `None` if the message is no longer in flight.
 pub fn message(player: &Player, id: u32, lang: Lang) -> Option<Menu> {
     let told = flight::told(player, id, lang)?;
     Some(Menu {
@@ -167,8 +168,8 @@ pub fn several(player: &Player, mons: &[MonId], lang: Lang) -> Menu {
     }
 }
 
-/// Parts these monitors from the rest. A partition that is in force stays, and is parted further. `None`: there is no
-/// rest, or nobody to part from it.
+/// Returns an action that partitions `side` from the other monitors, subdividing any existing partition. Returns `None`
+/// if `side` includes every monitor or the result would be a single group.
 pub fn cut_off(player: &Player, side: &[MonId]) -> Option<Action> {
     let world = player.world();
     let all: Vec<MonId> = world.monitors().iter().map(|m| m.id).collect();
@@ -186,14 +187,14 @@ pub fn cut_off(player: &Player, side: &[MonId]) -> Option<Action> {
 }
 
 impl Look<'_> {
-    /// What the loss of one or two would come to.
+    /// Returns the What if item for the failure of one or two monitors.
     fn what_if(&self, mons: &[MonId]) -> Option<Group> {
         let scenario = self.player.scenario();
         let is_there = |id: &MonId| {
             let spec = scenario.monitors.get(id.index());
             spec.is_some_and(|spec| spec.seat && spec.starts == Starts::Up)
         };
-        // Who is down already can't be lost.
+        // A monitor that is down from the start cannot fail.
         let there = mons.iter().all(is_there);
         let phrase = match mons.len() {
             1 if there => Phrase::MenuWhatIf,
@@ -213,7 +214,7 @@ impl Look<'_> {
         phrase.with("mon", name(mon)).with("peer", name(peer)).text(self.lang)
     }
 
-    /// An action, in its own words.
+    /// Creates an item for an action, with the action's standard label.
     fn act(&self, action: Action) -> Item {
         let [.., words] = action.told();
         let (mon, peer) = action.about();
@@ -221,7 +222,7 @@ impl Look<'_> {
         Item::new(words, Does::Act(action))
     }
 
-    /// One action in several measures, under its name.
+    /// Creates a group that offers one action with several values, titled with the action's name.
     fn measures(&self, choice: bool, measures: Vec<(String, Action)>) -> Group {
         let title = measures.first().map(|(_, action)| action.told()[2]);
         let item = |(words, action)| Item::new(words, Does::Act(action));
@@ -242,7 +243,7 @@ impl Look<'_> {
         group
     }
 
-    /// Why a monitor can't be asked for anything; empty: it can.
+    /// Returns the reason why a monitor cannot accept commands, or an empty string if it can.
     fn deaf(&self, m: &Monitor) -> String {
         let process = self.player.world().process(m.id);
         let phrase = match (process.up, process.paused_by) {
@@ -253,7 +254,6 @@ impl Look<'_> {
         self.with_ends(phrase, Some(m.id), None)
     }
 
-    // -- a monitor
 
     fn process(&self, m: &Monitor) -> Group {
         let process = self.player.world().process(m.id);
@@ -276,7 +276,7 @@ impl Look<'_> {
         let map = self.player.world().newest_map();
         let disallowed = map.is_some_and(|map| map.rules.disallowed.contains(m.name));
         let lead = if disallowed { Action::Allow(m.id) } else { Action::Disallow(m.id) };
-        // As the map's rules are changed: see `Monitor::changed_map`.
+        // Mirrors the checks in `Monitor::changed_map`.
         let last = map.is_some_and(|map| map.rules.disallowed.len() + 1 >= map.len());
         let refused = if !self.player.scenario().edition.has_rules() {
             self.say(Phrase::RefusedNoRules)
@@ -307,7 +307,7 @@ impl Look<'_> {
         })
     }
 
-    /// By keyboard and thumb a link is found by its ends.
+    /// Lists a monitor's links, so that they can be selected by keyboard or touch.
     fn links(&self, id: MonId) -> Group {
         let monitors = self.player.world().monitors();
         let others = monitors.iter().map(|m| m.id).filter(|other| *other != id);
@@ -315,7 +315,6 @@ impl Look<'_> {
         Group { title: self.say(Phrase::MenuLinkTo), choice: false, items: others.map(to).collect() }
     }
 
-    // -- a link
 
     fn cuts(&self, a: MonId, b: MonId) -> Group {
         let wire = self.player.world().wire();
@@ -360,7 +359,6 @@ impl Look<'_> {
         group
     }
 
-    // -- a message
 
     fn deeds(&self, id: u32) -> Option<Vec<Group>> {
         let flight = flight::find(self.player, id)?;
@@ -372,7 +370,7 @@ impl Look<'_> {
         };
         let deed = |deed| Action::Message { message, deed };
         let wire = self.player.world().wire();
-        // Sessions keep their order: what was sent before it comes with it.
+        // Sessions preserve order, so delivering this message also delivers the earlier ones on its link.
         let before = wire.flights().filter(|other| {
             let same = (other.message.from, other.to) == (message.from, message.to);
             same && other.sent_by < flight.sent_by && !flight::has_arrived(self.player, other)

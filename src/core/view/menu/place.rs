@@ -1,17 +1,18 @@
-//! Where a card about a link stands: near the point that was pressed, and beside the link rather than on it.
+//! Positions a link's menu near the clicked point, without covering the link.
 
 use crate::view::Rect;
 
-/// What a link and the disc at its end take up, from their middles.
+/// The clearance around a link's center line, in pixels.
 const LINK: f32 = 6.0;
+/// The clearance around a monitor's center, in pixels.
 const DISC: f32 = 30.0;
 
-/// From what is around it a card keeps so far away.
+/// The minimum distance between the menu and the edge of the available area.
 const MARGIN: f32 = 4.0;
 
 type Point = (f32, f32);
 
-/// The upper left corner of a card of this size, within the room, for a point of the link between these two.
+/// Returns the top left corner for a menu of `size` within `bounds`, near `anchor` on the link between `ends`.
 pub fn beside_link(room: Rect, size: Point, at: Point, gap: f32, ends: (Point, Point)) -> Point {
     let (w, h) = size;
     let across = [at.0 + gap, at.0 - gap - w, at.0 - w / 2.0];
@@ -31,7 +32,7 @@ pub fn beside_link(room: Rect, size: Point, at: Point, gap: f32, ends: (Point, P
     best.1
 }
 
-/// How much of a link and its ends lies under a card, in pixels along the link.
+/// Returns how much of a link and its two monitors a menu covers, in pixels along the link.
 fn covered(card: Rect, (a, b): (Point, Point)) -> f32 {
     let long = f32::hypot(b.0 - a.0, b.1 - a.1);
     let steps = (long / 4.0).max(1.0) as u16;
@@ -54,7 +55,7 @@ mod tests {
 
     #[test]
     fn a_card_leaves_its_link_in_sight() {
-        // Round a ring of five, every link, pressed in its middle and near an end.
+        // Click every link in a ring of five monitors, in the middle and near each end.
         let spot = |turn: u8| {
             let (x, y) = crate::view::draw::hand(f32::from(turn) / 5.0);
             (430.0 + 180.0 * x, 330.0 + 180.0 * y)

@@ -1,4 +1,4 @@
-//! What will come of what somebody has just done, and when: the same run, played ahead.
+//! Forecasts the result of the user's latest action by simulating ahead.
 
 use crate::mon::{MonId, Span, State, Time, Timer};
 use crate::player::Player;
@@ -9,20 +9,20 @@ use crate::view::wording::{Lang, Phrase, tenths};
 
 use super::answer::{LONG, Look};
 
-/// How far it is played: a lease runs out, and two elections fail.
+/// How far ahead to simulate: enough for a lease timeout and two failed elections.
 const FAR: Span = Span::from_secs(40);
 
-/// Later than that after the act it is no news.
+/// An action older than this gets no forecast.
 const AT_ONCE: Span = Span::from_ms(500);
 
-/// So long it is said that nothing will happen.
+/// How long to show a forecast that predicts no new leader.
 const CALM: Span = Span::from_secs(8);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ahead {
-    /// When it is noticed, and how that is said until then.
+    /// The time at which the fault is detected, and the phrase to show until then.
     noticed: Option<(Time, Phrase)>,
-    /// When all of it has come, and how that is said until then.
+    /// The time at which the forecast expires. `phrase` is shown until then.
     end: Time,
     phrase: Phrase,
     led: String,
@@ -31,8 +31,8 @@ pub struct Ahead {
 }
 
 impl Ahead {
-    /// What will come of the latest act of a person; `None` if there is no recent action, or if a leader resumes
-    /// without an election.
+    /// Forecasts the result of the user's latest action. Returns `None` if there is no recent action, or if a leader
+    /// resumes without an election.
     pub fn of(player: &Player, lang: Lang) -> Option<Self> {
         let now = player.now();
         let done_at = player.last_by_user()?.at;
@@ -52,7 +52,7 @@ impl Ahead {
         let again = next.is_some_and(|(_, next)| led == Some(next));
         let (end, phrase) = match next {
             Some((serves_at, winner)) => {
-                // The picture crowns the winner at its victory, before its peons follow it.
+                // The cluster view shows the winner as the leader from its victory on, before the peons follow it.
                 let mut victories = future.known_marks().iter().filter(|it| it.kind == EventKind::Victory);
                 let won_at = victories.find(|it| it.mon == Some(winner) && it.at <= serves_at)?.at;
                 let has_led = again || player.world().monitor(winner).state == State::Leader;
@@ -69,7 +69,7 @@ impl Ahead {
         };
         let notices = |timer| match timer {
             Timer::LeaseTimeout => true,
-            // A leader that misses others goes on without them.
+            // A leader that times out on its peons is reelected without them.
             Timer::LeaseAck | Timer::Accept | Timer::Collect => again,
             _ => false,
         };

@@ -1,4 +1,4 @@
-//! The answer in a sentence: who leads and why, or why no map can be updated; and what took so long.
+//! Summarizes which monitor leads and why, or why map updates are blocked, and what delayed the election.
 
 use crate::mon::{Branch, MonId, Monitor, Rank, RankSet, Span, State, Time, Timer};
 use crate::player::Player;
@@ -13,16 +13,16 @@ use crate::view::wording::{Lang, Phrase, tenths};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InShort {
-    /// `mon.b leads because it has the lowest rank of those alive.`
+    /// The summary, such as `mon.b leads because it has the lowest rank of those alive.`
     pub sentence: String,
-    /// Since when, and what took so long.
+    /// When the current state began, and what delayed it.
     pub more: String,
 }
 
-/// Shorter waits are not worth a word.
+/// Shorter waits are not mentioned.
 pub(super) const LONG: Span = Span::from_secs(1);
 
-/// Answers for the present instant.
+/// Summarizes the cluster's state at the player's current time.
 pub fn answer(player: &Player, lang: Lang) -> InShort {
     let (names, world) = (Names { player, lang }, player.world());
     let look = Look { names, world };
@@ -60,13 +60,12 @@ impl Look<'_> {
         open(a, b) && open(b, a)
     }
 
-    /// The monitors of these ranks in the map of one of them.
+    /// Returns the monitors that have `ranks` in `monitor`'s monmap.
     fn ranked(&self, m: &Monitor, ranks: RankSet) -> Vec<MonId> {
         let owner = |rank| self.world.owner(m.monmap.addr(rank)?);
         ranks.iter().filter_map(owner).collect()
     }
 
-    // -- somebody leads
 
     fn leads(&self, leader: &Monitor) -> String {
         let map = &leader.monmap;
@@ -87,7 +86,7 @@ impl Look<'_> {
         phrase.with("mon", &mon).with("why", &why).text(self.names.lang)
     }
 
-    /// Explains the leader by the scores that the overlay shows. `passed` are the monitors with lower ranks.
+    /// Explains the choice of leader by the connection scores that the overlay shows.
     fn leads_by_score(&self, leader: &Monitor, passed: &[MonId]) -> String {
         let lang = self.names.lang;
         let eligible = self.ranked(leader, without(leader.quorum, leader.monmap.disallowed_leaders()));
@@ -108,7 +107,7 @@ impl Look<'_> {
         phrase.with("mon", self.names.mon(leader.id)).with("score", score_text(own)).with("why", why).text(lang)
     }
 
-    /// Why a monitor of a lower rank doesn't lead: `mon.a is paused`.
+    /// Explains why a lower-ranked monitor is not the leader: `mon.a is paused`.
     fn passed_over(&self, mon: MonId, leader: &Monitor) -> String {
         let process = self.world.process(mon);
         let m = self.world.monitor(mon);
@@ -135,7 +134,7 @@ impl Look<'_> {
         let reigns = player.reigns();
         let now = reigns.iter().rposition(|reign| reign.at <= player.now());
         let before = now.and_then(|now| Some((&reigns[now], &reigns[now.checked_sub(1)?])));
-        // An interruption after the victory didn't delay it, and what still hindered the winner was no wait for it.
+        // Count only an outage that this victory ended: one that began before it and ended shortly after it.
         let took = before
             .filter(|(_, none)| none.leader.is_none() && none.at <= won.at)
             .filter(|(reign, _)| reign.at.since(won.at) < LONG)
@@ -150,7 +149,7 @@ impl Look<'_> {
         Phrase::AnswerTook.with("at", at).with("span", &span).with("waits", &waits).text(self.names.lang)
     }
 
-    /// What the time from an instant up to a victory was spent on, in order.
+    /// Describes the waits between `outage_start` and a victory, in chronological order.
     fn waits(&self, won: &Event, begun: Time) -> Vec<String> {
         let player = self.names.player;
         let mut waits: Vec<(Phrase, &Event, Span)> = Vec::new();
@@ -189,7 +188,6 @@ impl Look<'_> {
         .collect()
     }
 
-    // -- nobody does
 
     fn since_none(&self) -> String {
         let since = self.world.unwritable_since();
@@ -206,7 +204,7 @@ impl Look<'_> {
         phrase.with("at", tenths(since.0)).with("what", &what).text(self.names.lang)
     }
 
-    /// Why no map can be updated, as a clause.
+    /// Explains why map updates are blocked, as a clause.
     pub(super) fn why_none(&self) -> String {
         let Some(map) = self.world.newest_map() else {
             return String::new();
@@ -230,7 +228,7 @@ impl Look<'_> {
         phrase.with("n", n as u64).with("all", map.len() as u64).with("need", need as u64).text(self.names.lang)
     }
 
-    /// How many of these can reach each other, if only through others.
+    /// Returns the size of the largest group of `mons` that are connected, directly or indirectly.
     fn largest_side(&self, mons: &[MonId]) -> usize {
         let mut rest = mons.to_vec();
         let mut largest = 0;
@@ -248,7 +246,7 @@ impl Look<'_> {
         largest
     }
 
-    /// What a majority that is there still waits for.
+    /// Explains what a running and connected majority is still waiting for.
     fn waits_for(&self, voters: &[MonId]) -> Option<String> {
         let monitors = || voters.iter().map(|mon| self.world.monitor(*mon));
         if let Some(leader) = monitors().find(|m| m.state == State::Leader) {
@@ -258,7 +256,7 @@ impl Look<'_> {
             let first = monitors().min_by_key(|m| m.armed(Timer::LeaseTimeout).map(|timer| timer.at.0))?;
             let leader = self.ranked(first, first.leader.map_or(RankSet::EMPTY, RankSet::one));
             if leader.iter().any(|mon| self.runs(*mon) && self.hear_each_other(*mon, first.id)) {
-                // It has left them, and told them so.
+                // The leader is reachable, so it has left the quorum to start a new election.
                 let (need, all) = (first.monmap.majority() as u64, first.monmap.len() as u64);
                 return Some(Phrase::NoneElecting.with("need", need).with("all", all).text(self.names.lang));
             }
@@ -295,7 +293,7 @@ impl Look<'_> {
         )
     }
 
-    /// Whom of its quorum a leader lacks.
+    /// Explains which members of its quorum a leader is waiting for.
     fn not_behind(&self, leader: &Monitor) -> String {
         let mut members = self.ranked(leader, leader.quorum);
         members.retain(|mon| *mon != leader.id);
@@ -311,7 +309,7 @@ const fn without(set: RankSet, gone: RankSet) -> RankSet {
     RankSet(set.0 & !gone.0)
 }
 
-/// What was waited for before an event.
+/// Returns the phrase that describes the wait that an event ended.
 fn wait(event: &Event) -> Phrase {
     match (event.kind, event.timer) {
         (EventKind::User, _) => Phrase::TookDeed,

@@ -1,4 +1,4 @@
-//! The causes of an event, back to what somebody did; and what came of it.
+//! Traces an event back through its causes to an action, and forward to its effects.
 
 use crate::mon::branches::VOTE;
 use crate::mon::{Branch, Timer};
@@ -11,30 +11,30 @@ use crate::view::wording::{Lang, Phrase, thousandths};
 
 use super::subject;
 
-/// The longest chain looked at.
+/// The maximum length of a chain of causes.
 const CAUSES_MAX: usize = 200;
 
-/// So many events after one are looked at for what came of it, and so many effects are told.
+/// The number of subsequent events that are searched for effects.
 const LATER: u32 = 20_000;
 const EFFECTS_MAX: usize = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
     pub event: EventId,
-    /// When, in seconds with three decimals.
+    /// The time in seconds, with three decimals.
     pub at: String,
     pub icon: Option<Glyph>,
     pub words: String,
     pub branch: Option<Branch>,
-    /// Is it something that was missing (else: something that came)?
+    /// Whether this event caused a timeout by preventing an expected message.
     pub missing: bool,
-    /// Is it somebody's doing?
+    /// Whether the event is an action by the user or the script.
     pub by_hand: bool,
-    /// How often the like of it happened in a row, this time included.
+    /// The number of similar events that this entry stands for, including this one.
     pub times: u32,
 }
 
-/// The causes of an event, latest first. What happened again and again (a lease renewed) is told once.
+/// Returns the causes of an event, latest first. Repeated events, such as lease renewals, are merged into one entry.
 pub(super) fn causes(names: Names<'_>, event: &Event) -> Vec<Cause> {
     let mut causes: Vec<Cause> = Vec::new();
     let mut like: Option<&Event> = None;
@@ -71,14 +71,14 @@ fn counted_acks<'p>(player: &'p Player, event: &'p Event) -> impl Iterator<Item 
     since.iter().filter(|it| it.mon == event.mon && it.branch().is_some_and(|branch| branch.outcome() == VOTE))
 }
 
-/// What followed from an event at once, as far as it is known, and who won in the end; the first one first.
+/// Returns the known direct effects of an event in chronological order, followed by the victory that it led to.
 pub fn effects(player: &Player, id: EventId, lang: Lang) -> Vec<Cause> {
     let Some(event) = player.known_event(id) else {
         return Vec::new();
     };
     let names = Names { player, lang };
     let later = player.known_between(id.get(), id.get().saturating_add(LATER));
-    // What goes on all the time is told only of what does so itself.
+    // Routine traffic is listed only as an effect of other routine traffic.
     let tells = |it: &Event| log::is_essential(it) || !log::is_essential(event);
     let mut effects: Vec<(&Event, Cause)> = Vec::new();
     let mut follows = vec![true];
@@ -120,11 +120,11 @@ fn behind<'p>(names: Names<'p>, event: &Event) -> Option<(&'p Event, bool)> {
     let id = missing.or(event.cause)?;
     let found = player.known_event(id)?;
     let cause = match found.kind {
-        // A loss is told itself; its send is what led to it.
+        // A dropped message is listed as a cause itself, with its send as the next cause.
         EventKind::Drop => found,
         _ => subject(player, found),
     };
-    // Whatever is told of an event lies before it.
+    // A cause must precede its effect.
     (cause.id < event.id).then_some((cause, missing.is_some() && event.kind == EventKind::Timer))
 }
 

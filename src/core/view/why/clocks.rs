@@ -1,4 +1,4 @@
-//! What wall clocks contributed to an event.
+//! Explains how clock skew or a clock jump affected an event.
 
 use std::cmp::Ordering;
 
@@ -9,7 +9,7 @@ use crate::sim::{Action, Event, EventKind};
 use crate::view::inspect::fields::Names;
 use crate::view::wording::{Phrase, Said};
 
-/// A sentence or two for the event's story, or `None` if clocks played no part.
+/// Returns a sentence or two to append to the event's description, or `None` if clocks had no effect.
 pub(super) fn explain(names: Names<'_>, event: &Event, watched: Option<&Watched>) -> Option<Said> {
     match event.kind {
         EventKind::Timecheck => Some(timecheck(names, event)),

@@ -1,8 +1,8 @@
-//! The decision list of a handler: its ids in order, each tested, taken or never reached.
+//! Builds a handler's decision list: its branches in order, each marked as tested, taken or not reached.
 //!
-//! Only what was taken is recorded. What stands before the last taken row was tested in vain, unless it is an
-//! alternative to a row before it that was not ([`Shape::Else`]), or belongs to a heading that did not hold; what
-//! stands after it was never reached.
+//! The trace records only the branches that were taken; the rest is inferred. A branch before the last taken one was
+//! tested and did not match, unless it is an `else` ([`Shape::Else`]) that was skipped, or is nested under a condition
+//! that was false. Branches after the last taken one were not reached.
 
 use super::BranchTexts;
 use super::values::Values;
@@ -13,39 +13,39 @@ use crate::mon::decision::Step;
 use crate::view::wording::branches::Entry;
 use crate::view::wording::{Line, Role};
 
-/// How far the handler got with a row.
+/// Whether the handler reached a row, and whether it took the branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reached {
-    /// Taken: something followed from it.
+    /// The branch was taken and affected the outcome.
     Taken,
-    /// Looked at, or done on the way.
+    /// The condition was evaluated, or the row is a routine step that was executed.
     Tested,
     Never,
 }
 
-/// The answer to a row's test.
+/// The result of a row's condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
     Yes,
     No,
-    /// It had to hold and did not: the process ended.
+    /// An assertion failed, and the monitor aborted.
     Failed,
     None,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Its id; `None` for a test that several ids share.
+    /// The row's branch, or `None` for a condition that several branches share.
     pub branch: Option<Branch>,
-    /// Its number in the specification: `7a`.
+    /// The step number from the branch ID, such as `7a`.
     pub label: String,
-    /// Does it stand below a test that it shares?
+    /// Whether the row is nested under a shared condition.
     pub inner: bool,
     pub mark: Reached,
     pub answer: Answer,
-    /// What is tested, or done.
+    /// The condition that is tested, or the action that is performed.
     pub text: Line,
-    /// What followed, when it was taken.
+    /// The effect of the branch, if it was taken.
     pub effect: Line,
     pub end: bool,
 }
@@ -56,17 +56,17 @@ pub struct List {
     pub rows: Vec<Row>,
 }
 
-/// A procedure's steps while it ran once.
+/// The steps of one call of a procedure.
 #[derive(Debug)]
 struct Visit<'a> {
     procedure: Procedure,
-    /// All that it could take: see [`ids_of`].
+    /// All branches of the procedure, as ordered by [`ids_of`].
     ids: Vec<Branch>,
     steps: Vec<&'a Step>,
 }
 
 impl Visit<'_> {
-    /// Does this branch stand at the last one that was taken, or after it?
+    /// Whether `branch` can be part of this call, because it does not precede the last branch taken.
     fn goes_on_to(&self, branch: Branch) -> bool {
         let place = |branch: Branch| self.ids.iter().position(|known| *known == branch);
         let last = self.steps.last();
@@ -74,7 +74,7 @@ impl Visit<'_> {
     }
 }
 
-/// The lists of the procedures in which something was decided; of the first one when nothing was.
+/// Returns a list for each procedure call that made a decision, or for the first call if none did.
 pub(super) fn lists(values: &Values<'_>, reference: BranchTexts<'_>) -> Vec<List> {
     let visits = visits(&values.watched.steps);
     let decides = |visit: &&Visit<'_>| {
@@ -92,14 +92,15 @@ pub(super) fn lists(values: &Values<'_>, reference: BranchTexts<'_>) -> Vec<List
     chosen.into_iter().map(list).collect()
 }
 
-/// The runs of procedures, by their first steps. A procedure that is called again begins anew: its steps go back.
+/// Groups steps into procedure calls, in order of their first steps. A step that goes back to an earlier branch starts
+/// a new call.
 fn visits(steps: &[Step]) -> Vec<Visit<'_>> {
     let mut visits: Vec<Visit<'_>> = Vec::new();
     for step in steps {
         let procedure = step.branch.procedure();
         let open = visits.iter_mut().rev().find(|v| v.procedure == procedure);
         match open {
-            // A loop takes the same step again.
+            // A repeated step is a loop iteration, not a new call.
             Some(visit) if visit.goes_on_to(step.branch) => visit.steps.push(step),
             _ => visits.push(Visit { procedure, ids: ids_of(procedure), steps: vec![step] }),
         }
@@ -107,7 +108,7 @@ fn visits(steps: &[Step]) -> Vec<Visit<'_>> {
     visits
 }
 
-/// The ids of a procedure in the order of the specification, which is not always that of the table.
+/// Returns a procedure's branches ordered by step number, which can differ from their order in the branch table.
 pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
     let mut ids: Vec<Branch> = BRANCHES.iter().copied().filter(|branch| branch.procedure() == procedure).collect();
     let prefix = |id: &Branch| Number::of(id.id()).prefix;
@@ -122,7 +123,7 @@ pub fn ids_of(procedure: Procedure) -> Vec<Branch> {
     ids
 }
 
-/// An id taken apart: `HANDLE-LAST`, 7, `-UNCOMMITTED`.
+/// A branch ID split into its parts: `HANDLE-LAST`, 7, `-UNCOMMITTED`.
 #[derive(Clone, Copy, Debug)]
 struct Number<'a> {
     prefix: &'a str,
@@ -142,13 +143,13 @@ impl<'a> Number<'a> {
         Self { prefix: &id[..at], number: tail[..end].parse().unwrap_or(0), rest: &tail[end..] }
     }
 
-    /// `7a`, and what it stands below: `7`. Only letters and digits count.
+    /// Returns the letters and digits that directly follow the number: `b1` for `7b1`.
     fn label(&self) -> &'a str {
         self.rest.split('-').next().unwrap_or("")
     }
 }
 
-/// The number of an id as it stands at its row: `7b1`; empty when it has none.
+/// Returns the step number of a branch, such as `7b1`. Empty if its ID has none.
 pub fn label(branch: Branch) -> String {
     let number = Number::of(branch.id());
     if number.number == 0 && number.rest.is_empty() {
@@ -159,20 +160,20 @@ pub fn label(branch: Branch) -> String {
     label
 }
 
-/// The label of the test that an id shares with its siblings: `7b` for `7b1`, `7` for `7a`.
+/// Returns the label of the enclosing condition: `7b` for `7b1`, and `7` for `7a`.
 fn parent(label: &str) -> &str {
     let last = label.chars().next_back();
     let same = |c: char| c.is_ascii_digit() == last.is_some_and(|last| last.is_ascii_digit());
     label.trim_end_matches(same)
 }
 
-/// Does the test of that label stand above this id, or above one that does?
+/// Whether `label` is nested under `heading`, at any depth.
 fn is_above(heading: &str, label: &str) -> bool {
     let above = parent(label);
     !above.is_empty() && (above == heading || is_above(heading, above))
 }
 
-/// What became of the row before, at one depth.
+/// The outcome of the previous row at one nesting depth, which determines whether an `else` is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Before {
     Nothing,
@@ -190,10 +191,10 @@ struct Rail<'a> {
     values: &'a Values<'a>,
     reference: BranchTexts<'a>,
     steps: &'a [&'a Step],
-    /// The place of the last id taken.
+    /// The index of the last branch taken.
     last: usize,
     headings: Vec<Heading>,
-    /// What became of the latest row at each depth.
+    /// The outcome of the latest row at each nesting depth.
     before: [Before; 3],
     rows: Vec<Row>,
 }
@@ -234,12 +235,12 @@ impl<'a> Rail<'a> {
         if self.headings.iter().any(|heading| !heading.held) {
             return;
         }
-        // Ids without a number are handlers of their own.
+        // An unnumbered branch is a separate handler, so it is listed only if it was taken.
         if label.is_empty() && self.step(branch).is_none() {
             return;
         }
         let depth = self.headings.len().min(2);
-        // What the heading of a first sibling is an alternative to, the sibling is not.
+        // If a branch has a heading, its `else` applies to the heading instead.
         let otherwise = branch.shape() == Shape::Else && entry.heading.is_empty();
         let step = self.step(branch);
         let reached = self.reached(place, depth, otherwise);
@@ -254,13 +255,13 @@ impl<'a> Rail<'a> {
         self.rows.push(Row { inner: depth > 0, end: place == self.last && step.is_some(), ..row });
     }
 
-    /// The heading of several ids.
+    /// Adds the row for a condition that several branches share.
     fn open(&mut self, place: usize, first: Branch, entry: &Entry<'_>, label: &str, ids: &[Branch]) {
         let below = |branch: &&Branch| {
             let below = self::label(**branch);
             below.len() > label.len() && below.starts_with(label)
         };
-        // An outer heading that did not hold hides what is below it.
+        // Rows under a false condition are omitted.
         if self.headings.iter().any(|heading| !heading.held) {
             return;
         }
@@ -328,7 +329,7 @@ impl<'a> Rail<'a> {
         }
     }
 
-    /// What was never reached has no values.
+    /// Fills a row's template. A row that was not reached shows monitor names but no values.
     fn text(&self, template: &str, step: Option<&Step>, mark: Reached) -> Line {
         match mark {
             Reached::Never => {
@@ -338,7 +339,7 @@ impl<'a> Rail<'a> {
         }
     }
 
-    /// The process ended at this step, the last one taken.
+    /// Whether the monitor aborted at this step.
     fn failed(&self, step: &Step) -> bool {
         let last = self.values.watched.steps.last();
         self.values.watched.after.state == State::Down && last.is_some_and(|last| std::ptr::eq(last, step))

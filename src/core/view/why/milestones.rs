@@ -11,8 +11,8 @@ use crate::view::inspect::fields::Names;
 use crate::view::log;
 use crate::view::phase_bar::PhaseBar;
 
-/// What has happened in the round that the phase bar shows: the action, the first timeout, and the leading candidate's
-/// proposal, acks and victory, in order.
+/// Returns the main events so far of the round in the phase bar, in order: the action, the first timeout, and the
+/// leading candidate's proposal, acks and victory.
 pub fn milestones(player: &Player, phases: &Phases, lang: Lang) -> Vec<Cause> {
     let bar = PhaseBar::of(player, phases);
     let Some(first) = bar.segments.iter().find(|segment| !segment.kind.is_steady()) else { return Vec::new() };

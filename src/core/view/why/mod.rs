@@ -1,12 +1,13 @@
-//! Why something happened: one event in words, as the decision list of its handler, what it changed, and its causes.
+//! The Why panel: explains an event by its handler's decision list, the state that it changed, and its causes.
 //!
-//! * `values`: what a template's `{names}` stand for: `{epoch}` is a value, `{@leader_acked}` the monitor of that rank,
-//!   `{#acked_me}` how many are in a set; `{me}` and `{peer}` are the two monitors; `{leader_acked?}` is missing when
-//!   it is none, and `{?acked_me}one{:}other{.}` chooses.
-//! * `decision_list`: the numbered decision list, with what was tested, taken and never reached.
-//! * `causes`: the causes, back to what somebody did, and what came of an event.
-//! * `clocks`: what clock skew or a clock jump contributed.
-//! * `answer`: who leads and why, in a sentence; `ahead`: what will come of an act.
+//! * `values` fills template placeholders. `{epoch}` is a value, `{@leader_acked}` the monitor with that rank, and
+//!   `{#acked_me}` the size of a set. `{me}` and `{peer}` are the two monitors. `{leader_acked?}` counts as missing if
+//!   it is unset, and `{?acked_me}one{:}other{.}` is a conditional.
+//! * `decision_list` lists the branches that were tested, taken and not reached.
+//! * `causes` traces an event back to an action, and forward to its effects.
+//! * `clocks` explains the effect of clock skew or a clock jump.
+//! * `answer` summarizes which monitor leads and why.
+//! * `forecast` predicts the result of a user action.
 
 mod ahead;
 mod answer;
@@ -41,27 +42,27 @@ use values::Values;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Why {
-    /// The event that is told: that which was asked for, or the one that it is part of.
+    /// The event that is explained: the requested one, or the event that it is a side effect of.
     pub event: EventId,
-    /// What happened: the words before a message, the message with its shape, the words after it.
+    /// The headline.
     pub head: Head,
-    /// When, and how long after it was sent or set.
+    /// The event's time, and the delay since the message was sent or the timer was armed.
     pub when: String,
-    /// What happened, in a sentence or two.
+    /// A description of the event in one or two sentences.
     pub story: Line,
-    /// The decision lists of the handlers in which something was decided, in order.
+    /// The decision list of each handler that made a decision, in order.
     pub lists: Vec<List>,
     pub steps: Vec<StepLine>,
-    /// The fields that changed, and whose they are; `None`: no monitor handled anything.
+    /// The monitor's name and its changed fields, or `None` if no monitor handled the event.
     pub changes: Option<(String, Vec<Story>)>,
-    /// What led to it, latest first.
+    /// The chain of causes, latest first.
     pub causes: Vec<Cause>,
 }
 
 /// The headline of an event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Head {
-    /// The words before the message, or all of them.
+    /// The text before the message label, or the whole headline if there is no message.
     pub before: String,
     pub message: Option<(Glyph, String)>,
     pub after: String,
@@ -74,7 +75,8 @@ pub struct StepLine {
     pub values: String,
 }
 
-/// The event to tell of when this one is asked for: what changed, was declared or sent is told with what was handled.
+/// Returns the event to explain in place of `event`. A side effect, such as a send or a state change, is explained by
+/// the event that caused it.
 pub fn subject<'p>(player: &'p Player, event: &'p Event) -> &'p Event {
     match event.kind {
         EventKind::Send
@@ -92,7 +94,7 @@ pub fn subject<'p>(player: &'p Player, event: &'p Event) -> &'p Event {
     }
 }
 
-/// The event before or after this one that the same monitor handled, leaving out what goes on all the time.
+/// Returns the next or previous event that the same monitor handled, skipping routine traffic.
 pub fn beside(player: &Player, id: EventId, forwards: bool) -> Option<EventId> {
     let event = subject(player, player.known_event(id)?);
     let alike = |other: &&Event| {
@@ -107,7 +109,7 @@ pub fn beside(player: &Player, id: EventId, forwards: bool) -> Option<EventId> {
     found.map(|event| event.id)
 }
 
-/// Explains an event; `None`: there is no such event.
+/// Explains an event, or returns `None` if it does not exist.
 pub fn explain(player: &Player, id: EventId, lang: Lang) -> Option<Why> {
     explain_with(player, id, &|branch| lang.branch(branch), lang)
 }
@@ -142,7 +144,7 @@ pub(crate) fn explain_with(player: &Player, id: EventId, reference: BranchTexts<
     })
 }
 
-/// The message of an event as its headline and chain say it: `propose 9`.
+/// Returns the icon and label of an event's message, such as `propose 9`.
 fn message(lang: Lang, event: &Event) -> Option<(Glyph, String)> {
     let kind = event.message?;
     Some((glyph::of(kind), log::message(lang, event)))
@@ -173,7 +175,7 @@ fn head(names: Names<'_>, event: &Event) -> Head {
     Head { before, message: message(lang, event), after }
 }
 
-/// `at 25.479 s, 36 ms after it was sent`.
+/// Describes an event's time: `at 25.479 s, 36 ms after it was sent`.
 fn when(names: Names<'_>, event: &Event) -> String {
     let lang = names.lang;
     let since = |phrase: Phrase, cause: &Event| {
@@ -188,7 +190,7 @@ fn when(names: Names<'_>, event: &Event) -> String {
     }
 }
 
-/// What happened, in the words of the branches that were taken.
+/// Describes an event by joining the texts of the branches that it took.
 fn story(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, reference: BranchTexts<'_>) -> Line {
     let Some(values) = values else {
         return lost(names, event);
@@ -202,7 +204,7 @@ fn story(names: Names<'_>, event: &Event, values: Option<&Values<'_>>, reference
         }
         said.push(branch);
         let entry = reference(branch);
-        // Chinese sentences follow each other without a blank.
+        // Chinese sentences are not separated by spaces.
         if !line.is_empty() && entry.sentence.is_ascii() {
             line.push(Role::Plain, " ");
         }

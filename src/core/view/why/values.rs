@@ -1,4 +1,4 @@
-//! The values of an event: what was compared or chosen, by name.
+//! Fills the placeholders in branch texts with the values that an event's handler compared or chose.
 
 use crate::mon::branches::{ValueInfo, ValueKind};
 use crate::mon::decision::{Step, Value};
@@ -11,7 +11,7 @@ use crate::view::inspect::fields::Names;
 use crate::view::wording::template::{decimal, push_decimal, push_fixed};
 use crate::view::wording::{Line, Phrase, Role, template};
 
-/// What stands for a score of whom may not lead, and of nobody: -1.
+/// The sentinel score of -1, in billionths, for a disallowed leader or no monitor.
 const DISALLOWED: i64 = -1_000_000_000;
 
 #[derive(Clone, Copy, Debug)]
@@ -24,14 +24,14 @@ pub(in crate::view) struct Values<'a> {
 type Found = (ValueKind, i64);
 
 impl Values<'_> {
-    /// Fills a template: with the values of `step` first, then with what the monitor and the message had, then with
-    /// those of the other steps.
+    /// Fills a template. Values are looked up in `step`, then in the monitor and the message, and then in the other
+    /// steps.
     pub(in crate::view) fn fill(&self, template: &str, step: Option<&Step>, role: Role) -> Line {
         let template = choose(template, &|name| self.is_something(name, step));
         template::fill_by(&template, role, &|name| self.say(name, step))
     }
 
-    /// Is that value known, and neither nobody nor an empty set?
+    /// Whether a value is known, and is neither negative (unset) nor an empty set.
     fn is_something(&self, name: &str, step: Option<&Step>) -> bool {
         match self.find(name, step) {
             Some((ValueKind::Int | ValueKind::Score, value)) => value >= 0,
@@ -40,7 +40,7 @@ impl Values<'_> {
         }
     }
 
-    /// All values of a step: `epoch 9, needed 3`.
+    /// Formats all values of a step: `epoch 9, needed 3`.
     pub(in crate::view) fn all_of(&self, step: &Step) -> String {
         let mut out = String::new();
         for (info, value) in step.branch.values().iter().zip(step.values) {
@@ -77,7 +77,7 @@ impl Values<'_> {
         Some(self.print(name, kind, value))
     }
 
-    /// `{me}` and `{peer}`: the monitor, and the sender of the message.
+    /// Resolves `{me}` to the handling monitor, and `{peer}` to the sender of the message.
     pub(super) fn who(&self, name: &str) -> Option<String> {
         let mon = match name {
             "me" => self.event.mon,
@@ -98,7 +98,7 @@ impl Values<'_> {
         step.and_then(of).or_else(|| self.known(name)).or_else(|| self.watched.steps.iter().find_map(of))
     }
 
-    /// What monitor and message had before anything was done.
+    /// Looks up a value in the monitor's state before the event, or in the message.
     fn known(&self, name: &str) -> Option<Found> {
         let m = &self.watched.before;
         let int = |value: i64| Some((ValueKind::Int, value));
@@ -168,7 +168,6 @@ impl Values<'_> {
                 }
                 self.names.ranks(&self.watched.before.monmap, set)
             }
-            // Not a score: it may not lead.
             ValueKind::Score if value == DISALLOWED => lang.owned(Phrase::WhyDisallowed),
             ValueKind::Score => score(value),
             ValueKind::Int if name == "strategy" => Strategy::ALL
@@ -183,7 +182,7 @@ impl Values<'_> {
     }
 }
 
-/// `{?name}one{:}other{.}`: one where the value is something, the other where it is not.
+/// Expands each `{?name}one{:}other{.}` to `one` if the value is set, and to `other` if it is not.
 fn choose(template: &str, is_something: &dyn Fn(&str) -> bool) -> String {
     let (mut out, mut rest) = (String::new(), template);
     while let Some((head, tail)) = rest.split_once("{?") {

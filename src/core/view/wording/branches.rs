@@ -13,15 +13,15 @@ use crate::text::Lang;
 
 pub(crate) const ENGLISH: &str = include_str!("../../text/locales/en/branches.txt");
 
-/// What is said of one branch. What is missing is empty.
+/// The texts for one branch. Texts that the catalog lacks are empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Entry<'a> {
     pub sentence: &'a str,
     pub test: &'a str,
-    /// What follows when it holds, with values, by the monitor.
+    /// A first-person template for what the monitor does if the condition holds.
     pub effect: &'a str,
     pub story: &'a str,
-    /// The test that it and its siblings share; only with the first of them.
+    /// The condition that the branch shares with its siblings. Set only on the first sibling.
     pub heading: &'a str,
 }
 
@@ -63,7 +63,7 @@ mod tests {
         }
     }
 
-    /// How long something takes is an option, and any scenario may set it.
+    /// Timeouts are options that a scenario can change.
     #[test]
     fn no_line_holds_a_number_of_seconds() {
         let units = ["s", "ms", "second", "seconds", "minute", "minutes"];

@@ -1,4 +1,4 @@
-//! How the page and its log say things.
+//! Formats simulation values as user-facing text.
 //!
 //! Phrases are declared in [`crate::text`]. This module maps values of the simulation to phrases, and renders phrases
 //! with their style marks (see [`template`]).
@@ -23,12 +23,12 @@ use crate::scenario::StateName;
 use crate::sim::invariants::Property;
 
 impl Lang {
-    /// A phrase that takes no values, for those who keep it or put more behind it.
+    /// Translates a phrase without placeholders into an owned string.
     pub fn owned(self, phrase: Phrase) -> String {
         self.say(phrase).to_owned()
     }
 
-    /// A phrase that takes no values, as a line.
+    /// Translates a phrase without placeholders into an unstyled line.
     pub fn plain(self, phrase: Phrase) -> Line {
         Line::plain(self.say(phrase))
     }
@@ -85,7 +85,7 @@ impl Lang {
         })
     }
 
-    /// A small number at the head of a sentence: `Three`; digits from ten on.
+    /// Spells out a number from 1 to 9 for the start of a sentence: `Three`. Other numbers use digits.
     pub fn number(self, n: usize) -> String {
         const WORDS: [Phrase; 9] = [
             Phrase::NumberOne,
@@ -101,7 +101,7 @@ impl Lang {
         n.checked_sub(1).and_then(|index| WORDS.get(index)).map_or_else(|| n.to_string(), |word| self.owned(*word))
     }
 
-    /// A list: `mon.a, mon.b and mon.c`.
+    /// Joins items into a list: `mon.a, mon.b and mon.c`.
     pub fn list<S: AsRef<str>>(self, items: &[S]) -> String {
         let mut out = String::new();
         for (i, item) in items.iter().enumerate() {
@@ -113,13 +113,13 @@ impl Lang {
         out
     }
 
-    /// A length of time for people: `0.04 s`, `12.5 s`.
+    /// Formats a duration in seconds: `0.04 s`, `12.5 s`.
     pub fn span(self, span: Span) -> String {
         let value = if span.0 < 1_000_000 { hundredths(span.0) } else { tenths(span.0) };
         Phrase::Seconds.with("n", value).text(self)
     }
 
-    /// A length of time where milliseconds matter: `36 ms`, `5.98 s`.
+    /// Formats a duration with higher precision: `36 ms`, `5.98 s`.
     pub fn span_fine(self, span: Span) -> String {
         if span.0 < 1_000_000 {
             let ms = (span.0 + 500) / 1_000;
@@ -141,7 +141,7 @@ impl Lang {
         phrase.with("span", self.span_fine(offset.distance(ClockOffset::ZERO))).text(self)
     }
 
-    /// The same in less room: `+8 s`, `−200 ms`, `correct`.
+    /// Formats a clock's offset compactly: `+8 s`, `−200 ms`, `correct`.
     pub(crate) fn signed_clock_offset(self, offset: ClockOffset) -> String {
         let sign = match offset.as_ms() {
             0 => return self.owned(Phrase::ClockCorrect),
@@ -151,12 +151,12 @@ impl Lang {
         [sign, &self.span_fine(offset.distance(ClockOffset::ZERO))].concat()
     }
 
-    /// What is left of a timer: `5.0 s`.
+    /// Formats a timer's remaining time: `5.0 s`.
     pub fn span_left(self, span: Span) -> String {
         Phrase::Seconds.with("n", tenths(span.0)).text(self)
     }
 
-    /// A length of time in whole seconds, where it is one: `10 s`, `2.5 s`.
+    /// Formats a duration in seconds, omitting a zero decimal: `10 s`, `2.5 s`.
     pub fn span_whole(self, span: Span) -> String {
         if (span.0 + 50_000) % 1_000_000 < 100_000 {
             return Phrase::Seconds.with("n", (span.0 + 50_000) / 1_000_000).text(self);

@@ -1,11 +1,11 @@
-//! What can be set, in words: what each setting is called, and what it does, in a line.
+//! The labels, descriptions, units and error messages of settings.
 
 use super::{Lang, Phrase};
 use crate::mon::release::options::Unit;
 use crate::scenario::settings::{Group, Setting, Wrong};
 
 impl Lang {
-    /// What a setting is called; Ceph's options have their own names.
+    /// Returns a setting's label. Ceph options keep their untranslated names.
     pub fn setting(self, setting: Setting) -> &'static str {
         match setting.option() {
             Some(option) => option.name,
@@ -25,13 +25,13 @@ impl Lang {
             (Setting::Shortest | Setting::Longest, _) => self.say(Phrase::SetMillis),
             (Setting::Loss | Setting::Duplicate, _) => "%",
             (_, Some(Unit::Seconds)) => self.say(Phrase::SetSeconds),
-            // Of a lease; the others are factors of nothing that stands here.
+            // Only the `_factor` options multiply another setting, the lease.
             (_, Some(Unit::Factor)) if self.setting(setting).ends_with("_factor") => "×",
             _ => "",
         }
     }
 
-    /// What settings that belong together are called.
+    /// Returns the heading of a group of settings.
     pub fn settings_group(self, of: Group) -> &'static str {
         self.say(group(of))
     }

@@ -13,7 +13,7 @@ use crate::scenario::StateName;
 use crate::text::{Lang, Piece, Said, pieces};
 
 named! {
-    /// What a hue on the screen means: a state of a monitor, or a fault.
+    /// A semantic color: a monitor state, or a fault.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Tone by name {
         Leader => "leader",
@@ -58,14 +58,14 @@ pub struct Run {
 pub struct Line(pub Vec<Run>);
 
 impl Line {
-    /// A line that stands out in no way.
+    /// Creates an unstyled line.
     pub fn plain(text: impl Into<String>) -> Self {
         let mut line = Self::default();
         line.push(Role::Plain, &text.into());
         line
     }
 
-    /// What it says, without its roles.
+    /// Returns the line's text without styles.
     pub fn text(&self) -> String {
         self.0.iter().map(|run| run.text.as_str()).collect()
     }
@@ -113,7 +113,7 @@ fn fixed(n: u64, digits: u32) -> String {
     text
 }
 
-/// Appends `n` with its last `digits` digits behind a point.
+/// Appends `n` as a fixed-point number with `digits` decimals.
 pub fn push_fixed(out: &mut String, n: u64, digits: u32) {
     let scale = 10_u64.pow(digits);
     push_decimal(out, n / scale);
@@ -131,7 +131,7 @@ impl Said {
         styled(None, |emit| self.render(lang, emit))
     }
 
-    /// Renders styled text in which `{=tone}` has the colour `tone`.
+    /// Renders styled text in which `{=tone}` has the color `tone`.
     pub fn toned_line(&self, tone: Tone, lang: Lang) -> Line {
         styled(Some(tone), |emit| self.render(lang, emit))
     }
@@ -147,9 +147,11 @@ pub(crate) fn styled(tone: Option<Tone>, render: impl FnOnce(&mut dyn FnMut(Piec
     line
 }
 
-/// Fills a template with values found by their names, each in a role; monitors (`{me}`, `{peer}`, `{@rank}`) stand out
-/// in no way. One that is not found is left out with the blank
-/// before it, or, between brackets, with all that stands there: `enough are alive[, {alive} ≥ {needed}]`.
+/// Fills a template with the values that `lookup` returns, styled as `role`. Monitor names (`{me}`, `{peer}`,
+/// `{@rank}`) are not styled.
+///
+/// A missing value is omitted along with the space before it. Within brackets, the whole section is omitted:
+/// `enough are alive[, {alive} ≥ {needed}]`.
 pub fn fill_by(template: &str, role: Role, value: &dyn Fn(&str) -> Option<String>) -> Line {
     let mut line = Line::default();
     let mut rest = template;
@@ -166,7 +168,7 @@ pub fn fill_by(template: &str, role: Role, value: &dyn Fn(&str) -> Option<String
     line
 }
 
-/// Appends a piece of a template; true: all its values were found.
+/// Appends part of a template, and returns whether all its values were found.
 fn append_filled(line: &mut Line, template: &str, role: Role, value: &dyn Fn(&str) -> Option<String>) -> bool {
     let (mut text, mut all) = (String::new(), true);
     pieces(template, &mut |piece| match piece {
