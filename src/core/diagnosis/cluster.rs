@@ -1,4 +1,4 @@
-//! Combines the observations into one picture of the cluster, for the rules to examine.
+//! Combines the observations into one model of the cluster, for the rules to examine.
 
 use std::collections::BTreeSet;
 
@@ -9,15 +9,16 @@ use crate::input::cluster::{choose_monmap, is_unrelated};
 use crate::input::logs::{Instant, Kind};
 use crate::input::observation::{Fact, Message, Monmap, Observation, unnamed_rank};
 
-/// Damaged input can name any number of monitors.
+/// The limit on monitors, because corrupt input can name any number of them.
 const MAX_MONITORS: usize = 64;
-/// Logs that were collected together can end hours apart, for example if their time zones differ.
+/// A log that ends this long before another is outdated. Logs that were collected together can end hours apart, for
+/// example if their time zones differ.
 const MAX_LOG_AGE_US: i64 = 24 * 3_600 * 1_000_000;
 
 pub(super) struct Cluster<'a> {
     pub all: &'a [Observation],
     pub monmap: Option<&'a Monmap>,
-    /// The members of the monmap first.
+    /// All known monitors, with the members of the monmap first.
     pub monitors: Vec<Monitor<'a>>,
     /// Monitors that answered for an unrelated cluster. They are not in `monitors`.
     pub unrelated: Vec<String>,
@@ -58,7 +59,7 @@ impl<'a> Cluster<'a> {
         Self { all, monmap, monitors, unrelated, verdict, logs_end }
     }
 
-    /// The quorum that says who is in and who is out.
+    /// Returns the current quorum, if its members are known.
     pub fn quorum(&self) -> Option<&Claim<'a>> {
         self.verdict.last.as_ref().filter(|claim| self.verdict.is_current && !claim.members.is_empty())
     }
@@ -71,7 +72,7 @@ impl<'a> Cluster<'a> {
         self.verdict.last.as_ref().and_then(|claim| claim.size).or(self.monmap.map(|monmap| monmap.members.len()))
     }
 
-    /// `None` if no monmap is known.
+    /// Whether a monitor is in the monmap. `None` if the monmap or the monitor's name is unknown.
     pub fn is_member(&self, name: &str) -> Option<bool> {
         self.monmap.filter(|_| !name.is_empty() && unnamed_rank(name).is_none()).map(|it| it.member(name).is_some())
     }
@@ -90,7 +91,8 @@ impl<'a> Cluster<'a> {
         monmaps.find_map(|monmap| monmap.member(name)?.address.as_deref())
     }
 
-    /// Who must not lead, and the output that says so. Only an output with the current monmap counts.
+    /// Returns the disallowed leaders and the output that lists them. Only output with the current monmap is
+    /// considered.
     pub fn barred_leaders(&self) -> Option<(&'a Observation, &'a [String])> {
         let ours = self.monmap?;
         let barred = |observation: &'a Observation| {
@@ -135,7 +137,7 @@ impl<'a> Cluster<'a> {
     }
 }
 
-/// The input does not say which of two clusters its owner is asking about.
+/// Returns a conflict if the input describes two clusters, since it is unclear which one to diagnose.
 fn other_cluster<'a>(all: &'a [Observation], ours: Option<&'a Monmap>) -> Option<Conflict<'a>> {
     let own = all.iter().find(|it| it.monmap().zip(ours).is_some_and(|(its, ours)| std::ptr::eq(its, ours)))?;
     let is_other_quorum = |it: &Observation| {
@@ -146,7 +148,7 @@ fn other_cluster<'a>(all: &'a [Observation], ours: Option<&'a Monmap>) -> Option
     others.find_map(|other| Conflict::of_clusters(own, other))
 }
 
-/// What a monitor's own evidence says, when no quorum lists its members.
+/// Whether a monitor is in quorum according to its own evidence. Used if no quorum lists its members.
 fn own_membership(monitor: &Monitor<'_>, all: &[Observation]) -> Option<bool> {
     if monitor.is_stopped() || monitor.outside_state().is_some() {
         return Some(false);

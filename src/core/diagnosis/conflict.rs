@@ -1,7 +1,7 @@
 //! Finds files that contradict each other.
 //!
 //! Status output has no timestamp. Within one file the later output wins, and election epochs order some outputs. Any
-//! other pair can be in either order, so a healthy output next to a failure proves no quorum.
+//! other pair can be in either order, so a healthy output next to a failure does not prove that there is a quorum.
 
 use super::monitor::Monitor;
 use super::quorum::Claim;
@@ -15,7 +15,7 @@ pub(super) struct Conflict<'a> {
     pub disputed: Option<&'a str>,
     subject: &'a str,
     text: Phrase,
-    /// The healthy side first.
+    /// The conflicting observations, with the healthy one first.
     pub sides: [&'a Observation; 2],
 }
 
@@ -24,7 +24,7 @@ impl<'a> Conflict<'a> {
         (sides[0].source.file != sides[1].source.file).then_some(Self { disputed: None, subject, text, sides })
     }
 
-    /// `other` is the status output of another cluster.
+    /// Creates a conflict between status output from two different clusters.
     pub fn of_clusters(ours: &'a Observation, other: &'a Observation) -> Option<Self> {
         Self::new(Strings::ConflictClusters, "", [ours, other])
     }
@@ -39,7 +39,8 @@ impl<'a> Conflict<'a> {
         self.text == Strings::ConflictMemberFailed && !self.subject.is_empty() && !self.is_missing_socket()
     }
 
-    /// `election` is the last of a storm that lasts until the logs end.
+    /// Creates a conflict between a stable quorum and the last election of a storm that continues to the end of the
+    /// logs.
     pub fn of_storm(stable: &'a Observation, election: &'a Observation) -> Option<Self> {
         Self::new(Strings::ConflictStorm, "", [stable, election])
     }
@@ -85,7 +86,8 @@ fn answer(observation: &Observation) -> Option<&Answer> {
     if let Fact::Answer(answer) = &observation.fact { Some(answer) } else { None }
 }
 
-/// A monitor that answers in one file and fails in another, or that is both in and out of quorum in one epoch.
+/// Returns a conflict if a monitor answers in one file and fails in another, or is both in and out of quorum in one
+/// epoch.
 pub(super) fn of_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>> {
     let replies = last_replies(monitor);
     let conflict = |first: &'a Observation, second: &'a Observation| {
@@ -102,7 +104,7 @@ pub(super) fn of_monitor<'a>(monitor: &Monitor<'a>) -> Option<Conflict<'a>> {
     replies.iter().find_map(|first| replies.iter().find_map(|second| conflict(first, second)))
 }
 
-/// What contradicts the newest quorum in status output. `claims` are all the quorums in status output.
+/// Returns the conflicts with `quorum`, the newest of the `claims` in status output.
 pub(super) fn of_quorum<'a>(
     quorum: &Claim<'a>,
     claims: &[Claim<'a>],
@@ -162,8 +164,8 @@ fn leader<'a>(claim: &Claim<'a>) -> Option<&'a str> {
     claim.leader.or(claim.members.first().filter(|_| is_classic).map(String::as_str))
 }
 
-/// Status output is assumed to be newer than the logs. That is false if the logs show its quorum ending, and unsafe if
-/// they end without one.
+/// Returns a conflict if the logs contradict the quorum in status output. Status output is normally assumed to be
+/// newer, but that is false if the logs show its quorum ending, and unsafe if they end without a quorum.
 fn of_logs<'a>(quorum: &Claim<'a>, members: &[&Monitor<'a>], all: &'a [Observation]) -> Option<Conflict<'a>> {
     let mut elections = all.iter().filter(|it| it.period.is_some()).filter_map(Claim::of);
     let last = elections.rfind(|it| matches!(it.observation.fact, Fact::Election(_)));

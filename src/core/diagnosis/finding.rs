@@ -1,4 +1,4 @@
-//! A finding in words, with its evidence and next steps.
+//! Renders the results of the rules as findings, with their evidence and next steps.
 
 use std::mem::discriminant;
 
@@ -30,12 +30,12 @@ pub struct Finding {
     pub next: Vec<NextStep>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub learn_more: Option<LearnMore>,
-    /// Whether it explains why its monitors are out of quorum.
+    /// Whether the finding explains why its monitors are out of quorum.
     #[serde(skip)]
     pub(crate) is_explanation: bool,
     #[serde(skip)]
     pub(crate) kind: Cause,
-    /// The incidents in the timeline that it accounts for.
+    /// The kinds of timeline incidents that the finding accounts for.
     #[serde(skip)]
     pub(crate) explains: &'static [Kind],
 }
@@ -71,14 +71,14 @@ pub struct LearnMore {
 }
 
 impl LearnMore {
-    /// How to find both from the command line.
+    /// Returns a hint on how to open the story and the lesson from the command line.
     pub fn text(&self, lang: Lang) -> String {
         let number = self.lesson.split('-').next().unwrap_or_default().trim_start_matches('0');
         Phrase::ReportSeeStory.with("story", self.story.as_str()).with("number", number).text(lang)
     }
 }
 
-/// When the logs show it.
+/// When and how often a finding's evidence occurs in the logs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Occurrence {
@@ -103,7 +103,7 @@ pub struct Quote {
 }
 
 impl Quote {
-    /// `ceph-mon.c.log:212`
+    /// Returns the file and line, such as `ceph-mon.c.log:212`.
     pub fn location(&self) -> String {
         self.line.map_or_else(|| self.file.clone(), |line| format!("{}:{line}", self.file))
     }
@@ -121,7 +121,7 @@ pub struct NextStep {
     pub changes_cluster: bool,
 }
 
-/// Puts the results of the rules into words.
+/// Renders the results of the rules as text.
 pub(super) struct Writer<'a> {
     pub cluster: &'a Cluster<'a>,
     pub files: &'a [String],
@@ -215,7 +215,7 @@ impl Writer<'_> {
         };
         let alike = || detection.evidence.iter().filter(is_alike);
         let period = alike().filter_map(|it| it.period).reduce(Period::union)?;
-        // One election is evidence for the instant at which it ended.
+        // A single election is dated by its end.
         let is_one_election = matches!(first.fact, Fact::Election(_)) && alike().count() == 1;
         let period = if is_one_election { Period::at(period.last) } else { period };
         let counts = alike().map(|it| it.count);

@@ -1,4 +1,4 @@
-//! What the observations say about one monitor.
+//! Derives one monitor's state from the observations about it.
 
 use crate::input::logs::Instant;
 use crate::input::observation::{Answer, Fact, Message, Observation};
@@ -7,11 +7,11 @@ use crate::mon::State;
 const SECOND_US: i64 = 1_000_000;
 /// A healthy monitor probes or elects for a few seconds at most.
 const MIN_STUCK_US: i64 = 20 * SECOND_US;
-/// A monitor can go on logging for so long after a fatal error.
+/// The longest time for which a monitor keeps logging after a fatal error.
 const MAX_EXIT_US: i64 = 30 * SECOND_US;
-/// The lines of one start are at most so far apart.
+/// The longest time between the log lines of one startup.
 const MAX_STARTUP_US: i64 = 2 * SECOND_US;
-/// Earlier errors get a finding of their own.
+/// The number of final errors that are attributed to an exit. Earlier errors get a separate finding.
 const MAX_LAST_ERRORS: usize = 3;
 
 /// The process ends after these messages.
@@ -44,18 +44,18 @@ pub(super) const FATAL: &[Message] = &[
 pub(super) struct Monitor<'a> {
     /// Empty if the input does not name the monitor.
     pub name: &'a str,
-    /// The observations whose subject it is.
+    /// The observations about this monitor.
     pub observations: Vec<&'a Observation>,
-    /// The last logged election that it was part of.
+    /// The last logged election that included this monitor.
     pub last_joined: Option<&'a Observation>,
-    /// `None` if the input does not say.
+    /// Whether the monitor is in quorum, or `None` if the input does not say.
     pub in_quorum: Option<bool>,
 }
 
 impl<'a> Monitor<'a> {
     pub fn new(name: &'a str, all: &'a [Observation]) -> Self {
         let is_subject = |it: &&Observation| match it.fact {
-            // These name the sender of the message second.
+            // In these messages, the second monitor is only the sender.
             Fact::Message(Message::LeaseExpired | Message::FutureStamp, _) => it.monitors[0] == name,
             Fact::Election(_) | Fact::Quorum(_) => false,
             _ => it.is_about(name),
@@ -84,7 +84,7 @@ impl<'a> Monitor<'a> {
         self.observations.iter().copied().filter(|it| kinds.iter().any(|kind| it.is(*kind))).collect()
     }
 
-    /// Its newest answer to `mon_status`.
+    /// Returns the monitor's newest `mon_status` output.
     pub fn answer(&self) -> Option<(&'a Observation, &'a Answer)> {
         let answers = self.observations.iter().filter_map(|it| match &it.fact {
             Fact::Answer(answer) => Some((*it, answer)),
@@ -96,7 +96,7 @@ impl<'a> Monitor<'a> {
         })
     }
 
-    /// The last state that it has logged since it started.
+    /// Returns the last state that the monitor logged since it started.
     pub fn logged_state(&self) -> Option<(&'a Observation, State)> {
         let start = self.find(|fact| matches!(fact, Fact::Message(Message::Started, _)));
         let observation = self.find(|fact| matches!(fact, Fact::State(_)));
@@ -105,7 +105,7 @@ impl<'a> Monitor<'a> {
         Some((observation, state))
     }
 
-    /// Its answer, or else the last state in the logs.
+    /// Returns the state from `mon_status`, or else the last logged state.
     pub fn state(&self) -> Option<(&'a Observation, State)> {
         self.answer().map(|(observation, answer)| (observation, answer.state)).or_else(|| self.logged_state())
     }
@@ -114,7 +114,7 @@ impl<'a> Monitor<'a> {
         self.find(|fact| *fact == Fact::Log)?.at()
     }
 
-    /// The logged state in which it has been out of quorum for longer than an election takes.
+    /// Returns the logged state, if the monitor has been out of quorum in it for longer than an election takes.
     pub fn stuck_state(&self) -> Option<(&'a Observation, State)> {
         let (observation, state) = self.logged_state().filter(|(_, state)| !state.in_quorum())?;
         let period = observation.period?;
@@ -127,7 +127,7 @@ impl<'a> Monitor<'a> {
         ((end.since(period.first) >= MIN_STUCK_US || has_slow_ops) && !has_rejoined).then_some((observation, state))
     }
 
-    /// The occurrences of these messages that nothing newer has overtaken.
+    /// Returns the occurrences of these messages that newer evidence has not superseded.
     pub fn current(&self, kinds: &[Message]) -> Vec<&'a Observation> {
         let mut found = self.messages(kinds);
         found.retain(|message| self.in_quorum != Some(true) && !self.is_overtaken(message));
@@ -135,7 +135,7 @@ impl<'a> Monitor<'a> {
         found
     }
 
-    /// The unrecognized errors that it logged last, which may be why it exited.
+    /// Returns the monitor's last unrecognized errors, which may explain its exit.
     pub fn last_errors(&self) -> Vec<&'a Observation> {
         let mut errors = self.current(&[Message::Unrecognized]);
         errors.split_off(errors.len().saturating_sub(MAX_LAST_ERRORS))
@@ -170,7 +170,8 @@ impl<'a> Monitor<'a> {
             || state.is_some_and(|(seen, _)| seen.at().is_some() && is_later(seen, MAX_EXIT_US))
     }
 
-    /// A journal records every exit, and often nothing else after a start that succeeds.
+    /// Whether the service started successfully after `failure`. The journal records every exit, but often nothing
+    /// after a successful start.
     fn has_service_recovered(&self, failure: &Observation) -> bool {
         let Some(start) = latest(self.messages(&[Message::ServiceStarted]).into_iter()) else { return false };
         // The journal's timestamps and Ceph's may be in different zones.
@@ -180,7 +181,7 @@ impl<'a> Monitor<'a> {
             && self.find(|fact| *fact == Fact::Process { is_running: false }).is_none()
     }
 
-    /// Why the process is known not to be running. Empty if it is running, or may be.
+    /// Returns the evidence that the process is not running. Empty if it may be running.
     pub fn stop_evidence(&self) -> Vec<&'a Observation> {
         let answer = self.answer().map(|(observation, _)| observation);
         let process = self.find(|fact| matches!(fact, Fact::Process { .. }));
@@ -200,7 +201,7 @@ impl<'a> Monitor<'a> {
         !self.stop_evidence().is_empty()
     }
 
-    /// The state in which it is running without being in a quorum, if the evidence rules out a passing election.
+    /// Returns the state of a monitor that is running but out of quorum, unless it may just be in a brief election.
     pub fn outside_state(&self) -> Option<(&'a Observation, State)> {
         let state = match self.answer() {
             Some((observation, answer)) => Some((observation, answer.state)),

@@ -1,4 +1,4 @@
-//! The last known state of each monitor. The report's list of monitors and the picture are both derived from it.
+//! The last known state of each monitor, from which the report's monitor list and the cluster view are derived.
 
 use super::cluster::Cluster;
 use super::finding::{Finding, Writer};
@@ -15,21 +15,21 @@ const MAX_LOG_LAG_US: i64 = 10_000_000;
 
 pub(crate) struct ObservedMonitor {
     pub name: String,
-    /// False only if a monmap is known and does not list it.
+    /// Whether the monitor is in the monmap. Assumed if no monmap is known.
     pub is_member: bool,
-    /// Whether its position in the list is its rank. Some outputs list the members in another order.
+    /// Whether the monitor's position in the list is its rank. Some outputs list the members in another order.
     pub is_ranked: bool,
     /// `None` if the input does not say.
     pub state: Option<State>,
     /// Whether the state follows from other output, rather than being reported.
     pub is_inferred: bool,
-    /// Whether it is known to be running. Relevant only without a state.
+    /// Whether the monitor is known to be running. Relevant only if `state` is `None`.
     pub is_running: bool,
     pub in_quorum: Option<bool>,
     pub epoch: Option<u64>,
-    /// Whether the input has its own `mon_status`.
+    /// Whether the input includes this monitor's `mon_status`.
     pub has_answered: bool,
-    /// The monitors that have answered its probes, including itself.
+    /// The monitors that have answered this monitor's probes, including itself.
     pub reached: Vec<String>,
 }
 
@@ -77,7 +77,7 @@ fn observe(monitor: &Monitor<'_>, cluster: &Cluster<'_>, findings: &[Finding]) -
             (answer.map(|answer| answer.state).filter(|state| state.in_quorum()), false, quorum.epoch)
         }
         (Some(quorum), _) => {
-            // The report makes the same assumption, and says so.
+            // If the leader is not named, assume the lowest rank, as the report's notes state.
             let leads = quorum.leader.unwrap_or(&quorum.members[0]) == monitor.name;
             let state = if leads { State::Leader } else { State::Peon };
             let is_named = quorum.leader.is_some() && (leads || !quorum.is_logged());
@@ -127,7 +127,7 @@ pub(super) fn status(monitor: &Monitor<'_>, writer: &Writer<'_>, findings: &[Fin
     }
 }
 
-/// The state in words, and the observation that shows it.
+/// Describes a monitor's state, and returns the observation that shows it.
 fn describe<'a>(
     observed: &ObservedMonitor,
     monitor: &Monitor<'a>,

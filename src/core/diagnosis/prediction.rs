@@ -1,4 +1,4 @@
-//! What the simulator predicts for an imported cluster. No finding depends on it.
+//! Simulated predictions for an imported cluster. No finding depends on them.
 
 use serde::Serialize;
 
@@ -13,7 +13,7 @@ use crate::text::{Lang, Phrase, Said};
 
 /// How long a restarted daemon is down. `PredictedRestart` and `DiagnosisRestart` state this.
 const RESTART_DOWNTIME: Span = Span::from_secs(5);
-/// An outage depends on where in the 3 s lease cycle it begins.
+/// The start offsets to simulate. An outage's length depends on where in the 3 s lease cycle it begins.
 const PHASES: [Span; 3] = [Span::ZERO, Span::from_secs(1), Span::from_secs(2)];
 /// Larger clusters are slow to simulate, so only one phase is tried.
 const MAX_SWEPT_MONITORS: usize = 9;
@@ -30,7 +30,7 @@ pub struct Prediction {
 #[derive(Clone, Copy)]
 pub(crate) struct Outage {
     pub leader: MonId,
-    /// In the run that can be replayed.
+    /// The duration in the run that can be replayed.
     pub ms: u64,
     pub range_ms: [u64; 2],
 }
@@ -73,7 +73,7 @@ impl<'a> Simulator<'a> {
         &self.scenario.monitors[monitor.index()].name
     }
 
-    /// `None` if the cluster ends without a quorum.
+    /// Simulates the outage that `actions` cause. Returns `None` if the cluster ends without a quorum.
     pub fn outage(&self, actions: &[(Span, Action)]) -> Option<Outage> {
         let run = |phase: &Span| {
             let delayed: Actions = actions.iter().map(|(after, action)| (*after + *phase, action.clone())).collect();
@@ -101,7 +101,7 @@ impl<'a> Simulator<'a> {
     }
 }
 
-/// The recovery of a lost quorum, or the cost of the restart plan.
+/// Predicts the recovery of a lost quorum, or the outages that the restart plan causes.
 pub(super) fn for_report(report: &Report, scenario: &Scenario, lang: Lang) -> Vec<Prediction> {
     let Origin::Ceph { down, .. } = &scenario.origin else { return Vec::new() };
     let stopped = || report.findings.iter().filter(|it| it.kind == Cause::Stopped).flat_map(|it| &it.monitors);

@@ -1,4 +1,4 @@
-//! Decides whether the observations show a quorum, and which.
+//! Decides whether the observations show a quorum, and which monitors are in it.
 
 use serde::Serialize;
 
@@ -12,13 +12,13 @@ use crate::input::timeline::Change;
 use crate::mon::State;
 
 const SECOND_US: i64 = 1_000_000;
-/// So many unrequested elections, each within `MAX_STORM_GAP_US` of the next, are an election storm.
+/// This many unrequested elections, each within `MAX_STORM_GAP_US` of the next, count as an election storm.
 const MIN_STORM_ELECTIONS: usize = 4;
 const MAX_STORM_GAP_US: i64 = 40 * SECOND_US;
 const MIN_STORM_US: i64 = 15 * SECOND_US;
 /// A quorum of this age has outlasted any storm in the logs.
 const MIN_STABLE_SECS: u64 = 45;
-/// Health checks can report the previous quorum for so long after an election.
+/// How long after an election health checks can still report the previous quorum.
 const MAX_HEALTH_LAG_US: i64 = 60 * SECOND_US;
 /// A shorter time without a quorum may be an ordinary election.
 const MIN_OUTAGE_US: i64 = 9 * SECOND_US;
@@ -42,7 +42,7 @@ pub(super) struct Verdict<'a> {
     pub state: QuorumState,
     /// The newest quorum. It may have ended.
     pub last: Option<Claim<'a>>,
-    /// Whether `last` still says who is in the quorum.
+    /// Whether `last_quorum` still describes the current membership.
     pub is_current: bool,
     /// The elections of a storm that lasts until the logs end.
     pub storm: Vec<&'a Observation>,
@@ -52,7 +52,7 @@ pub(super) struct Verdict<'a> {
     pub outage: Option<(Vec<&'a str>, Instant)>,
     /// A monitor's own state, if that is the only evidence of the quorum.
     pub witness: Option<(&'a Observation, State)>,
-    /// If there is any, the state is unknown.
+    /// Contradictions in the evidence. If there are any, `state` is `Unknown`.
     pub conflicts: Vec<Conflict<'a>>,
 }
 
@@ -65,7 +65,7 @@ pub(super) struct Inputs<'a, 'b> {
     pub strays: Vec<&'a str>,
 }
 
-/// `conflicts` are those that are already known.
+/// Determines the quorum state. `conflicts` holds the conflicts found so far.
 pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a>>) -> Verdict<'a> {
     let logged = inputs.logged_claim();
     let is_outdated = |status: &Claim<'_>| {
@@ -74,7 +74,7 @@ pub(super) fn decide<'a>(inputs: &Inputs<'a, '_>, mut conflicts: Vec<Conflict<'a
     let status = inputs.status().newest().filter(|status| !is_outdated(status));
     let mut storm = inputs.storm();
     if let Some(stable) = status.as_ref().filter(|status| status.age_secs >= Some(MIN_STABLE_SECS)) {
-        // Without an epoch, the quorum may as well be the one before the storm.
+        // Without an epoch, the stable quorum could predate the storm.
         let election = storm.last().filter(|_| stable.epoch.is_none());
         conflicts.extend(election.and_then(|election| Conflict::of_storm(stable.observation, election)));
         storm.clear();
@@ -204,7 +204,7 @@ impl<'a> Inputs<'a, '_> {
         };
         let answered_out = self.monitors.iter().filter(|it| it.answer().is_some_and(|(_, it)| !it.state.in_quorum()));
         let size = claim.size.or(self.monmap.map(|monmap| monmap.members.len())).unwrap_or(claim.members.len());
-        // A log that follows the status in a paste may still be older, but hardly shows every member failing.
+        // A log pasted after the status may still be older, but then it is unlikely to show every member failing.
         let has_failed = |monitor: &Monitor<'_>| monitor.stop_evidence().iter().any(|stop| stop.is_after(reported));
         match members().filter(is_dead).count() {
             _ if claim.members.is_empty() => size == 0 || answered_out.count() < size.div_ceil(2),
@@ -214,7 +214,8 @@ impl<'a> Inputs<'a, '_> {
         }
     }
 
-    /// Whether a later election may have replaced the quorum. Monitors outside it call elections in vain.
+    /// Whether a later election may have replaced the quorum. Elections called by monitors outside it may have no
+    /// effect.
     fn is_rival(&self, election: &Observation, claim: &Claim<'_>) -> bool {
         let is_in_quorum = |monitor: &Monitor<'_>| {
             monitor.logged_state().is_some_and(|(seen, state)| state.in_quorum() && seen.at() > election.at())
@@ -223,7 +224,8 @@ impl<'a> Inputs<'a, '_> {
             || !election.monitors.is_empty()
     }
 
-    /// The cluster log is written by the quorum, so only a monitor's own log would show that the quorum has ended.
+    /// Whether a member's own log extends to the forming of the quorum. The quorum writes the cluster log, so only a
+    /// monitor's own log can show that it has ended.
     fn has_own_log(&self, claim: &Claim<'_>) -> bool {
         // The timeline adds microseconds to order events that have the same timestamp.
         let formed = claim.observation.at().map(|at| at.plus(-SECOND_US / 1_000));

@@ -1,4 +1,4 @@
-//! The diagnosis as a whole.
+//! Assembles the verdict, findings, monitor states and next steps into a report.
 
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +32,7 @@ pub struct Options {
 }
 
 impl Options {
-    /// Fits the commands to the installation that the evidence shows.
+    /// Creates options whose suggested commands match the installation that the evidence shows.
     pub fn new(evidence: &Evidence, lang: Lang) -> Self {
         Self { lang, zone: 0, install: evidence.install.clone() }
     }
@@ -46,18 +46,18 @@ pub struct Report {
     pub findings: Vec<Finding>,
     /// The last known state of each monitor.
     pub monitors: Vec<MonitorStatus>,
-    /// What to collect, if the input shows neither a quorum nor a fault.
+    /// Steps for collecting more evidence, if the input shows neither a quorum nor a fault.
     pub next: Vec<NextStep>,
-    /// Only for a healthy cluster.
+    /// A plan for a rolling restart. Offered only for a healthy cluster.
     pub restart_plan: Option<RestartPlan>,
     /// Empty until [`Report::predict`] is called.
     pub predictions: Vec<Prediction>,
-    /// What was assumed.
+    /// The assumptions and caveats of the diagnosis.
     pub notes: Vec<String>,
-    /// What was and was not checked, if no fault was found.
+    /// A summary of the checks that were and were not made. Set only if no fault was found.
     #[serde(skip)]
     pub(crate) checks: Option<String>,
-    /// The one of `notes` that guesses the leader.
+    /// The entry in `notes` that says which monitor is assumed to be the leader.
     #[serde(skip)]
     pub(crate) leader_guess: Option<String>,
     /// The summary of the elections, and then the incidents, the most serious first.
@@ -82,7 +82,7 @@ pub struct MonitorStatus {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RestartPlan {
-    /// The leader is last.
+    /// The monitors in restart order, with the leader last.
     pub order: Vec<String>,
     pub text: String,
     /// The steps for the first monitor.
@@ -204,7 +204,7 @@ fn checks(cluster: &Cluster<'_>, lang: Lang) -> String {
 }
 
 impl Report {
-    /// Omits what would name a monitor if the evidence is anonymized.
+    /// Adds predictions and notes on assumptions. For anonymized evidence, those that name a monitor are omitted.
     pub(crate) fn add_predictions_and_assumptions(
         &mut self,
         evidence: &Evidence,
@@ -218,7 +218,7 @@ impl Report {
         self.notes.extend(assumptions.map(|note| note.text(lang)));
     }
 
-    /// Whether the input shows a quorum, and nothing that is wrong.
+    /// Whether the input shows a quorum and no fault.
     pub fn has_no_fault(&self) -> bool {
         !self.quorum.members.is_empty() && !self.has_faults()
     }
@@ -274,7 +274,7 @@ fn restart_plan(writer: &Writer<'_>) -> Option<RestartPlan> {
 
 fn notes(cluster: &Cluster<'_>, evidence: &Evidence, is_inconclusive: bool, options: &Options) -> Vec<Said> {
     let mut notes = Vec::new();
-    // A shared link has the placeholders, but not the flag.
+    // Evidence from a shared link has placeholder names, but `is_anonymized` is not set.
     if evidence.is_anonymized || cluster.monitors.iter().any(|monitor| is_placeholder_name(monitor.name)) {
         notes.push(Strings::NoteAnonymized.into());
     }

@@ -10,17 +10,18 @@ use crate::text::{Phrase, Said, Strings};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Tolerance {
-    /// Any this many monitors, provided that the links between peons work. Status output does not show those.
+    /// The quorum tolerates the loss of any this many monitors, if the links between peons work. Status output does not
+    /// show those links.
     Any(usize),
     /// The quorum is a bare majority, but a monitor outside it may be able to replace a member.
     NoSpareInQuorum,
-    /// By count only, because the input does not show which monitors may lead.
+    /// The number of members beyond a majority. The input does not show which monitors may lead.
     Counted(usize),
     /// The leader is not the lowest rank, and the input does not show why.
     UnknownRules,
     /// Only this member may lead.
     OneLeader(String),
-    /// The same, but a monitor outside the quorum may be able to take over.
+    /// Only this member may lead, but a monitor outside the quorum may be able to take over.
     OneLeaderInQuorum(String),
     /// Without any one of the `critical` monitors, no leader reaches a majority.
     Critical { critical: Vec<String>, link: [String; 2] },
@@ -29,7 +30,8 @@ pub(crate) enum Tolerance {
 }
 
 impl Tolerance {
-    /// `None` if the size of the monmap is unknown, or if a member appears to have failed already.
+    /// Computes a quorum's tolerance. Returns `None` if the monmap's size is unknown, or if a member appears to have
+    /// failed already.
     pub(super) fn of(cluster: &Cluster<'_>, quorum: &Claim<'_>, found: &[Match<'_>]) -> Option<Self> {
         let size = quorum.size?;
         let failures = found.iter().filter(|(rule, _)| matches!(rule.cause, Cause::Disagreement | Cause::Hung));
@@ -80,12 +82,13 @@ impl Tolerance {
         Some(Self::Critical { link: link.map(str::to_owned), critical })
     }
 
-    /// Whether nothing in the input speaks against stopping any one monitor.
+    /// Whether any one monitor can be stopped safely, as far as the input shows.
     pub(super) const fn allows_restart(&self) -> bool {
         matches!(self, Self::Any(1..) | Self::Counted(_))
     }
 
-    /// Whether the imported cluster, which has no broken links and may have a guessed strategy, would mislead.
+    /// Whether a simulation would mislead, because the imported cluster has no broken links and may have a guessed
+    /// strategy.
     pub(crate) const fn is_beyond_simulation(&self) -> bool {
         matches!(self, Self::Critical { .. } | Self::Doubtful | Self::UnknownRules)
     }

@@ -1,4 +1,4 @@
-//! Tells the reader which commands have never been run. `tests/ceph` runs only those for a package installation.
+//! Warns that suggested commands are untested. `tests/ceph` runs only the commands for a package installation.
 
 use super::report::Report;
 use crate::shell::Method;

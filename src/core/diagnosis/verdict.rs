@@ -17,9 +17,9 @@ pub struct QuorumSummary {
     pub state: QuorumState,
     /// `headline` and `detail` together.
     pub text: String,
-    /// Empty unless the state is `shown` and the input lists them.
+    /// The quorum's members. Empty unless the state is `shown` and the input lists them.
     pub members: Vec<String>,
-    /// `None` unless the input names it, or shows that the lowest rank leads.
+    /// The leader, if the input names it or shows that the lowest rank leads.
     pub leader: Option<String>,
     /// The size of the monmap.
     pub monitors: Option<usize>,
@@ -119,7 +119,7 @@ fn append(first: Said, second: Option<Said>) -> Said {
     }
 }
 
-/// `2 of 3 (mon.a leads, with mon.b)`
+/// Describes a quorum: `2 of 3 (mon.a leads, with mon.b)`.
 fn describe(claim: &Claim<'_>) -> Said {
     let peons: Vec<&String> = claim.members.iter().filter(|member| Some(member.as_str()) != claim.leader).collect();
     let members = match claim.leader {
@@ -136,7 +136,7 @@ fn describe(claim: &Claim<'_>) -> Said {
     }
 }
 
-/// Not all missing monitors are needed for a majority.
+/// Suggests how many of the missing monitors to start, unless a majority needs all of them.
 fn remedy(cluster: &Cluster<'_>, minority: &Claim<'_>) -> Option<Said> {
     let members = cluster.monmap?.members.iter().map(|member| member.name.as_str());
     let missing: Vec<&str> = members.filter(|name| !minority.contains(name)).collect();

@@ -3,7 +3,7 @@
 use crate::input::observation::unnamed_rank;
 use crate::text::{Phrase, Said};
 
-/// `mon.a`, `rank 0`, or `the monitor` if the input does not name it.
+/// Formats a monitor's name as `mon.a`, `rank 0`, or `the monitor` if the input does not name it.
 pub(crate) fn name(monitor: &str) -> Said {
     match unnamed_rank(monitor) {
         Some(rank) => Phrase::ReportRank.with("rank", rank as u64),
@@ -12,7 +12,7 @@ pub(crate) fn name(monitor: &str) -> Said {
     }
 }
 
-/// `mon.a, mon.b and mon.c`
+/// Formats a list of monitors: `mon.a, mon.b and mon.c`.
 pub(crate) fn names<S: AsRef<str>>(monitors: &[S]) -> Said {
     join(monitors, Phrase::ListAnd)
 }
@@ -26,7 +26,7 @@ pub(crate) fn join<S: AsRef<str>>(monitors: &[S], conjunction: Phrase) -> Said {
     joined.map_or_else(|| Phrase::verbatim("").into(), |(_, list)| list)
 }
 
-/// Two significant digits, in the largest unit that needs no more.
+/// Formats a duration in seconds, minutes, hours or days, with about two significant digits.
 pub(crate) fn duration(seconds: f64) -> Said {
     let (phrase, amount) = match seconds.abs() {
         seconds if seconds < 120.0 => (Phrase::Seconds, seconds),

@@ -12,9 +12,9 @@ use crate::text::{Lang, Phrase, Said, Strings};
 pub(crate) use sentences::describe;
 
 const MAX_LISTED_EVENTS: usize = 60;
-/// These last until the monitor is in a quorum again.
+/// The incidents that last until the monitor rejoins a quorum.
 const DEPARTURES: [Kind; 5] = [Kind::Shutdown, Kind::Stop, Kind::Lost, Kind::Freeze, Kind::CutOff];
-/// Both sides of a mismatch log it, so the event may name another monitor than the finding does.
+/// The incidents that both sides log, so that the event and the finding may name different monitors.
 const MISMATCHES: [Kind; 3] = [Kind::ClockSkew, Kind::LateLease, Kind::OtherCluster];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub(crate) struct EventList<'a> {
     pub elections: &'a str,
     /// The events that no finding explains, in order of time.
     pub events: Vec<&'a Event>,
-    /// Says how many more there are.
+    /// A note that gives the number of unlisted events.
     pub omitted: Option<String>,
 }
 
@@ -43,7 +43,8 @@ impl Event {
         }
     }
 
-    /// When it first shows in the timeline. A silent stop is certain only at the end of its interval.
+    /// Returns the time at which the event first appears in the timeline. A silent stop is certain only at the end of
+    /// its interval.
     pub fn start(&self) -> Instant {
         let Episode { kind, occurrences, when, .. } = self.episode;
         if kind == Kind::Stop && occurrences == 1 { when.to } else { when.from }
@@ -64,7 +65,7 @@ impl Report {
     pub(crate) fn add_events(&mut self, run: &Run, lang: Lang) {
         let event = |episode: Episode| {
             let text = match episode.kind {
-                // The findings rest on more evidence than the assessment of the elections.
+                // Omit the assessment of the elections, because the findings are based on more evidence.
                 Kind::Elections if self.has_faults() || episode.count == 0 => count_elections(run),
                 _ => describe(run, &episode),
             };
@@ -98,7 +99,7 @@ impl Report {
         self.has_logs = !run.is_empty();
     }
 
-    /// `None` without logs.
+    /// Returns the events to list, or `None` if the input has no logs.
     pub(crate) fn event_list(&self, lang: Lang) -> Option<EventList<'_>> {
         let (elections, others) = self.events.split_first().filter(|_| self.has_logs)?;
         let mut unexplained = others.iter().filter(|event| event.explained_by.is_empty());
@@ -115,7 +116,8 @@ fn count_elections(run: &Run) -> Said {
     if is_quiet { Phrase::LogsNoElection.into() } else { sentences::elections(run) }
 }
 
-/// The step for an incident on `monitor`, before a language is chosen. `first` is the incident's first monitor.
+/// Returns the untranslated next step for an incident on `monitor`. `first_monitor` is the first that the incident
+/// names.
 pub(crate) fn first_step(kind: Kind, method: Method, monitor: &str, first: &str) -> Option<(Said, &'static [Command])> {
     let host = Phrase::ReportHost.with("mon", name(monitor));
     for_incident(kind).map(|step| (step.describe(method, host, name(monitor), name(first)), step.commands))
@@ -126,7 +128,7 @@ pub(super) fn timeline_names(finding: &Finding) -> impl Iterator<Item = &str> {
     finding.monitors.iter().map(|name| name.trim_start_matches("rank "))
 }
 
-/// Empty unless the findings account for all monitors of the episode.
+/// Returns the indices of the findings that explain an episode. Empty unless they account for all its monitors.
 fn explanations(episode: &Episode, findings: &[Finding], run: &Run) -> Vec<usize> {
     let covers_all = |finding: &Finding| finding.monitors.is_empty() || MISMATCHES.contains(&episode.kind);
     let covers = |finding: &Finding, monitor: &usize| {

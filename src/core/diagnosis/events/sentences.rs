@@ -39,7 +39,7 @@ pub(crate) fn describe(run: &Run, episode: &Episode) -> Said {
     repeated.with("latest", latest).with("count", u64::from(episode.occurrences)).with("first", first)
 }
 
-/// Only a later start proves that a monitor whose log ends had exited.
+/// Whether a monitor whose log ends may be hung. Only a later start proves that it had exited.
 fn may_be_hung(run: &Run, episode: &Episode) -> bool {
     let mut last_states = episode.monitors.iter().filter_map(|monitor| run.states.get(*monitor)?.last());
     last_states.any(|last| last.state == State::Down && last.from <= episode.latest.to)
@@ -98,7 +98,8 @@ pub(super) fn elections(run: &Run) -> Said {
     text.with("count", count).with("span", span(to.since(from))).with("outage", outage)
 }
 
-/// The cluster log has no timeouts, so it does not show how long before an election the quorum was lost.
+/// Whether the outage total may be too low. The cluster log has no timeouts, so it does not show how long before an
+/// election the quorum was lost.
 fn may_omit_outage(run: &Run) -> bool {
     let is_unexplained = |election: &Election| {
         election.reason == Reason::Unknown && run.outages.binary_search_by_key(&election.at, |it| it.from).is_ok()
@@ -118,8 +119,8 @@ fn assessment(run: &Run) -> Said {
     }
 }
 
-/// An outage can begin before the first line, if that line is the timeout that detected it. This part is stated
-/// separately, because it is inferred and lies outside the period of the logs.
+/// Describes the total outage. An outage can begin before the first log line, if that line is the timeout that detected
+/// it. That part is inferred, so it is stated separately.
 fn outage_sentence(run: &Run, total_us: i64) -> Said {
     let before_us = run.from.zip(run.outages.first()).map_or(0, |(from, outage)| from.since(outage.from));
     if before_us <= 0 || before_us >= total_us {
@@ -143,7 +144,7 @@ fn election_interval(run: &Run) -> Option<Said> {
     )
 }
 
-/// `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h`, `2 days`
+/// Formats a duration: `20 ms`, `1.6 s`, `42 s`, `6 min`, `3 h` or `2 days`.
 fn span(micros: i64) -> Said {
     // Rounded, so that a skew of 7.999 s is not printed as 7.9 s.
     let micros = if (100_000..10 * SECOND).contains(&micros) { micros + 50_000 } else { micros };
@@ -159,7 +160,7 @@ fn span(micros: i64) -> Said {
     unit.with("n", amount)
 }
 
-/// `between 2026-11-23 03:24:42 and 03:24:47 UTC`
+/// Formats a time or an interval: `between 2026-11-23 03:24:42 and 03:24:47 UTC`.
 pub(super) fn when(when: When, zone: i64) -> Said {
     let (from, to) = (when.from.in_zone(zone), when.to.in_zone(zone));
     if from == to {

@@ -7,7 +7,7 @@ use crate::diagnosis::{Cause, Confidence, Finding, NextStep, Options, Report};
 use crate::input::logs::{Election, Instant, Kind, Outage, Run};
 use crate::text::Phrase;
 
-/// Released programs select these causes by their own kind, although the timeline has a kind for their effect.
+/// The causes that are never merged into an event's line, because existing scripts select them by their own `kind`.
 const KEEPS_OWN_LINE: [Cause; 6] =
     [Cause::Partition, Cause::Unreachable, Cause::Mtu, Cause::WrongKey, Cause::Hung, Cause::Netsplit];
 
@@ -15,7 +15,7 @@ const KEEPS_OWN_LINE: [Cause; 6] =
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct LogFinding {
-    /// A kind of the timeline, or a cause for which the timeline has none.
+    /// The kind of timeline event, or the cause's ID if no kind corresponds to it.
     pub kind: &'static str,
     pub monitors: Vec<String>,
     pub text: String,
@@ -24,7 +24,7 @@ pub struct LogFinding {
     pub to: Option<String>,
     pub confidence: Confidence,
     pub next: Vec<NextStep>,
-    /// The cause under which `why` reports it.
+    /// The cause that `monscope why` reports for this finding.
     cause: Option<&'static str>,
 }
 
@@ -33,7 +33,7 @@ pub struct LogFinding {
 enum Line<'a> {
     Election {
         at: String,
-        /// `null`: the log doesn't say.
+        /// The monitors that called the election, or `null` if the logs do not say.
         called_by: Option<Vec<&'a str>>,
         reason: &'static str,
         won_by: Option<&'a str>,
@@ -96,7 +96,7 @@ pub(crate) fn log_findings(report: &Report, run: &Run, options: &Options) -> Vec
     summary.into_iter().chain(causes).chain(lines).collect()
 }
 
-/// An event that is only the effect of a fault does not replace the line that names the cause.
+/// Whether an event of `kind` can represent the finding. An event that is only the effect of a fault cannot.
 fn stands_for(kind: Kind, finding: &Finding) -> bool {
     match kind {
         Kind::NoMajority | Kind::Outside | Kind::LeftOut | Kind::Restart | Kind::Back => false,
@@ -105,7 +105,7 @@ fn stands_for(kind: Kind, finding: &Finding) -> bool {
     }
 }
 
-/// These causes have a kind even if the timeline has no such event.
+/// Returns the kind under which a cause is always reported, even if the timeline has no such event.
 const fn fixed_kind(finding: &Finding) -> Option<Kind> {
     match finding.kind {
         Cause::ClockSkew | Cause::LeaderClockSkew => Some(Kind::ClockSkew),

@@ -1,4 +1,4 @@
-//! A report for a ticket. Text from the input is escaped or fenced, so that it cannot add markup.
+//! Renders a report as Markdown. Text from the input is escaped or fenced, so that it cannot add markup.
 
 use super::{facts, quote_line};
 use crate::diagnosis::{Finding, NextStep, Report};

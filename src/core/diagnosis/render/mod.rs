@@ -15,7 +15,7 @@ impl Report {
             || self.is_trouble_elsewhere() && self.quorum.members.is_empty()
     }
 
-    /// Restarting monitors does not help with trouble elsewhere.
+    /// Returns the restart plan, unless the problem is outside the monitors, where a restart would not help.
     pub(crate) fn shown_restart_plan(&self) -> Option<&RestartPlan> {
         self.restart_plan.as_ref().filter(|_| !self.is_trouble_elsewhere())
     }
@@ -24,12 +24,12 @@ impl Report {
         if self.is_trouble_elsewhere() { &[] } else { &self.monitors }
     }
 
-    /// `None` if nothing happened.
+    /// Returns the events to show, or `None` if there are no elections or unexplained incidents.
     fn shown_events(&self, lang: Lang) -> Option<EventList<'_>> {
         self.event_list(lang).filter(|list| !list.events.is_empty() || self.events[0].episode.count > 0)
     }
 
-    /// Only the order of a restart plan depends on the guessed leader.
+    /// Returns the notes to show. The note on the assumed leader is relevant only to a restart plan.
     fn shown_notes(&self) -> impl Iterator<Item = &String> {
         let unneeded = self.leader_guess.as_ref().filter(|_| self.shown_restart_plan().is_none());
         self.notes.iter().filter(move |note| Some(*note) != unneeded)

@@ -24,7 +24,7 @@ pub(super) const RULES: &[Rule] = &[
     Rule::warning(Cause::ClientError, Strings::ClientError, Detect::Cluster(other), &[RETRY, ASK_EACH]),
 ];
 
-/// The matching errors, unless a later command in the same file succeeded.
+/// Detects the matching errors, unless a later command in the same file succeeded.
 fn detect<'a>(context: &Context<'a, '_>, is_wanted: impl Fn(&Observation) -> bool) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let is_over = |error: &Observation| cluster.quorum().is_some_and(|quorum| quorum.observation.is_after(error));
@@ -52,7 +52,7 @@ fn denied<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     detect(context, |it| it.is(Message::ClientDenied)).into_iter().collect()
 }
 
-/// A client logs further errors after each of the above.
+/// Detects other client errors, unless they may follow from a setup, timeout or authentication error.
 fn other<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let is_explained = context.has_found(&[Cause::ClientSetup, Cause::ClientTimeout, Cause::ClientDenied]);
     let Some(detection) = detect(context, |it| it.is(Message::ClientError) && !is_explained) else { return Vec::new() };

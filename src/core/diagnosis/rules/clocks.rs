@@ -1,4 +1,4 @@
-//! Clock skew, from what Ceph measured. The timing of elections is never used.
+//! Detects clock skew from Ceph's own measurements. The timing of elections is never used.
 
 use super::Confidence::{Inferred, Observed, Possible};
 use super::Role::HealthCheck;
@@ -105,7 +105,8 @@ fn offset(seconds: Option<f64>, is_ahead: Option<bool>) -> crate::text::Said {
     phrase.with("span", duration(seconds))
 }
 
-/// Ceph measures against the leader and never names it. If every peon is off alike, the leader is.
+/// Detects a skewed clock on the leader. Ceph measures against the leader and never reports it, so a similar skew on
+/// every peon points to the leader.
 fn leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let skewed = skewed(cluster);

@@ -14,13 +14,13 @@ use crate::input::observation::{Message, Observation};
 use crate::shell::Command::Cpu;
 use crate::text::{Phrase, Said, Strings};
 
-/// So many crashes or unrequested starts are a loop, if they are on average at most `MAX_LOOP_PERIOD_US` apart.
+/// This many crashes or unrequested starts are a crash loop, if they average at most `MAX_LOOP_PERIOD_US` apart.
 const MIN_LOOP_COUNT: u32 = 3;
 const MAX_LOOP_PERIOD_US: i64 = 10 * 60 * 1_000_000;
 /// Ceph prints a crash's assertion, signal and backtraces within this many lines of each other.
 const MAX_REPORT_LINES: u64 = 150;
 
-/// From the assertion in `MonMap::add`.
+/// Text from the assertion in `MonMap::add` that fails on a duplicate address.
 pub(super) const DUPLICATE_ADDRESS: &str = "addr_mons.count";
 pub(super) const LIMITS: Step = step(Strings::StepLimits, &[]);
 
@@ -45,7 +45,7 @@ pub(super) const EARLIER: &[Rule] = &[
         .plural(Strings::SystemError),
 ];
 
-/// The first row with a word in the crash report gives the likely cause and the steps.
+/// Keywords, likely cause and next steps. The first row with a keyword in the crash report applies.
 const AREAS: &[(&[&str], Phrase, &[Step])] = &[
     (&["SIGILL"], Strings::CrashCpu, &[step(Strings::StepCpu, &[Cpu])]),
     (&["bad_alloc"], Strings::CrashMemory, &[MEMORY]),
@@ -127,13 +127,13 @@ impl<'a> CrashReport<'a> {
         detection.titled(title).with("reason", reason).citing([*line]).citing(lines)
     }
 
-    /// Also chooses the likely cause and the steps.
+    /// Like `describe`, but also sets the likely cause and the next steps.
     fn explain(&self, detection: Detection<'a>, title: Phrase) -> Detection<'a> {
         let mentions = |word: &&str| self.0.iter().any(|(_, crash)| crash.text().contains(word));
         let detection = self.describe(detection, title);
         match AREAS.iter().find(|(words, ..)| words.iter().any(mentions)) {
             Some((_, likely, steps)) => detection.because(*likely).advising(steps),
-            // The signal alone is all that systemd knows.
+            // systemd reports only the signal, so keep the default steps.
             None if self.0.iter().all(|(_, crash)| matches!(crash, Crash::Signal(_))) => detection,
             // A monitor that crashed while starting would only crash again.
             None if mentions(&"Monitor::init") => detection.advising(&[SEARCH_TRACKER]),
@@ -187,7 +187,7 @@ fn earlier_crash<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option
     }
     let report = CrashReport::of(monitor);
     let mut evidence = monitor.messages(&[Message::Crashed, Message::RecentCrash]);
-    // People often paste only the backtrace.
+    // Pasted input often contains only the backtrace.
     evidence.extend(report.0.first().map(|(line, _)| *line).filter(|_| !context.is_cited(Message::Crashed)));
     match Detection::of(monitor, Observed, evidence) {
         Some(detection) => Some(report.describe(detection, Strings::CrashedBecause)),

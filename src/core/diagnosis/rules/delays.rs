@@ -15,13 +15,14 @@ use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{Operations, Restart};
 use crate::text::{Phrase, Said, Strings};
 
-/// A monitor logs slow operations and rejected peers every few seconds.
+/// The age up to which a warning counts as ongoing. A monitor logs slow operations and rejected peers every few
+/// seconds.
 pub(super) const MAX_ONGOING_AGE_US: i64 = 5 * 60 * 1_000_000;
-/// The leader logs shorter delays after every ordinary election.
+/// The shortest delay that counts as a stall. The leader logs shorter delays after every ordinary election.
 const MIN_STALL_SECS: f64 = 30.0;
-/// No slow disk or election delays an operation for so long while the quorum keeps working.
+/// The age at which an operation counts as stuck. No slow disk or election delays it this long in a working quorum.
 const MIN_STUCK_SECS: u64 = 3_600;
-/// More operations than this are a backlog.
+/// More slow operations than this indicate a backlog instead of stuck operations.
 const MAX_STUCK_OPERATIONS: u64 = 100;
 
 const OPERATIONS: Step = step(Strings::StepOperations, &[Operations]);

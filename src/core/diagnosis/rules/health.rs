@@ -16,7 +16,7 @@ use crate::text::{Phrase, Strings};
 
 /// The leader logs the checks that are failing at least once an hour.
 const MAX_CHECK_AGE_US: i64 = 70 * 60 * 1_000_000;
-/// `mon_data_avail_warn`
+/// The default of `mon_data_avail_warn`.
 const DEFAULT_WARNING_PERCENT: u32 = 30;
 
 pub(super) const RULES: &[Rule] = &[
@@ -55,7 +55,7 @@ pub(super) const RULES: &[Rule] = &[
 /// Whether the health check `code` was still failing when the input ends.
 pub(super) fn is_failing(cluster: &Cluster<'_>, check: &Observation, code: &str) -> bool {
     if check.period.is_none() {
-        // In JSON, the same word also describes single monitors.
+        // JSON output also uses `HEALTH_OK` for individual monitors, so match only the end of a line.
         let is_healthy = |line: &Observation| line.source.text.ends_with("HEALTH_OK");
         return !cluster.health_lines().any(|line| is_healthy(line) && line.is_after(check));
     }

@@ -70,7 +70,8 @@ fn departures<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> (u32, Vec
     (evidence.iter().map(|it| it.count).sum(), evidence)
 }
 
-/// The log of a killed monitor also ends in a quorum, so its own state counts only if it is newer than the departures.
+/// Whether a monitor is back in quorum. A killed monitor's log also ends in a quorum, so its own state counts only if
+/// it is newer than the departures.
 fn has_rejoined(context: &Context<'_, '_>, monitor: &Monitor<'_>, departures: &[&Observation]) -> bool {
     let is_stale = monitor.state().is_some_and(|(seen, _)| {
         seen.period.is_some() && departures.iter().any(|it| matches!(it.fact, Fact::Incident(_)) && !seen.is_after(it))

@@ -1,4 +1,4 @@
-//! Monitors that are running, but that the others do not accept as one of them.
+//! Rules for monitors that are running but are not accepted as members by the others.
 
 use std::net::SocketAddr;
 
@@ -126,7 +126,7 @@ fn answer<'a>(monitor: &Monitor<'a>) -> Option<&'a Observation> {
     monitor.answer().map(|(observation, _)| observation)
 }
 
-/// A value that all monitors must share, and the texts for when the input does not prove which monitor is wrong.
+/// A mismatch in a value that all monitors must share, with the texts to use if it is unclear which monitor is wrong.
 struct Mismatch {
     message: Message,
     suspected: Phrase,
@@ -171,7 +171,8 @@ impl Mismatch {
         Some(Detection::of(monitor, Inferred, evidence)?.citing(answer(monitor)))
     }
 
-    /// The message does not name the peer, so an absent monitor without a log is only a suspect.
+    /// Detects rejections in the quorum members' logs. These do not name the peer, so an absent monitor without a log
+    /// is only a suspect.
     fn in_quorum_logs<'a>(&self, cluster: &Cluster<'a>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
         let members = cluster.monitors.iter().filter(|it| it.in_quorum == Some(true));
         let evidence = members.flat_map(|it| it.messages(&[self.message]));
@@ -210,7 +211,8 @@ fn unexplained<'a, 'b>(context: &Context<'a, 'b>) -> Vec<&'b Monitor<'a>> {
     context.cluster.monitors.iter().filter(|it| !context.is_explained(it.name)).collect()
 }
 
-/// The leader logs each attempt to join, so this monitor's network, fsid and key are known to work.
+/// Detects a join that was refused for lack of a location. The leader logs each attempt, so the monitor's network, fsid
+/// and key are known to work.
 fn no_location<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let mut evidence = monitor.current(&[Message::NoLocation]);
@@ -224,7 +226,7 @@ fn wrong_fsid<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let (foreign, mut others): (Vec<_>, Vec<_>) =
         unexplained(context).into_iter().partition(|it| agrees(it) == Some(false));
     let agreeing: Vec<_> = others.iter().copied().filter(|it| agrees(it) == Some(true)).collect();
-    // A store with monmap epoch 0 has never been in a quorum, so it has no say in the cluster's fsid.
+    // A store with monmap epoch 0 has never been in a quorum, so it is no evidence of the cluster's fsid.
     let votes = |side: &[&Monitor<'a>]| {
         side.iter().filter_map(|it| own_monmap(it)).filter(|(_, own)| own.epoch != Some(0)).count()
     };
@@ -302,7 +304,7 @@ fn address_changed<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Opti
     }
 }
 
-/// It was once a member, since its own monmap lists it.
+/// Detects a former member: its own monmap lists it, but the cluster's does not.
 fn not_in_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (observation, own) = own_monmap(monitor)?;
     let was_member = own.member(monitor.name).is_some() && own.epoch != Some(0);
@@ -343,7 +345,8 @@ fn endless_sync<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<
     let period = logged.period.filter(|_| context.cluster.is_recent(logged, MAX_RETRY_US))?;
     let has_moved_on =
         monitor.state().is_some_and(|(_, state)| !matches!(state, State::Synchronizing | State::Probing));
-    // Its oldest waiting operation shows that the wait began before the excerpt does. A zone is needed to compare.
+    // The oldest slow operation can show that the sync began before the log excerpt. Only timestamps with a time zone
+    // can be compared.
     let slow = monitor.current(&[Message::SlowOps]);
     let oldest = slow.iter().filter_map(|it| Instant::parse(it.value().filter(|time| time.contains('T'))?, 0)).min();
     let micros = period.last.since(oldest.map_or(period.first, |oldest| oldest.min(period.first)));

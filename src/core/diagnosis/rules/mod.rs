@@ -49,14 +49,14 @@ const TABLES: &[&[Rule]] = &[
     other_checks::ELSEWHERE,
 ];
 
-/// How a finding is known.
+/// How strongly the evidence supports a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Confidence {
-    /// Ceph or the host reported it.
+    /// Reported directly by Ceph or the host.
     Observed,
-    /// It follows from several observations.
+    /// Derived from several observations.
     Inferred,
     /// The evidence also fits other causes.
     Possible,
@@ -66,10 +66,10 @@ pub enum Confidence {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Severity {
-    /// It keeps a monitor out of quorum, or is about to.
+    /// A fault that keeps a monitor out of quorum, or is about to.
     Error,
     Warning,
-    /// It is not a fault.
+    /// Information that does not indicate a fault.
     Note,
 }
 
@@ -97,11 +97,11 @@ pub(super) struct Rule {
     pub cause: Cause,
     pub severity: Severity,
     pub role: Role,
-    /// Whether it applies to a monitor that has another explanation, because both faults must be fixed.
+    /// Whether the rule also applies to a monitor that already has an explanation, because both faults must be fixed.
     is_independent: bool,
     detect: Detect,
     pub title: Phrase,
-    /// With a plural title, monitors with the same finding share one.
+    /// The title for several monitors. If it is set, identical detections are merged into one finding.
     pub plural: Option<Phrase>,
     pub likely: Option<Phrase>,
     pub steps: &'static [Step],
@@ -115,9 +115,9 @@ pub(super) struct Rule {
 pub(super) enum Role {
     /// One of Ceph's health checks, which precede other findings of the same severity.
     HealthCheck,
-    /// It explains why a monitor is out of quorum.
+    /// The reason why a monitor is out of quorum.
     Explanation,
-    /// It adds to any explanation.
+    /// A finding that is reported in addition to any explanation.
     Remark,
 }
 
@@ -145,7 +145,7 @@ impl Rule {
         }
     }
 
-    /// A warning that adds to any explanation.
+    /// Creates a rule for a warning that is reported in addition to any explanation.
     const fn warning(cause: Cause, title: Phrase, detect: Detect, steps: &'static [Step]) -> Self {
         Self::new(cause, title, detect, steps).severity(Severity::Warning).role(Role::Remark)
     }
@@ -179,20 +179,20 @@ impl Rule {
     }
 }
 
-/// One application of a rule.
+/// One match of a rule, with its evidence.
 pub(super) struct Detection<'a> {
     pub monitors: Vec<&'a str>,
     /// Other monitors that the finding involves.
     pub peers: Vec<&'a str>,
     pub confidence: Confidence,
-    /// The strongest first.
+    /// The supporting observations, strongest first.
     pub evidence: Vec<&'a Observation>,
     pub values: Vec<(&'static str, Arg)>,
     /// The value of `{time}`, which is formatted in the reader's time zone.
     pub last_seen: Option<Instant>,
     /// Sentences that precede the likely cause.
     pub remarks: Vec<Said>,
-    /// These replace the rule's.
+    /// Overrides the rule's severity. The following fields also override the rule's.
     severity: Option<Severity>,
     pub steps: Option<&'static [Step]>,
     pub title: Option<Phrase>,
@@ -216,7 +216,7 @@ impl<'a> Detection<'a> {
         }
     }
 
-    /// `None` without evidence.
+    /// Creates a detection for one monitor, or returns `None` if there is no evidence.
     fn of(monitor: &Monitor<'a>, confidence: Confidence, evidence: Vec<&'a Observation>) -> Option<Self> {
         (!evidence.is_empty()).then(|| Self::about(vec![monitor.name], confidence, evidence))
     }

@@ -1,4 +1,4 @@
-//! Monitors that are running but do not get each other's messages.
+//! Rules for monitors that are running but cannot reach each other.
 
 use super::Confidence::{Inferred, Observed, Possible};
 use super::steps::{ASK, LINK, LOAD, MTU, OK_TO_STOP, PORTS, READ_LOG, SCORES, Scope, step};
@@ -94,7 +94,7 @@ fn link<'a>(ends: [&'a str; 2], confidence: Confidence, evidence: Vec<&'a Observ
     if confidence == Possible { detection.titled(Phrase::BrokenLinkSuspected) } else { detection }
 }
 
-/// Two monitors report each other dead, while a third that answered gets replies from both.
+/// Finds pairs of monitors that report each other as dead, although pings show that both are running.
 fn by_pings<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let pings = || cluster.all.iter().filter(|it| matches!(it.fact, Fact::Ping { .. }));
     let dead = || pings().filter(|it| matches!(it.fact, Fact::Ping { is_alive: false, .. }));
@@ -114,7 +114,7 @@ fn by_pings<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     dead().filter_map(detect).collect()
 }
 
-/// A probing monitor gets no reply from a running peer, although both are in contact with a third monitor.
+/// Finds probing monitors that get no reply from a running peer, although both are in contact with a third monitor.
 fn by_probes<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let outside = || cluster.monitors.iter().filter(|it| it.outside_state().is_some());
     let answers = || outside().filter_map(|it| Some((it.name, it.answer()?)));
@@ -162,7 +162,8 @@ fn leader(election: &Observation) -> Option<&str> {
     }
 }
 
-/// A monitor that is left out but keeps causing elections reaches some members, but probably not the leader.
+/// Infers a broken link from an election storm. A monitor that is left out but keeps causing elections reaches some
+/// members, but probably not the leader.
 fn by_storm<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let won: Vec<&Observation> = cluster.verdict.storm.iter().copied().filter(|it| !it.monitors.is_empty()).collect();
     let Some((last, leader)) = won.last().and_then(|last| Some((*last, leader(last)?))) else { return Vec::new() };
@@ -188,7 +189,7 @@ fn spans_election(cluster: &Cluster<'_>) -> bool {
     !cluster.verdict.is_current || members.any(|it| it.answer().is_some_and(|(_, answer)| !answer.state.in_quorum()))
 }
 
-/// The same from status output: a quorum without one running monitor is within seconds of an election.
+/// Infers a broken link from status output, in which a short-lived quorum excludes one monitor that is electing.
 fn by_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     let is_short = |age: u64| age <= MAX_SHORT_QUORUM_SECS;
     let unstable =
@@ -205,7 +206,7 @@ fn by_status<'a>(cluster: &Cluster<'a>) -> Vec<Detection<'a>> {
     unstable.and_then(detect).into_iter().collect()
 }
 
-/// Probes are small and pass; the messages of an election are large and do not.
+/// Detects a possible MTU mismatch: small probes get through, but the larger election messages do not.
 fn mtu<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (electing, _) = monitor.stuck_state().filter(|(_, state)| *state == State::Electing)?;
     let start = latest(monitor.messages(&[Message::Started]).into_iter())?;
@@ -216,7 +217,7 @@ fn mtu<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection
     (is_first_election && !lacks_peers && monitor.outside_state().is_some()).then_some(detection)
 }
 
-/// A monitor that takes part in elections raises its epoch every few seconds.
+/// Detects a monitor that is electing but whose epoch lags. A participating monitor raises its epoch every few seconds.
 fn left_election<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let quorum = context.cluster.quorum().filter(|_| context.cluster.has_quorum())?;
     let (observation, answer) = monitor.answer().filter(|_| monitor.in_quorum == Some(false))?;
@@ -228,7 +229,7 @@ fn left_election<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option
     .then_some(detection)
 }
 
-/// Epoch 0 is the monmap that a new store was created with.
+/// Detects an outdated monmap. Epoch 0 is ignored, because it is the initial monmap of a new store.
 fn stale_monmap<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let (observation, answer) = monitor.answer().filter(|_| monitor.outside_state().is_some())?;
     let (own, newest) =
@@ -246,7 +247,7 @@ fn cut_off<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>, state: State) -
 
 fn partition<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let detection = cut_off(context, monitor, State::Electing)?;
-    // Only its log or the quorum's election epoch can rule out `quorum exit`.
+    // Only the monitor's log or the quorum's election epoch can rule out `quorum exit`.
     let may_have_left = monitor.log_end().is_none() && context.cluster.quorum().is_none_or(|it| it.epoch.is_none());
     Some(if may_have_left { detection.because(Strings::PartitionOrExitLikely) } else { detection })
 }
@@ -258,7 +259,7 @@ fn unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<D
     if detection.evidence[0].at().zip(start).is_some_and(|(seen, start)| seen.since(start) <= MAX_STARTUP_US) {
         return Some(detection.titled(Strings::NotJoinedSinceStart).because(Strings::NotJoinedSinceStartLikely));
     }
-    // A wrong key would show in its log.
+    // A wrong key would appear in the monitor's log.
     let (causes, likely) = match monitor.log_end() {
         Some(_) => (Phrase::UnreachableCauses, Phrase::UnreachableLikely),
         None => (Phrase::UnreachableOrKeyCauses, Phrase::UnreachableOrKey),
@@ -266,7 +267,7 @@ fn unreachable<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<D
     Some(detection.with("causes", causes).because(likely))
 }
 
-/// Enough monitors are running for a quorum, and there is none, or the files disagree about it.
+/// Detects that a majority is running but has no quorum, or that the files disagree about it.
 fn no_leader<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let open = cluster.monitors.iter().filter(|it| !context.is_explained(it.name));

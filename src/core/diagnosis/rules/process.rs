@@ -125,7 +125,7 @@ fn isolated<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     // A log that is still probing when it ends is worth reporting, however short it is.
     let state = |it: &Monitor<'a>| {
         let probing = it.logged_state().filter(|(_, state)| *state == State::Probing && it.in_quorum.is_none());
-        // It may have exited with an error that is not in the table.
+        // The monitor may have exited with an unrecognized error.
         let has_failed =
             |seen: &Observation| it.messages(&[Message::Unrecognized]).iter().any(|error| !seen.is_after(error));
         let state = it.outside_state().or(probing.filter(|(seen, _)| !has_failed(seen)));
@@ -198,7 +198,7 @@ pub(super) fn absent<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Op
     })
 }
 
-/// Without a quorum that lists its members, only the timeline shows that a monitor has left.
+/// Returns the timeline incident in which a monitor left. This is the only evidence if no quorum lists its members.
 fn unreported_loss<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<&'a Observation> {
     let loss = monitor.find(|fact| matches!(fact, Fact::Incident(Kind::Stop | Kind::Lost)))?;
     let is_reported = context.found.iter().any(|(_, it)| it.peers.contains(&monitor.name));
@@ -214,7 +214,7 @@ fn unresponsive<'a>(_: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detect
     Some(detection.with("peer", names(&[ping.reporter.as_deref()?])))
 }
 
-/// `1/3 mons down` counts the missing monitors without naming them.
+/// Returns the number of missing monitors that the input counts but does not name, as in `1/3 mons down`.
 pub(super) fn unnamed_absences(cluster: &Cluster<'_>) -> usize {
     let named = cluster.monitors.iter().filter(|it| it.in_quorum == Some(false) || it.name.is_empty()).count();
     cluster.quorum().and_then(|quorum| quorum.size?.checked_sub(quorum.members.len() + named)).unwrap_or_default()
@@ -227,7 +227,7 @@ fn absent_unnamed<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     detection.map(|it| it.with("count", missing as u64)).into_iter().collect()
 }
 
-/// The quorum notices a dead member only after ten seconds.
+/// Detects a stopped monitor that the quorum still lists. The quorum notices a dead member only after ten seconds.
 fn disagreement<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let mut conflicts = context.cluster.verdict.conflicts.iter().filter(|it| it.is_member_failure());
     if let Some(conflict) = conflicts.find(|it| it.disputed == Some(monitor.name)) {

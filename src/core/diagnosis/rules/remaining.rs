@@ -14,7 +14,7 @@ use crate::input::observation::{Message, Observation};
 use crate::shell::Command::{ClusterErrors, MonDump, Scrub};
 use crate::text::{Phrase, Said, Strings};
 
-/// With the fatal errors, these show a fault even if it is over, or if the rules for it do not apply.
+/// Messages that, like fatal errors, are reported even if the fault is over or its own rule does not apply.
 const FAULTS: &[Message] = &[
     Message::AddressMismatch,
     Message::ForeignFsid,
@@ -23,7 +23,7 @@ const FAULTS: &[Message] = &[
     Message::ClockSkew,
     Message::DiskCritical,
 ];
-/// These follow from many faults, so they are evidence for the finding that explains the monitor.
+/// Messages that many faults cause. They are cited as evidence for the finding that explains the monitor.
 const SYMPTOMS: &[Message] = &[
     Message::Crashed,
     Message::Exited,
@@ -33,7 +33,7 @@ const SYMPTOMS: &[Message] = &[
     Message::SlowOps,
     Message::LeaseTimeout,
 ];
-/// Rules report these whether they are current or not.
+/// Messages that other rules report even if they are no longer current.
 const ALWAYS_REPORTED: &[Message] = &[Message::Terminated, Message::OutOfMemory, Message::Removed];
 const MAX_UNRECOGNIZED: usize = 6;
 /// systemd uses these statuses if it cannot set up the process; see `systemd.exec(5)`.
@@ -70,7 +70,8 @@ pub(super) const RULES: &[Rule] = &[
     .plural(Phrase::Unrecognized),
 ];
 
-/// No later line shows that this is over: it is not a health check, and `scrub ok` covers only one batch of keys.
+/// Detects a scrub mismatch. No later line can clear it: it is not a health check, and `scrub ok` covers only one batch
+/// of keys.
 fn store_mismatch<'a>(context: &Context<'a, '_>) -> Vec<Detection<'a>> {
     let cluster = context.cluster;
     let is_named = |it: &&Monitor<'a>| !it.messages(&[Message::ScrubMismatch]).is_empty();
@@ -124,7 +125,7 @@ fn ignored_peer<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<
     Some(detection.with("address", address))
 }
 
-/// Once the monitor is in the quorum, this is of no interest.
+/// Detects a monitor that is catching up, unless it has since joined the quorum.
 fn catching_up<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let has_settled = monitor.in_quorum == Some(true) && context.cluster.has_quorum();
     recent(context, monitor, &[Message::CatchingUp]).filter(|_| !has_settled)

@@ -1,4 +1,4 @@
-//! The errors with which `ceph-mon` gives up.
+//! Rules for the fatal errors that make `ceph-mon` exit.
 
 use super::Confidence::Observed;
 use super::crashes::{LIMITS, describe_error};
@@ -141,7 +141,7 @@ pub(super) const RULES: &[Rule] = &[
     ),
 ];
 
-/// States the failed operation, its path and the errno.
+/// Detects a store error, and reports the failed operation, its path and the errno.
 fn store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>> {
     let detection = Detection::of(monitor, Observed, monitor.current(&[kind]))?;
     let lines = monitor.current(&[kind, SystemError]).into_iter();
@@ -163,7 +163,7 @@ fn store_error<'a>(monitor: &Monitor<'a>, kind: Message) -> Option<Detection<'a>
     })
 }
 
-/// A service that is left over, or has the wrong name, needs no repair.
+/// Detects a stopped monitor that is not in the monmap. Such a leftover or misnamed service needs no repair.
 fn not_a_member<'a>(context: &Context<'a, '_>, monitor: &Monitor<'a>) -> Option<Detection<'a>> {
     let cluster = context.cluster;
     let evidence = monitor.stop_evidence();

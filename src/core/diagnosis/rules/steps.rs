@@ -13,7 +13,7 @@ pub(in crate::diagnosis) struct Step {
     pub applies: Applies,
 }
 
-/// Whose name and address go into the commands.
+/// The monitors whose names and addresses are substituted into a step's commands.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::diagnosis) enum Scope {
     Monitors,
@@ -51,8 +51,8 @@ impl Step {
         self.only(Applies::UnlessKnown)
     }
 
-    /// The step's sentence, after whatever the reader must know to run its commands on this installation.
-    /// `host` is where the monitors in `mon` are running, and `first` is the first monitor of the finding.
+    /// Returns the step's instruction, preceded by any prerequisites for this installation method. `host` is where the
+    /// monitors in `mon` are running, and `first` is the first monitor of the finding.
     pub(in crate::diagnosis) fn describe(&self, method: Method, host: Said, mon: Said, first: Said) -> Said {
         let replaces_monitor = self.commands.iter().any(|command| command.replaces_monitor(method));
         let host = match method {
@@ -129,13 +129,13 @@ pub(super) const REBUILD: Step = step(Phrase::StepRebuild, &[Rebuild]).only(Appl
 pub(super) const CONFIRM_QUORUM: Step = step(Phrase::StepConfirmQuorum, &[ClusterStatus]).only(Applies::WithQuorum);
 pub(super) const KEEP_STORE: Step = step(Phrase::StepKeepStore, &[ClusterStatus]).only(Applies::WithoutQuorum);
 
-/// For a healthy cluster.
+/// The steps of a rolling restart of a healthy cluster.
 pub(in crate::diagnosis) const RESTART_PLAN: &[Step] = &[
     step(Phrase::StepPlanCheck, &[HealthDetail, MonDump, OkToStop]).on(Scope::Last),
     step(Phrase::StepPlanRestart, &[Restart]).on(Scope::Last),
 ];
 
-/// What to collect for a diagnosis.
+/// The steps that collect the input for a diagnosis.
 pub(in crate::diagnosis) const COLLECT: &[Step] = &[
     step(Phrase::StepCollectStatus, &[MonStatus]),
     step(Phrase::StepCollectLog, &[ReadLog]),
