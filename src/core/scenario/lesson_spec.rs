@@ -1,4 +1,4 @@
-//! What a lesson adds to the notes and questions of a scenario: ids, kinds, translations, rules and actions.
+//! Lesson data for the notes and questions of a scenario: ids, kinds, translations, rules and actions.
 //!
 //! [`Note`](super::Note), [`Ask`] and [`Answer`](super::Answer) are released structs that programs construct, so these
 //! fields are kept beside them, by index. A map has no entry for an item that uses none of them.
@@ -15,9 +15,9 @@ pub type Translations = BTreeMap<String, String>;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonSpec {
     pub title: Translations,
-    /// By index in [`Scenario::notes`].
+    /// Note translations, keyed by index in [`Scenario::notes`].
     pub notes: BTreeMap<usize, Translations>,
-    /// By index in [`Scenario::asks`].
+    /// Question data, keyed by index in [`Scenario::asks`].
     pub questions: BTreeMap<usize, QuestionSpec>,
 }
 
@@ -33,15 +33,15 @@ named! {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct QuestionSpec {
-    /// Progress is stored under it, so the question can be reworded.
+    /// A stable key for saved progress, so that the question can be reworded.
     pub id: Option<String>,
-    /// `None`: inferred from the answers.
+    /// The explicit kind. If `None`, the kind is inferred from the answers.
     pub kind: Option<QuestionKind>,
     pub question: Translations,
-    /// Where *Show me* starts: just before the moment that decides the question. `None`: at the question.
+    /// The time at which *Show me* starts, just before the deciding moment. Defaults to the time of the question.
     pub replay: Option<Time>,
     pub rules: TaskRules,
-    /// By index in [`Ask::answers`].
+    /// Answer data, keyed by index in [`Ask::answers`].
     pub answers: BTreeMap<usize, AnswerSpec>,
 }
 
@@ -49,7 +49,7 @@ pub struct QuestionSpec {
 pub struct AnswerSpec {
     pub text: Translations,
     pub because: Translations,
-    /// What the run does if this answer is chosen, in order of time. All of it is later than the question.
+    /// The actions to apply if this answer is chosen, sorted by time. All are later than the question.
     pub script: Vec<Scripted>,
 }
 
@@ -57,16 +57,16 @@ pub struct AnswerSpec {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TaskRules {
     pub forbid: Vec<&'static str>,
-    /// Empty: any action that is not forbidden.
+    /// The allowed actions. If empty, any action that is not forbidden is allowed.
     pub only: Vec<&'static str>,
-    /// The most actions that may be used.
+    /// The maximum number of actions.
     pub limit: Option<u32>,
     /// Actions that must be among those used.
     pub require: Vec<Action>,
 }
 
 impl QuestionKind {
-    /// The kind of a question that does not state one: a single right answer that looks like a condition is a task.
+    /// Infers the kind of a question. It is a task if its only answer is correct and looks like a condition.
     pub(super) fn infer(ask: &Ask) -> Self {
         match &ask.answers[..] {
             [only] if only.right && only.text.contains([' ', '_']) => Self::Task,
@@ -84,7 +84,7 @@ impl LessonSpec {
         self.notes.values_mut().chain(questions).chain([&mut self.title]).flat_map(BTreeMap::values_mut)
     }
 
-    /// The actions of all answers and rules.
+    /// Returns the actions of all answers and rules.
     pub(super) fn actions(&self) -> impl Iterator<Item = &Action> {
         self.questions.values().flat_map(|question| {
             let scripts = question.answers.values().flat_map(|answer| &answer.script);
@@ -92,7 +92,7 @@ impl LessonSpec {
         })
     }
 
-    /// A copy for a saved run, whose script already contains the actions of the chosen answers.
+    /// Returns a copy for a saved run, whose script already contains the actions of the chosen answers.
     pub(crate) fn without_answer_scripts(&self) -> Self {
         let mut spec = self.clone();
         for question in spec.questions.values_mut() {
@@ -108,7 +108,7 @@ fn translation(translations: Option<&Translations>, lang: Lang) -> Option<&str> 
     translations?.iter().find(|(tag, _)| Lang::from_tag(tag) == Some(lang)).map(|(_, text)| text.as_str())
 }
 
-/// Texts fall back to the wording in which they were written. An index that does not exist gives an empty text.
+/// Localized accessors. A missing translation falls back to the original text, and an invalid index gives no text.
 #[doc(hidden)]
 impl Scenario {
     pub fn title_in(&self, lang: Lang) -> &str {
@@ -125,7 +125,7 @@ impl Scenario {
         translation(self.question_spec(ask).map(|spec| &spec.question), lang).unwrap_or_else(written)
     }
 
-    /// The label of an answer, if it has a translation.
+    /// Returns the translated label of an answer, if there is one.
     pub(crate) fn answer_in(&self, ask: usize, answer: usize, lang: Lang) -> Option<&str> {
         translation(self.answer_spec(ask, answer).map(|spec| &spec.text), lang)
     }
@@ -152,7 +152,8 @@ impl Scenario {
         self.question_spec(ask)?.answers.get(&answer)
     }
 
-    /// The actions of an answer. Without one, those of the first right answer, which a run plays by default.
+    /// Returns the actions of `answer`. Defaults to the first correct answer, which a run plays unless another is
+    /// chosen.
     pub(crate) fn answer_script(&self, ask: usize, answer: Option<usize>) -> &[Scripted] {
         let answer = answer.or_else(|| self.asks.get(ask)?.answers.iter().position(|answer| answer.right));
         answer.and_then(|answer| self.answer_spec(ask, answer)).map_or(&[], |spec| &spec.script)

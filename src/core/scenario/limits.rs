@@ -1,4 +1,4 @@
-//! How much a document may ask for. Everything outside is an error that says so.
+//! Limits on the sizes and values in a document. Exceeding one is a parse error. Times are in microseconds.
 
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::release::options::Unit;
@@ -10,7 +10,7 @@ pub const TIME_MAX: u64 = 10 * 24 * HOUR;
 pub const LATENCY_MAX: u64 = HOUR;
 pub const ORDINAL_MAX: u64 = 1_000_000_000;
 pub const PERIOD_MIN: u64 = 1_000;
-/// The highest election epoch and monmap epoch; far from where counting on could overflow.
+/// The highest election or monmap epoch. It leaves ample room to increment an epoch without overflow.
 pub const EPOCH_MAX: u64 = 1_000_000_000;
 pub const VERSION_MAX: u64 = 1_000_000_000;
 pub const COMMITS_MAX: u64 = 10_000;
@@ -23,13 +23,12 @@ pub const NAME_MAX: usize = 64;
 pub const OPTION_SPAN: (u64, u64) = (10_000, 24 * HOUR);
 pub const OPTION_FACTOR: (u64, u64) = (10, 1_000_000);
 pub const OPTION_COUNT: (u64, u64) = (0, 1_000_000_000);
-/// The smallest and the largest margin of scores, in millionths.
+/// The minimum and maximum score margin, in millionths.
 pub const OPTION_MARGIN: (u64, u64) = (0, 100_000_000);
 
 const HOUR: u64 = 3_600_000_000;
 
-/// How much of what is stored makes one of the unit that an option is said in, and the smallest and the largest that
-/// may be stored.
+/// Returns the scale from an option's written value to its stored value, and the inclusive range of stored values.
 pub(crate) const fn of_option(unit: Unit) -> (u32, (u64, u64)) {
     match unit {
         Unit::Seconds => (1_000_000, OPTION_SPAN),

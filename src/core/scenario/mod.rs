@@ -1,12 +1,12 @@
-//! Scenarios: what people write, paste or load, as one value.
+//! The scenario model, and its text and JSON formats.
 //!
 //! ```text
 //! text form --text--+
 //! JSON ------json---+--> Value --read--> Scenario --print--> text form, or Value --json--> JSON
 //! ```
 //!
-//! One reader, from a small value tree to [`Scenario`], serves the text form and JSON, in which programs hand over
-//! their objects. Errors know line and column, and the path in the JSON form. `input` reads Ceph's output.
+//! Both formats are parsed into the same value tree, which a single reader converts to a [`Scenario`]. Errors carry a
+//! line and column, and for JSON also a path. Ceph's output is parsed in `input`.
 
 pub mod format;
 pub mod gallery;
@@ -38,10 +38,10 @@ use syntax::{Node, Value};
 
 use crate::text::Phrase;
 
-/// The longest document that a run is saved as, in bytes. It says more than what the run was made of: actions that are
-/// repeated are written out, and what people did is added.
+/// The maximum size of a saved run, in bytes. A saved run is larger than its source, because repeated actions are
+/// expanded and the user's actions are added.
 pub const SAVED_MAX: usize = 32 << 20;
-/// The latest instant in it, in microseconds: a run goes on as long as people let it.
+/// The latest time in a saved run, in microseconds. An interactive run can continue far beyond `limits::TIME_MAX`.
 const SAVED_TIME_MAX: u64 = 10_000 * limits::TIME_MAX;
 
 /// Checks the size of a document. Returns its text without a byte order mark, or `None` if it is JSON.
@@ -79,19 +79,20 @@ pub(crate) fn parse_value(value: &Value) -> Result<Scenario, DocError> {
     format::read::scenario(value)
 }
 
-/// The first line that is neither blank nor a comment.
+/// Returns the first line that is neither blank nor a comment.
 pub(crate) fn first_statement(document: &str) -> Option<&str> {
     document.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
-/// Reads what may stand in an `expect` line of this scenario after its time: `never two_leaders`. True: never.
+/// Parses the part of an `expect` line that follows the time, such as `never two_leaders`. Returns whether it begins
+/// with `never`, and the conditions.
 pub fn read_conditions(text: &str, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let line = ["expect by 0s ", &text.replace('\n', " ")].concat();
     let read = format::text::parse(&line).and_then(|value| format::read::conditions(&value, scenario));
     read.map_err(|error| error.without_path().at(Place::NOWHERE))
 }
 
-/// Reads what follows `compare` in a line of this scenario, such as `option mon_lease 2s` or `at 12s kill 0`.
+/// Parses the arguments of a `compare` line, such as `option mon_lease 2s` or `at 12s kill 0`.
 pub fn read_change(text: &str, scenario: &Scenario) -> Result<Change, DocError> {
     let line = ["compare ", &text.replace('\n', " ")].concat();
     let read = format::text::parse(&line).and_then(|value| format::read::change(&value, scenario));

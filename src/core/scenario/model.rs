@@ -1,4 +1,4 @@
-//! The scenario as a value, whatever form it was written in.
+//! The scenario data model, independent of the file format.
 
 use super::lesson_spec::LessonSpec;
 use super::{Change, Overlays};
@@ -12,8 +12,8 @@ pub use crate::sim::cluster::{MonSpec, Starts, default_addr, default_name};
 pub use crate::sim::{Action, Address, BadAction, Deed, HealLink, How, Network, Session, Share};
 use crate::text::{Lang, Phrase, Said};
 
-/// The number of the rules that runs follow. It is raised whenever the same document plays differently: when a hash in
-/// `tests/support/golden.rs` changes. A saved run names it.
+/// The version of the simulation's behavior, recorded in saved runs. Increment it whenever the same document plays
+/// differently, that is, when a hash in `tests/support/golden.rs` changes.
 pub const ENGINE: u32 = 1;
 
 /// A cluster, its network and a script of actions. Create one with [`parse_scenario`](crate::parse_scenario).
@@ -21,13 +21,12 @@ pub const ENGINE: u32 = 1;
 pub struct Scenario {
     /// The title; may be empty.
     pub title: String,
-    /// The monitors, in the order of the document: a monitor's index here is its [`MonId`]. Those without a seat in the
-    /// first map come last.
+    /// The monitors in document order, indexed by [`MonId`]. Monitors outside the initial monmap come last.
     #[doc(hidden)]
     pub monitors: Vec<MonSpec>,
     #[doc(hidden)]
     pub rank_order: RankOrder,
-    /// The epoch of the monmap they all hold (1 unless imported); 0: a cluster that doesn't exist yet.
+    /// The epoch of the initial monmap. Defaults to 1, and is 0 for a new cluster.
     #[doc(hidden)]
     pub monmap_epoch: u32,
     #[doc(hidden)]
@@ -40,10 +39,10 @@ pub struct Scenario {
     pub disallowed: Vec<MonId>,
     #[doc(hidden)]
     pub tiebreaker: Option<MonId>,
-    /// The monitors that stretch mode has marked down, ascending: nor may they.
+    /// The monitors that stretch mode has marked down, in ascending order. They cannot become leader.
     #[doc(hidden)]
     pub marked_down: Vec<MonId>,
-    /// What release a monitor must be of at least (`min_mon_release`); `None`: the edition's.
+    /// The oldest release allowed to join (`min_mon_release`). `None` selects the default.
     #[doc(hidden)]
     pub min_release: Option<Release>,
     /// The seed for random latencies and losses. Change it to get another run of the same script.
@@ -52,18 +51,18 @@ pub struct Scenario {
     pub network: Network,
     #[doc(hidden)]
     pub options: Options,
-    /// What is done and when, in order of time (equal times: in order of the document).
+    /// The scripted actions, sorted by time and then by document order.
     #[doc(hidden)]
     pub script: Vec<Scripted>,
-    /// What is done again and again; kept as written, [`Scenario::timeline`] has it expanded.
+    /// The repeated actions, as written. [`Scenario::timeline`] expands them.
     #[doc(hidden)]
     pub every: Vec<Every>,
     #[doc(hidden)]
     pub notes: Vec<Note>,
-    /// What the author expects, in the order in which it falls due.
+    /// The expectations, sorted by time.
     #[doc(hidden)]
     pub expects: Vec<Expect>,
-    /// Questions to a reader; on the page, time stops at each until it was answered.
+    /// Questions for the reader. The page pauses at each one until it is answered.
     #[doc(hidden)]
     pub asks: Vec<Ask>,
     /// Ids, translations, rules and actions for the title, notes and questions.
@@ -80,10 +79,10 @@ pub struct Scenario {
     pub compare: Vec<Change>,
     #[doc(hidden)]
     pub origin: Origin,
-    /// What of a printed cluster was not understood, or guessed; for whoever opens it, and no part of the document.
+    /// Warnings about imported input that was ignored or guessed. They are not saved with the document.
     #[doc(hidden)]
     pub import_remarks: Vec<Said>,
-    /// The [`ENGINE`] that played it when it was saved; `None`: no run was saved, somebody wrote it.
+    /// The [`ENGINE`] version that saved this run. `None` if the document is not a saved run.
     #[doc(hidden)]
     pub engine: Option<u32>,
 }
@@ -93,8 +92,7 @@ named! {
     pub enum RankOrder by name {
         #[default]
         ByAddress => "by_address",
-        /// The list of the document: modern maps say so, and an imported map whose ranks don't follow its addresses
-        /// keeps them.
+        /// Ranks follow document order, as in modern monmaps and in imported maps that are not sorted by address.
         AsListed => "as_listed",
     }
 }
@@ -104,7 +102,7 @@ named! {
     pub enum By by name {
         #[default]
         Author => "author",
-        /// A person at the page, while it ran.
+        /// The user applied the action during a run.
         User => "user",
     }
 }
@@ -138,21 +136,22 @@ pub struct Scripted {
     pub by: By,
 }
 
-/// Something done again and again: `every 20s from 20s to 200s kill 2 then restart 2 after 5s`.
+/// A repeated action: `every 20s from 20s to 200s kill 2 then restart 2 after 5s`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Every {
-    /// From one time to the next; never zero.
+    /// The interval between repetitions; never zero.
     pub period: Span,
     pub from: Time,
-    /// No time after this one (what follows it by `then` may come later).
+    /// The latest time at which a repetition can start. Its `then` actions may run later.
     pub to: Time,
     pub action: Action,
     pub then: Vec<Then>,
 }
 
+/// A follow-up to a repeated action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Then {
-    /// How long after the action before it.
+    /// The delay after the previous action.
     pub after: Span,
     pub action: Action,
 }
@@ -183,14 +182,14 @@ impl Every {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
     pub at: Time,
-    /// What is said; plain text, never markup.
+    /// Plain text, never interpreted as markup.
     pub text: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expect {
     pub when: When,
-    /// It must *not* be so (`never …`).
+    /// Whether the expectation is negated (`never …`).
     pub never: bool,
     pub what: Vec<Condition>,
 }
@@ -198,7 +197,7 @@ pub struct Expect {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
     At(Time),
-    /// At this instant or some time before it.
+    /// At or before this time.
     By(Time),
 }
 
@@ -212,9 +211,9 @@ impl When {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
-    /// `leader R`: this monitor leads with its whole quorum behind it; `None`: nobody does.
+    /// `leader R`: this monitor is the leader, and its whole quorum follows it. `None` means that there is no leader.
     Leader(Option<MonId>),
-    /// `quorum …`: exactly these ranks follow the one leader (itself included).
+    /// `quorum …`: there is one leader, and its quorum consists of exactly these ranks.
     Quorum(RankSet),
     State(MonId, StateName),
     Epoch(u32),
@@ -223,9 +222,9 @@ pub enum Condition {
     BranchTaken(Branch, Option<MonId>),
     TwoLeaders,
     Leaders(u32),
-    /// `outage <= S`: the longest stretch without a leader so far is no longer than this.
+    /// `outage <= S`: no period without a leader has been longer than this.
     Outage(Span),
-    /// `unwritable <= S`: the longest stretch in which no map could be updated so far is no longer than this.
+    /// `unwritable <= S`: map updates have never been blocked for longer than this.
     Unwritable(Span),
     /// `serving`: a leader has its whole quorum running, reachable both ways and following it.
     Serving,
@@ -259,6 +258,7 @@ pub enum Condition {
     },
 }
 
+/// A question for the reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ask {
     pub at: Time,
@@ -270,7 +270,7 @@ pub struct Ask {
 pub struct Answer {
     pub text: String,
     pub right: bool,
-    /// What to say to somebody who gives it.
+    /// The explanation shown when this answer is chosen.
     pub because: Option<String>,
 }
 
@@ -285,14 +285,15 @@ pub enum Origin {
     #[default]
     Written,
     Ceph {
-        /// Which command printed it, as a person would type it (`ceph mon dump`).
+        /// The command whose output was imported, such as `ceph mon dump`.
         command: &'static str,
-        /// The monitors that were outside the quorum it names, and so start down.
+        /// The monitors that were out of quorum in the output, and therefore start down.
         down: Vec<MonId>,
         led: Led,
     },
 }
 
+/// The quorum and leader that imported output reports.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Led {
     /// The input does not show whether there is a quorum.
@@ -307,12 +308,12 @@ pub enum Led {
 
 #[doc(hidden)]
 impl Scenario {
-    /// An existing cluster of `n` monitors, with every default; nothing is done to it.
+    /// Creates an existing cluster of `n` monitors with default settings and an empty script.
     pub fn of(n: usize) -> Self {
         Self { monitors: (0..n).map(MonSpec::nth).collect(), monmap_epoch: 1, ..Self::default() }
     }
 
-    /// `min_mon_release` or its default: the oldest release if every initial member names one, but at least the
+    /// Returns `min_mon_release` or its default: the oldest release if every initial member names one, but at least the
     /// edition's.
     pub(crate) fn effective_min_release(&self) -> Release {
         let oldest = self.monitors.iter().filter(|mon| mon.seat).map(|mon| mon.release).min().flatten();
@@ -340,7 +341,7 @@ impl Scenario {
         }
     }
 
-    /// Where a run ends unless another time is given: 30 s after the last time in the scenario.
+    /// Returns the default end of a run: 30 s after the last time in the scenario.
     pub fn default_end(&self) -> Time {
         let actions = self.timeline().last().map(|action| action.at);
         let changes = self.compare.iter().filter_map(|change| change.action()).map(|(at, _)| at);
@@ -351,9 +352,9 @@ impl Scenario {
         times.max().unwrap_or_default() + Span::from_secs(30)
     }
 
-    /// Everything that is done, in order of time, with what is done again and again written out. At equal times
-    /// the script goes first. Where the script boots nobody that has a seat, everybody boots at 0 s. Each question
-    /// adds the actions of its first right answer.
+    /// Returns all actions sorted by time, with repeated actions expanded. At equal times, `script` comes first. If the
+    /// script boots no initial member, all members boot at 0 s. Each question adds the actions of its first correct
+    /// answer.
     pub fn timeline(&self) -> Vec<Scripted> {
         let mut all = self.script.clone();
         let seated = |id: &MonId| self.monitors.get(id.index()).is_some_and(|mon| mon.seat);

@@ -1,11 +1,11 @@
-//! The same cluster under other names, for tickets and mailing lists that anybody can read.
+//! Anonymizes a scenario for public tickets and mailing lists.
 
 use super::{Change, MonSpec, Origin, Scenario, addr_key};
 use crate::sim::Action;
 
 const PLACEHOLDER_PREFIX: &str = "MON_";
 
-/// The name of a monitor in an anonymized report. It is none of the `real` names, so that a command that is copied from
+/// Returns a monitor's name for an anonymized report. It differs from all `real_names`, so that a command copied from
 /// the report cannot act on another monitor.
 pub(crate) fn placeholder_name(index: usize, real: &[String]) -> String {
     let candidates = (1..).map(|number| format!("{PLACEHOLDER_PREFIX}{number}"));
@@ -18,12 +18,12 @@ pub(crate) fn is_placeholder_name(name: &str) -> bool {
 
 #[doc(hidden)]
 impl Scenario {
-    /// The same run with neutral names, addresses and sites, and without an fsid. What people wrote is kept, but for
-    /// those words in it.
+    /// Returns a copy with placeholder names, addresses and sites, and without an fsid. The same replacements are made
+    /// in the title, notes and questions.
     pub fn without_names(&self) -> Self {
         let mut words = Vec::new();
         let mut neutral = self.clone();
-        // Ranks go by the addresses' order, and who shares a host still does.
+        // Preserve the order of addresses, which determines ranks, and keep colocated monitors on one host.
         let addrs = self.monitors.iter().flat_map(|mon| [Some(&mon.addr), mon.public_addr.as_ref()]).flatten();
         let mut hosts: Vec<_> = addrs.map(|addr| (addr_key(addr), host(addr))).collect();
         let all = hosts.clone();
@@ -51,7 +51,7 @@ impl Scenario {
             mon.addr = moved(&mon.addr);
             mon.public_addr = mon.public_addr.as_deref().map(moved);
         }
-        // Who belongs to one other cluster still does.
+        // Monitors that share a foreign fsid get the same placeholder.
         for mon in &mut neutral.monitors {
             if let Some(fsid) = &mut mon.fsid {
                 let first = self.monitors.iter().position(|other| other.fsid.as_ref() == Some(fsid));
@@ -79,7 +79,7 @@ impl Scenario {
             }
         }
         words.extend(neutral.fsid.take().map(|fsid| (fsid, String::from("…"))));
-        // The longest first: `ceph-mon1` stands in `ceph-mon10`.
+        // Match the longest names first, because `ceph-mon1` is a prefix of `ceph-mon10`.
         words.sort_by_cached_key(|(from, _)| u64::MAX - from.len() as u64);
         let notes = neutral.notes.iter_mut().map(|note| &mut note.text);
         let asks = neutral.asks.iter_mut().map(|ask| &mut ask.question);
@@ -90,12 +90,12 @@ impl Scenario {
     }
 }
 
-/// An address without its port.
+/// Returns an address without its port.
 fn host(addr: &str) -> &str {
     addr.rsplit_once(':').map_or(addr, |(host, _)| host)
 }
 
-/// The text with other words for these. A short name is a word of the language, too, unless `mon.` stands before it.
+/// Replaces whole words in `text`. A short name could be an ordinary word, so it is replaced only after `mon.`.
 fn replaced(text: &str, words: &[(String, String)]) -> String {
     const SHORT: usize = 3;
     let is_inside = |sign: Option<char>| sign.is_some_and(|sign| sign.is_alphanumeric() || sign == '-' || sign == '_');

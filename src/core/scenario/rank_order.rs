@@ -1,32 +1,32 @@
-//! In which order a document's monitors stand: their starting ranks, and their addresses.
+//! Orders a scenario's monitors by initial rank and by address.
 
 use crate::mon::{MonId, Rank};
 use crate::scenario::{MonSpec, RankOrder, Scenario};
 
 #[doc(hidden)]
 impl Scenario {
-    /// The monitors in order of starting rank: those with a seat, index = rank, then the others, numbered on.
+    /// Returns the initial monmap members indexed by rank, followed by the other monitors.
     pub fn by_rank(&self) -> Vec<MonId> {
         rank_order(&self.monitors, self.rank_order)
     }
 
-    /// All monitors in the order of their addresses, whether they have a seat or not: the order in which ranks follow
-    /// each other in every map.
+    /// Returns all monitors, including non-members, in the order that determines their ranks in every monmap.
     pub fn by_addr(&self) -> Vec<MonId> {
         addr_order(&self.monitors, self.rank_order)
     }
 
-    /// The starting rank of a monitor; `None`: it has no seat in the first map.
+    /// Returns a monitor's initial rank, or `None` if it is not in the initial monmap.
     pub fn rank_of(&self, id: MonId) -> Option<Rank> {
         self.monitors.get(id.index()).filter(|mon| mon.seat)?;
         Some(Rank(self.by_rank().iter().position(|other| *other == id)? as u8))
     }
 
-    /// What the order of ranks follows unless the document says otherwise.
+    /// Returns the rank order that applies if the document does not specify one.
     pub const fn usual_rank_order(&self) -> RankOrder {
         if self.edition.ranks_follow_addresses(self.monmap_epoch) { RankOrder::ByAddress } else { RankOrder::AsListed }
     }
 
+    /// Returns the number of monitors in the initial monmap.
     pub fn seats(&self) -> usize {
         self.monitors.iter().filter(|mon| mon.seat).count()
     }
@@ -36,7 +36,7 @@ impl Scenario {
     }
 }
 
-/// These monitors in order of rank, those without a seat last. Luminous orders by address, ties by name.
+/// Returns the monitors in rank order, with non-members last. Luminous sorts by address, and then by name.
 pub fn rank_order(monitors: &[MonSpec], follows: RankOrder) -> Vec<MonId> {
     let mut ids = addr_order(monitors, follows);
     ids.sort_by_cached_key(|id| u64::from(!monitors[id.index()].seat));
@@ -52,7 +52,8 @@ fn addr_order(monitors: &[MonSpec], follows: RankOrder) -> Vec<MonId> {
     ids
 }
 
-/// What an address sorts by: its numbers, not its characters (`10.0.0.10` comes after `10.0.0.9`).
+/// Returns a key that sorts addresses numerically, so `10.0.0.10` follows `10.0.0.9`. An invalid address has
+/// `u128::MAX` as its second element.
 pub fn addr_key(addr: &str) -> (bool, u128, u16, String) {
     use std::net::SocketAddr;
     match addr.split('/').next().unwrap_or(addr).parse::<SocketAddr>() {

@@ -18,9 +18,9 @@ pub(crate) struct Recovered {
     pub scenario: Option<Scenario>,
     /// The syntax tree of that scenario, if it is in the text format.
     pub tree: Option<Value>,
-    /// At most one for each line, in the order of the lines. Errors without a position come last.
+    /// At most one error per line, sorted by line. Errors without a position come last.
     pub errors: Vec<DocError>,
-    /// The numbers of the invalid lines, and of the lines that add to them.
+    /// The numbers of the invalid lines, and of the lines that extend them.
     pub skipped: BTreeSet<u32>,
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn recover(document: &str) -> Recovered {
 }
 
 impl Recovered {
-    /// Fails with an error that belongs to no line.
+    /// Parses `text`, skipping invalid lines. Returns an error only if it cannot be attributed to a line.
     fn read_text(&mut self, text: &str) -> Result<(), DocError> {
         for _ in 0..(MAX_REPARSED_BYTES / text.len()).clamp(2, MAX_ERRORS) {
             let (tree, errors) = format::text::parse_lines(text, &mut self.skipped, MAX_ERRORS);

@@ -1,11 +1,12 @@
-//! What Ceph would refuse of a scenario. Here it runs all the same: people try things out, and what they saved goes on.
+//! Warns about settings that Ceph would reject. The simulator still accepts them, so that experiments and saved runs
+//! keep working.
 
 use crate::mon::release::options::{OPTIONS, OptionInfo};
 use crate::scenario::syntax::Number;
 use crate::scenario::{Scenario, Strategy};
 use crate::text::{Phrase, Said};
 
-/// An option, and the smallest and the largest value that Ceph takes: as they are stored here, and as it says them.
+/// An option's name, the inclusive range of stored values that Ceph accepts, and those bounds as display text.
 type Range = (&'static str, (u64, u64), [&'static str; 2]);
 
 const RANGES: &[Range] = &[

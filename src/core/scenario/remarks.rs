@@ -1,4 +1,4 @@
-//! What its author may not mean: a document that runs, yet leaves something out or does nothing with it.
+//! Warnings for valid scenarios that probably do not behave as their author intended.
 
 use super::settings::{Group, Setting};
 use crate::mon::release::options::{OPTIONS, Unit};
@@ -8,7 +8,7 @@ use crate::text::{Phrase, Said};
 
 #[doc(hidden)]
 impl Scenario {
-    /// What there is to say about this document before it runs, a sentence each; most have nothing.
+    /// Returns the scenario's warnings, one sentence each. Most scenarios have none.
     pub fn remarks(&self) -> Vec<Said> {
         let mut said = self.import_remarks.clone();
         said.extend(self.refused_by_ceph());
@@ -23,7 +23,7 @@ impl Scenario {
         said
     }
 
-    /// Who stays down all the time although nobody said so: a script that boots one by name boots no others.
+    /// Warns about monitors that never start, because a script that boots specific monitors boots no others.
     fn never_started(&self, timeline: &[Scripted]) -> Option<Said> {
         let starts = |id: MonId| {
             timeline.iter().any(|scripted| match &scripted.action {
@@ -64,7 +64,7 @@ impl Scenario {
         (!is_stretched).then(|| Phrase::RemarkNoSites.with("mon", tiebreaker.name.as_str()))
     }
 
-    /// Monitors that cannot start because `min_mon_release` was left at its default.
+    /// Warns about monitors that cannot start because `min_mon_release` was left at its default.
     fn too_new(&self) -> Option<Said> {
         let oldest = self.min_release.is_none().then(|| self.effective_min_release())?;
         let exits =
@@ -72,7 +72,7 @@ impl Scenario {
         Some(Phrase::RemarkTooNew.with("mons", self.named(exits)?).with("release", oldest.name()))
     }
 
-    /// Options that change nothing here, or not in this edition or cluster.
+    /// Warns about options that have no effect in the simulator, in this edition or in this cluster.
     fn idle(&self, said: &mut Vec<Said>) {
         let groups = Group::ALL.into_iter().filter(|group| group.is_modern());
         let modern: Vec<Setting> = groups.flat_map(Group::settings).collect();

@@ -28,7 +28,7 @@ pub enum Change {
 }
 
 impl Change {
-    /// The action that is added or removed, and its time.
+    /// Returns the action that is added or removed, and its time.
     pub const fn action(&self) -> Option<(Time, &Action)> {
         match self {
             Self::With(at, action) | Self::Without(at, action) => Some((*at, action)),
@@ -36,7 +36,7 @@ impl Change {
         }
     }
 
-    /// The value that `scenario` has for the same setting. `None` if the change is not to a setting.
+    /// Returns the value that `scenario` has for the same setting, or `None` if the change is not to a setting.
     pub fn counterpart(&self, scenario: &Scenario) -> Option<Self> {
         Some(match self {
             Self::Edition(_) => Self::Edition(scenario.edition),
@@ -52,7 +52,7 @@ impl Change {
 
 #[doc(hidden)]
 impl Scenario {
-    /// The same run without notes, questions, expectations and comparison. All its actions count as scripted.
+    /// Returns a copy without notes, questions, expectations or comparison. All its actions count as scripted.
     pub fn plain(&self) -> Self {
         let mut plain = Self { expects: Vec::new(), compare: Vec::new(), ..self.clone() };
         plain.script.extend((0..self.asks.len()).flat_map(|ask| self.answer_script(ask, None)).cloned());
@@ -62,7 +62,7 @@ impl Scenario {
         plain
     }
 
-    /// When the comparison ends, if it does.
+    /// Returns the time at which the comparison ends, if any.
     pub fn compare_until(&self) -> Option<Time> {
         self.compare.iter().find_map(|change| if let Change::Until(until) = change { Some(*until) } else { None })
     }
@@ -83,7 +83,7 @@ impl Scenario {
         Ok(prepared)
     }
 
-    /// The [`plain`](Self::plain) scenario with these changes, applied in order.
+    /// Returns the [`plain`](Self::plain) scenario with these changes, applied in order.
     ///
     /// # Errors
     /// Fails if the script cannot be played with the changes, for example because it names a removed monitor.
@@ -94,12 +94,12 @@ impl Scenario {
         Ok(variant)
     }
 
-    /// The second run of a comparison. It has all actions of this scenario, including those that the user applied.
+    /// Returns the second run of a comparison. It has all actions of this scenario, including the user's.
     ///
     /// # Errors
     /// Fails if one of these actions cannot be performed in the second run.
     pub fn second_run(&self) -> Result<Self, Said> {
-        // The script names the original monitors, so it is changed before they are.
+        // Apply script changes first, because they refer to the original monitors.
         let (script, settings): (Vec<Change>, Vec<Change>) =
             self.compare.iter().cloned().partition(|change| change.counterpart(self).is_none());
         let mut second = self.variant(&script)?;
@@ -113,7 +113,7 @@ impl Scenario {
         Ok(second)
     }
 
-    /// The strategy that this scenario has without a `strategy` line.
+    /// Returns the strategy that this scenario has without a `strategy` line.
     fn default_strategy(&self) -> Strategy {
         let named = Strategy::ALL.into_iter().find(|it| *it as u64 == self.options.mon_election_default_strategy);
         named.filter(|_| self.is_new() && self.edition == Edition::Modern).unwrap_or_default()
@@ -136,7 +136,7 @@ impl Scenario {
         actions.filter_map(|action| if let Action::Partition { groups, .. } = action { Some(groups) } else { None })
     }
 
-    /// Restricts partitions to the first `count` monitors, if they still divide those.
+    /// Restricts each partition to the first `count` monitors, provided that at least two groups remain.
     fn narrow_partitions(&mut self, count: usize) {
         let removed = count..self.seats();
         for groups in self.partitions_mut() {
@@ -150,8 +150,8 @@ impl Scenario {
         }
     }
 
-    /// Puts the monitors from index `before` on into the largest group of each partition that has all the earlier ones.
-    /// In no group, they would connect the sides.
+    /// Adds the new monitors to the largest group of each partition that covers all `old_count` original ones. A
+    /// monitor in no group would be connected to every side.
     fn widen_partitions(&mut self, before: usize) {
         let added = before..self.seats();
         for groups in self.partitions_mut() {

@@ -1,11 +1,11 @@
-//! The words of the format that more than one reader or printer needs, in one place.
+//! Keywords shared by the parsers and printers.
 
 use super::grammar::actions;
 use super::grammar::conditions::CONDITIONS;
 use super::text::statements;
 use crate::scenario::syntax::Number;
 
-/// What stands in front of a version of the JSON form, and the version that is read and written here.
+/// The supported format version, as given in the `monscope` field.
 pub const VERSION: u64 = 1;
 
 /// Actions that may name a monitor for the first time.
@@ -19,7 +19,7 @@ pub const MODERN_ACTIONS: &[&str] =
 
 pub const MESSAGE_ACTIONS: &[&str] = &["drop", "delay", "duplicate", "deliver"];
 
-/// Conditions that came when there were documents already: a monitor may have such a name.
+/// Conditions that were added after the first release. Older documents may use these words as monitor names.
 pub const LATER_CONDITIONS: &[&str] =
     &["all_up", "clock_warning", "lease", "left_out", "messages", "serving", "unwritable"];
 
@@ -44,12 +44,13 @@ pub const MON_FIELDS: &[&str] = &[
     "state",
 ];
 
-/// How many of them there were when nothing but fields could end a list of monitors: others may be names there.
+/// The number of leading `MON_FIELDS` that end a `seed_map` or feature list. Older documents may use the later ones as
+/// names.
 pub const OLD_FIELDS: usize = 13;
 
 pub const NO_FEATURES: &str = "none";
 
-/// The commands whose output can be a cluster here, as [`crate::scenario::Origin`] names them.
+/// The commands whose output can be imported as a cluster, as [`crate::scenario::Origin`] names them.
 pub const COMMANDS: &[&str] = &[
     "ceph mon dump",
     "ceph quorum_status",
@@ -62,10 +63,10 @@ pub const COMMANDS: &[&str] = &[
     OTHER_TOOLS,
 ];
 
-/// Those that print a map as it is stored, whoever runs.
+/// The commands that print a stored monmap, regardless of which monitors are running.
 pub const MAPS: [&str; 2] = ["monmaptool --print", "rook-ceph-mon-endpoints"];
 
-/// Whatever else names monitors.
+/// The origin recorded for any other command that lists monitors.
 pub const OTHER_TOOLS: &str = "Ceph's tools";
 
 /// The default of `imported.quorum`. Documents saved without that field count as showing a quorum only if their command
@@ -77,7 +78,7 @@ pub(super) fn implies_quorum(command: &str, lists_outside: bool) -> bool {
     }
 }
 
-/// Every word that begins something in the text form.
+/// Returns the keywords of the text format.
 pub fn words() -> Vec<&'static str> {
     const LINKING: &[&str] = &["after", "all", "at", "by", "every", "from", "how", "never", "none", "then", "to"];
     let mut words = statements();
@@ -86,7 +87,7 @@ pub fn words() -> Vec<&'static str> {
     words
 }
 
-/// May a monitor's name be written without `mon.` in front, in the text form?
+/// Returns whether a monitor's name can be written without the `mon.` prefix in the text format.
 fn is_bare_name(name: &str) -> bool {
     const KEYWORDS: &[&str] =
         &["all", "after", "at", "by", "from", "how", "mon", "never", "none", "then", "to", "user"];
@@ -94,12 +95,13 @@ fn is_bare_name(name: &str) -> bool {
     !number && ![KEYWORDS, CONDITIONS, MON_FIELDS].iter().any(|words| words.contains(&name))
 }
 
+/// Adds the `mon.` prefix to a name that would otherwise parse as a number or keyword.
 pub fn bare(name: &str) -> String {
     let prefix = if is_bare_name(name) { "" } else { "mon." };
     [prefix, name].concat()
 }
 
-/// A name as documents have it: one that begins with `mon.` itself keeps that, as the first is taken away in reading.
+/// Doubles the prefix of a name that itself begins with `mon.`, because the reader strips one prefix.
 pub fn whole(name: &str) -> String {
     let prefix = if name.starts_with("mon.") { "mon." } else { "" };
     [prefix, name].concat()

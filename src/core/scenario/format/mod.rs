@@ -1,4 +1,4 @@
-//! The scenario's text and JSON forms: read, and printed.
+//! Parses and prints the text and JSON formats of a scenario.
 
 mod grammar;
 pub(crate) mod keywords;

@@ -1,4 +1,4 @@
-//! What is printed reads as the same scenario, in both forms, whatever the scenario.
+//! Property tests that any scenario survives printing and parsing, in both formats.
 
 use super::keywords;
 use crate::mon::branches::BRANCHES;
@@ -74,7 +74,7 @@ fn release() -> impl Strategy<Value = Release> {
     select(RELEASES).prop_map(|name| Release::find(name).unwrap_or_default())
 }
 
-/// Monitors with a seat, and after them up to two without.
+/// Generates the initial monmap members, followed by up to two non-members.
 fn monitors() -> impl Strategy<Value = Vec<MonSpec>> {
     let all = (1..=limits::MONS_MAX as usize, 0..=2_usize)
         .prop_flat_map(|(count, others)| (names(count), Just(count.saturating_sub(others).max(1))));
@@ -248,7 +248,7 @@ fn stretch() -> impl Strategy<Value = (Time, Time)> {
     (time(), time()).prop_map(|(a, b)| (a.min(b), a.max(b)))
 }
 
-/// Conditions in the order of their kinds, as the reader gives them.
+/// Generates conditions in table order, which is the order that the reader returns.
 fn conditions(count: usize) -> impl Strategy<Value = Vec<Condition>> {
     fn few<T: std::fmt::Debug + 'static>(
         most: usize,
@@ -333,7 +333,7 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
         let answer = (told(), any::<bool>(), proptest::option::of(told()));
         let answer = answer.prop_map(|(text, right, because)| Answer { text, right, because });
         let ask = (time(), told(), vec(answer, 1..4)).prop_map(|(at, question, mut answers)| {
-            // A reason is for the first of equal answers.
+            // A `because` line attaches to the first of several identical answers.
             for place in 1..answers.len() {
                 let (before, rest) = answers.split_at_mut(place);
                 if before.iter().any(|other| other.text == rest[0].text) {
@@ -401,7 +401,7 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
                 });
                 script.chain(every).for_each(losing_nothing);
             }
-            // Who has no seat is there because something names it.
+            // A non-member exists only if the document refers to it, so boot each one.
             let names = all.monitors.iter().enumerate().filter(|(_, mon)| !mon.seat).map(|(place, _)| Scripted {
                 at: Time::ZERO,
                 action: Action::Boot(vec![MonId(place as u8)]),
@@ -417,7 +417,7 @@ pub(in crate::scenario) fn scenario() -> impl Strategy<Value = Scenario> {
     })
 }
 
-/// Leaves out what luminous doesn't know.
+/// Switches to the Luminous edition, and removes the settings and actions that it does not support.
 fn as_luminous(scenario: &mut Scenario) {
     scenario.edition = Edition::Luminous;
     scenario.strategy = crate::scenario::Strategy::Classic;
@@ -471,7 +471,7 @@ proptest! {
     }
 }
 
-/// A document may be older than a condition, and have a monitor of that name.
+/// A document written before a condition was added may use its keyword as a monitor name.
 #[test]
 fn a_monitor_may_be_named_like_a_later_condition() {
     for name in keywords::LATER_CONDITIONS {

@@ -1,5 +1,5 @@
-//! Samples of everything that the reader takes, against which the types of `monscope.d.ts` are compiled: none is
-//! refused, and no field and no word that stands in one of the reader's tables is missing among them, or in the manual.
+//! Checks the sample documents that `monscope.d.ts` is type-checked against. Every sample must parse, and every field
+//! and keyword that the reader accepts must appear in both the samples and the manual.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,7 +13,7 @@ use crate::text::{Lang, Said};
 const SAMPLES: &str = include_str!("../../../../tests/types/samples.json");
 const MANUAL: &str = include_str!("../../../../docs/scenarios.md");
 
-/// Fields that an action has from what it stands in: one action with them stands for all.
+/// Fields that belong to an action's context. One sample of each is enough for all actions.
 const AROUND: &[&str] = &["at_ms", "by", "every_ms", "from_ms", "to_ms", "then", "after_ms", "without_ms"];
 
 #[derive(Default)]
@@ -70,7 +70,7 @@ fn the_samples_have_every_field_and_every_word() {
     let in_manual: BTreeSet<&str> =
         code.flat_map(|code| code.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c))).collect();
     for name in tables.values().flat_map(|table| &table.known).map(String::as_str).chain(statements()) {
-        // Commands of Ceph have blanks.
+        // Ceph commands contain spaces, so they are not among the split words.
         if !in_manual.contains(name) && !MANUAL.contains(&format!("`{name}`")) {
             missing.push(format!("docs/scenarios.md: {name}"));
         }

@@ -2,14 +2,14 @@
 
 use super::grammar::{actions, conditions};
 
-/// Such as `kill MON [how HOW]`.
+/// Returns a usage line for each action, such as `kill MON [how HOW]`.
 pub fn action_usages() -> Vec<String> {
     let mut usages: Vec<String> = actions::forms().map(|(name, form)| usage(&actions::spoken(name), form)).collect();
     usages.dedup();
     usages
 }
 
-/// Such as `state MON STATE`.
+/// Returns a usage line for each condition, such as `state MON STATE`.
 pub fn condition_usages() -> Vec<String> {
     conditions::forms().map(|(name, form)| usage(name, form)).collect()
 }

@@ -16,11 +16,11 @@ pub const FIRST: &str = "leader-dies";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub group: Group,
-    /// Its name in URLs, which is also the name of its file.
+    /// The scenario's name in URLs, which is also its file name.
     pub slug: &'static str,
     /// A one-line summary.
     pub line: &'static str,
-    /// The instant that its picture shows.
+    /// The time shown in the preview image.
     pub moment: Time,
     /// The slugs of the next story under Learn, and of a related story.
     pub next: [&'static str; 2],
@@ -28,12 +28,12 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// The title that is displayed.
+    /// Returns the title to display.
     pub fn headline(&self) -> &'static str {
         correct_title(self.title())
     }
 
-    /// Its notes, in order.
+    /// Returns the scenario's notes, in order.
     pub fn notes(&self) -> impl Iterator<Item = &'static str> {
         self.timed_notes().map(|(_, note)| note)
     }

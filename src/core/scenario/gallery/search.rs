@@ -71,7 +71,8 @@ const TOPICS: &[(&str, &[&str])] = &[
 ];
 
 impl Entry {
-    /// Whether every word of the query is in its name, title, summary, notes or search terms. Case is ignored.
+    /// Whether every word of the query occurs in the entry's name, title, summary, notes or search terms, ignoring
+    /// case.
     pub fn speaks_of(&self, words: &str, lang: Lang) -> bool {
         let texts = self.notes().chain([self.headline(), self.title(), self.line]).map(|text| lang.told(text));
         let terms = TOPICS.iter().filter(|(_, slugs)| slugs.contains(&self.slug)).map(|(terms, _)| *terms);
@@ -95,7 +96,8 @@ fn split_query(query: &str) -> Vec<String> {
     words
 }
 
-/// "lease" must not find "release". Chinese has no word boundaries, so it matches anywhere.
+/// Matches at word starts, so that "lease" does not find "release". Chinese has no word boundaries and matches
+/// anywhere.
 fn has_word_starting_with(text: &str, prefix: &str) -> bool {
     let is_letter = |c: char| c.is_ascii_alphabetic();
     text.match_indices(prefix).any(|(at, _)| !prefix.starts_with(is_letter) || !text[..at].ends_with(is_letter))

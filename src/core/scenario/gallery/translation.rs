@@ -12,7 +12,7 @@ static IDS: LazyLock<BTreeMap<&str, String>> =
     LazyLock::new(|| GALLERY.iter().flat_map(Entry::texts).map(|(id, english)| (english, id)).collect());
 
 impl Entry {
-    /// The id and English wording of each translatable text. A note is identified by its time.
+    /// Returns the id and English wording of each translatable text. A note is identified by its time.
     pub(crate) fn texts(&self) -> Vec<(String, &'static str)> {
         let slug = self.slug;
         let mut texts = vec![(format!("{slug}.title"), self.headline()), (format!("{slug}.summary"), self.line)];

@@ -1,4 +1,4 @@
-//! What an author pastes into a page, so that a cluster stands there.
+//! Generates the snippet that embeds a simulation in another page.
 
 use super::page_options::PageOptions;
 use super::snippets::{MON_SCOPE, Snippet, escape};
@@ -12,8 +12,8 @@ pub enum Host {
     Frame,
 }
 
-/// The lines to paste. `folder` is the address of monscope's files, with a `/` at its end; `link` that of the page
-/// with these options, for a frame.
+/// Returns the embed code for `host`. `folder` is the URL of monscope's files, with a trailing `/`. `link` is the URL
+/// of the page with these options, which only an iframe uses.
 pub fn snippet(into: Host, folder: &str, link: &str, options: &PageOptions) -> String {
     if into == Host::Frame {
         let link = escape(link);

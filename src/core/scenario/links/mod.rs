@@ -1,4 +1,4 @@
-//! Addresses, links and snippets that hold a scenario or name one.
+//! URLs and embed snippets that contain or refer to a scenario.
 
 pub mod embed;
 pub mod page_options;

@@ -1,7 +1,7 @@
-//! What the page's address asks for: `?scenario=leader-dies&seed=7&t=12000` and `#s=…`. The attributes of the element
+//! Parses the options in the page's URL: `?scenario=leader-dies&seed=7&t=12000` and `#s=…`. The element's attributes
 //! have the same names and values.
 //!
-//! A bad value is a problem to show; everything else still holds.
+//! An invalid value is reported, and the other options still apply.
 
 use super::share_link;
 use crate::mon::{MonId, Time, named};
@@ -51,6 +51,7 @@ named! {
     }
 }
 
+/// A reference to a monitor, by initial rank or by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Named {
     Rank(u8),
@@ -71,14 +72,14 @@ impl Named {
     }
 }
 
-/// What the page was asked for; whatever wasn't said is left at its default.
+/// The options from a URL or from the element's attributes. Omitted options keep their defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PageOptions {
     pub scenario: Option<&'static str>,
     pub text: Option<String>,
     pub seed: Option<u64>,
     pub at: Option<Time>,
-    /// How many events have happened by then, where more happen in that same instant.
+    /// The number of events played so far. Selects a position among several events at the time `at`.
     pub events: Option<u32>,
     pub autoplay: Option<bool>,
     pub speed_milli: Option<u32>,
@@ -88,14 +89,14 @@ pub struct PageOptions {
     pub event: Option<u32>,
     pub theme: Theme,
     pub embed: bool,
-    /// Does the run wait at each note for its reader?
+    /// Whether playback pauses at each note.
     pub waits_at_notes: Option<bool>,
-    /// Ring and note alone, large enough for the last row.
+    /// Whether to use presentation mode, which shows only the cluster and the note, enlarged.
     pub presents: bool,
 }
 
-/// Reads the address of the page: what follows `?` and what follows `#`, with or without those signs. Gives what was
-/// understood, and what was not.
+/// Parses a URL's query and fragment, with or without the leading `?` and `#`. Returns the valid options, and an error
+/// for each invalid one.
 pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
     let mut options = PageOptions::default();
     let mut problems = Vec::new();
@@ -108,7 +109,7 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
                 options.set_document(value, !in_fragment)
             } else {
                 match decode(value, !in_fragment) {
-                    // A link to a moment of a run, however long that went on.
+                    // A share link can point to any time in a run, even beyond the limit for scenarios.
                     Ok(value) if in_fragment && name == "t" => {
                         options.set_instant(&value, crate::scenario::SAVED_TIME_MAX)
                     }
@@ -126,7 +127,7 @@ pub fn read_url(query: &str, fragment: &str) -> (PageOptions, Vec<DocError>) {
 }
 
 impl PageOptions {
-    /// Takes the document of a link; of one that is damaged, the lines up to there.
+    /// Sets the document from a link. If the link is corrupt, keeps the lines before the damage and returns an error.
     fn set_document(&mut self, value: &str, plus_is_blank: bool) -> Result<(), DocError> {
         let read = if is_compressed(value) {
             share_link::unpack(value)
@@ -146,12 +147,12 @@ impl PageOptions {
         Ok(())
     }
 
-    /// Takes one option by its name, as in the address or in an attribute.
+    /// Sets one option by its URL parameter or attribute name.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), DocError> {
         match name {
             "scenario" => self.scenario = Some(built_in(value)?),
             "s" => self.text = Some(value.to_owned()),
-            // The page's script has it fetched.
+            // The page's JavaScript fetches `src`.
             "src" => {}
             "seed" => self.seed = Some(number(name, value, 1, (0, u64::MAX), Phrase::DocWholeNumber)?),
             "t" => return self.set_instant(value, limits::TIME_MAX),
@@ -178,7 +179,7 @@ impl PageOptions {
         Ok(())
     }
 
-    /// Takes the parts it knows, and complains about the first that it doesn't.
+    /// Sets the panels to show. Keeps the valid names, and returns an error for the first unknown one.
     fn set_show(&mut self, value: &str) -> Result<(), DocError> {
         // The editor, which comes last, needs the whole page.
         let parts = &PANELS[..PANELS.len() - 1];
@@ -210,7 +211,7 @@ fn built_in(slug: &str) -> Result<&'static str, DocError> {
     }
 }
 
-/// A monitor: a number is its starting rank, anything else its name.
+/// Parses a monitor reference. A number is an initial rank, and anything else is a name.
 pub(crate) fn named(value: &str) -> Result<Named, DocError> {
     let name = strip_mon(value);
     if Number::parse(value).is_none() && check_name(name).is_ok() {
@@ -223,7 +224,7 @@ fn count(name: &str, value: &str) -> Result<u32, DocError> {
     Ok(number(name, value, 1, (0, u64::from(u32::MAX)), Phrase::DocWholeNumber)? as u32)
 }
 
-/// A number times `unit`, from one limit to the other.
+/// Parses a number, multiplies it by `scale`, and checks that the result is in the inclusive range.
 fn number(name: &str, value: &str, unit: u32, (lowest, highest): (u64, u64), what: Phrase) -> Result<u64, DocError> {
     let number = Number::parse(value).and_then(|number| number.scaled(unit));
     number.filter(|number| (lowest..=highest).contains(number)).ok_or_else(|| expected(name, value, what))
@@ -233,7 +234,7 @@ pub(crate) fn one_of(name: &str, kind: Phrase, value: &str, known: &[&str]) -> R
     known.iter().position(|one| *one == value).ok_or_else(|| unknown(name, kind, value, known))
 }
 
-/// A flag is on when it is named; `0` and `false` turn it off.
+/// Parses a boolean option. A flag without a value is on; `0` and `false` turn it off.
 pub(crate) fn flag(name: &str, value: &str) -> Result<bool, DocError> {
     match value {
         "" | "1" | "true" => Ok(true),
@@ -259,14 +260,13 @@ fn located(name: &str, error: DocError) -> DocError {
     error.with_path(shorten(name))
 }
 
-/// A scenario's text has blanks and line ends, which no link has as they are; a compressed one has neither those nor
-/// signs that stand for them.
+/// Returns whether `value` is base64url. Uncompressed text always has whitespace, which is encoded with `%` or `+`.
 fn is_compressed(value: &str) -> bool {
     !value.is_empty() && value.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_' | b'='))
 }
 
-/// Undoes percent-encoding; in a query a plus is a blank. Otherwise, the bytes up to what isn't that;
-/// or all, if they are no UTF-8.
+/// Decodes percent-encoding. On failure, returns the bytes before the invalid escape, or all bytes if they are not
+/// UTF-8.
 fn decode(text: &str, plus_is_blank: bool) -> Result<String, Vec<u8>> {
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.bytes();
@@ -363,7 +363,7 @@ mod tests {
         let json = r#"{ "monscope": 1, "title": "a + b", "monitors": 3 }"#;
         let plain = "%7B%20%22monscope%22%3A%201%2C%20%22title%22%3A%20%22a%20%2B%20b%22%2C%20\
                      %22monitors%22%3A%203%20%7D";
-        // The same, compressed.
+        // The same document, compressed.
         let packed = "eNqrVlDKzc8rTs4vSFWyUjDUUVAqySzJAbGVEhW0FZKUdMAKMkvyi4qBgsYKtQB6eA6C";
         for (query, fragment) in [
             (["?s=", plain].concat(), String::new()),

@@ -1,5 +1,6 @@
-//! Links that hold a whole run: written, and read again as far as they can be. Behind `s=` stands the scenario's text,
-//! percent-encoded; or compressed (zlib, which notices damage) and in the letters of base64url, whichever is shorter.
+//! Encodes and decodes links that contain a whole run. The `s` parameter holds the scenario's text, either
+//! percent-encoded or compressed with zlib and encoded as base64url, whichever is shorter. The zlib checksum detects
+//! corruption, and a corrupt link is decoded as far as possible.
 
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
@@ -9,14 +10,14 @@ use crate::scenario::recovery::{Recovered, recover};
 use crate::scenario::syntax::{DocError, Number, Place};
 use crate::text::Phrase;
 
-/// How many of the invalid lines in a link are reported.
+/// The maximum number of invalid lines to report for a link.
 const MAX_NAMED_LINES: usize = 3;
 
 const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 impl PageOptions {
-    /// What the address and an element's attributes say of these options, document and language aside: names and
-    /// values. A flag that is on has an empty value.
+    /// Returns the options as name-value pairs for a URL or for attributes, without the document and the language. An
+    /// enabled flag has an empty value.
     pub fn told(&self) -> Vec<(&'static str, String)> {
         let number = |number: Option<u32>| number.map(|number| number.to_string());
         let panel = |panel: Panel| PANELS.iter().find(|(_, other)| *other == panel).map_or("", |(name, _)| *name);
@@ -42,8 +43,8 @@ impl PageOptions {
         all.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
     }
 
-    /// What follows `#` in a link with these options and their document; `packed` is that text, compressed by zlib. The
-    /// document comes last: what is cut off a link is missing there.
+    /// Returns the URL fragment for these options. `compressed` is the document compressed with zlib. The document
+    /// comes last, so that truncating the link does not lose the other options.
     pub fn to_fragment(&self, packed: Option<&[u8]>) -> String {
         let mut fragment = String::new();
         let mut push = |name: &str, value: &str| {
@@ -63,7 +64,7 @@ impl PageOptions {
     }
 }
 
-/// A name that could be taken for a number has `mon.` in front.
+/// Formats a monitor reference. A name that looks like a number gets the `mon.` prefix.
 fn named(mon: &Named) -> String {
     match mon {
         Named::Rank(rank) => rank.to_string(),
@@ -72,7 +73,7 @@ fn named(mon: &Named) -> String {
     }
 }
 
-/// Percent-encoding: only what no program that finds links in a text takes for their end stays as it is.
+/// Percent-encodes everything but ASCII letters, digits, `-` and `_`, so that link detectors do not cut the URL short.
 fn encode(text: &str) -> String {
     let mut encoded = String::new();
     for byte in text.bytes() {
@@ -86,7 +87,7 @@ fn encode(text: &str) -> String {
     encoded
 }
 
-/// Base64url, without signs that fill it up.
+/// Encodes bytes as base64url without padding.
 fn to_letters(bytes: &[u8]) -> String {
     let mut letters = String::new();
     for chunk in bytes.chunks(3) {
@@ -98,7 +99,7 @@ fn to_letters(bytes: &[u8]) -> String {
     letters
 }
 
-/// The bytes up to the first letter that is none.
+/// Decodes base64url up to the first invalid character.
 fn from_letters(letters: &str) -> Vec<u8> {
     let (mut bytes, mut bits, mut count) = (Vec::new(), 0_u32, 0);
     for letter in letters.bytes() {
@@ -116,7 +117,7 @@ fn from_letters(letters: &str) -> Vec<u8> {
     bytes
 }
 
-/// The text that was compressed. Of one that came damaged, the lines up to there.
+/// Decompresses a link's document. If it is corrupt, the error holds the complete lines that could be decoded.
 pub(in crate::scenario) fn unpack(letters: &str) -> Result<String, String> {
     match decompress_to_vec_zlib_with_limit(&from_letters(letters), crate::scenario::SAVED_MAX) {
         Ok(bytes) => String::from_utf8(bytes).map_err(|error| whole_lines(error.into_bytes())),
@@ -131,8 +132,8 @@ pub(in crate::scenario) fn whole_lines(mut bytes: Vec<u8>) -> String {
     String::from_utf8(bytes).unwrap_or_default()
 }
 
-/// Reads the document of a link. Lines that can't be read, as they came damaged or only newer versions know them, are
-/// left out and named; `None`: nothing is left.
+/// Parses a link's document. Skips and reports invalid lines, which may be corrupt or from a newer version. The
+/// scenario is `None` if the remaining lines do not form one.
 pub fn read_in_part(text: &str) -> (Option<Scenario>, Vec<DocError>) {
     let Recovered { scenario, mut errors, .. } = recover(text);
     if !errors.is_empty() {

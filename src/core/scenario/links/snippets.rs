@@ -7,7 +7,7 @@ use crate::scenario::syntax::Number;
 
 pub(super) struct Element {
     tag: &'static str,
-    /// The name of its Sphinx directive and of its Markdown block.
+    /// The name of the element's Sphinx directive and Markdown code block.
     block: &'static str,
     script: &'static str,
     wasm: &'static str,
@@ -22,7 +22,7 @@ const MON_FIGURE: Element = Element {
     wasm: "monscope-figure-app_bg.wasm",
 };
 
-/// The options that a figure supports, as its attributes. A flag has an empty value.
+/// Returns the options that a figure supports, as attributes. A flag has an empty value.
 pub fn figure_attributes(options: &PageOptions) -> Vec<(&'static str, String)> {
     let mut attributes = options.told();
     attributes.retain(|(name, _)| ["scenario", "seed", "autoplay", "theme"].contains(name));
@@ -30,7 +30,7 @@ pub fn figure_attributes(options: &PageOptions) -> Vec<(&'static str, String)> {
     attributes
 }
 
-/// The code for a `<mon-figure>`. `has_pictures` says whether `folder` contains the built-in scenarios' images.
+/// Returns the embed code for a `<mon-figure>`. `has_images` is whether `folder` has the built-in scenarios' images.
 pub fn figure_snippet(into: Host, folder: &str, options: &PageOptions, has_pictures: bool) -> String {
     Snippet { element: &MON_FIGURE, attributes: figure_attributes(options), options }.render(into, folder, has_pictures)
 }
@@ -117,7 +117,7 @@ impl Snippet<'_> {
     }
 }
 
-/// Removes the characters that end a line in reStructuredText but not in a scenario.
+/// Replaces the characters that end a line in reStructuredText, but not in a scenario, with spaces.
 fn one_line(line: &str) -> String {
     let ends = |c| matches!(c, '\r' | '\u{b}' | '\u{c}' | '\u{1c}'..='\u{1e}' | '\u{85}' | '\u{2028}' | '\u{2029}');
     line.replace(ends, " ")

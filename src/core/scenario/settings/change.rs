@@ -1,4 +1,4 @@
-//! What becomes of a scenario whose settings change.
+//! Applies changed settings to a scenario, and adapts its script, story and comparison.
 
 use super::members::Members;
 use super::{Setting, Settings, words};
@@ -9,12 +9,14 @@ use crate::scenario::{
     Action, By, Change, Condition, Every, Led, Origin, Scenario, Scripted, Share, Strategy, Then, limits,
 };
 
+/// The parts of a scenario that were dropped because they do not fit the new settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Left {
-    /// Lines of the script, with the monitors of before: they are about one that is gone, about what luminous doesn't
-    /// know, or lose something where nothing is lost.
+    /// The dropped actions, with their original monitor ids. Each refers to a removed monitor, needs the modern
+    /// edition, or sets packet loss on a lossless session.
     pub script: Vec<Scripted>,
-    /// Who may not lead, who is marked down, or which release is the least: luminous doesn't know them.
+    /// Whether disallowed leaders, marked-down monitors or releases were dropped, because Luminous does not support
+    /// them.
     pub rules: bool,
     pub tiebreaker: bool,
     pub story: bool,
@@ -27,8 +29,8 @@ impl Left {
 }
 
 impl Settings {
-    /// Makes of a scenario the same one with these settings. What fits stays: the script, what is expected, who may not
-    /// lead. `None`: something is [wrong](Self::wrong).
+    /// Returns a copy of `original` with these settings, and the parts that had to be dropped. Returns `None` if any
+    /// setting is [invalid](Self::wrong).
     pub fn apply(&self, before: &Scenario) -> Option<(Scenario, Left)> {
         if self.all_wrong().next().is_some() {
             return None;
@@ -104,7 +106,7 @@ impl Settings {
     }
 }
 
-/// The action as it applies to the new monitors and settings, if it still does.
+/// Adapts an action to the new monitors and settings. Returns `None` if it no longer applies.
 fn fit_action(action: &Action, scenario: &Scenario, members: &Members) -> Option<Action> {
     let known = scenario.edition == Edition::Modern || !MODERN_ACTIONS.contains(&action.name());
     let action = fit(action, members).filter(|_| known)?;
@@ -140,7 +142,7 @@ fn boot_added(scenario: &mut Scenario, members: &Members) {
     }
 }
 
-/// What can still be meant of something that is done again and again, each at the time it was done at.
+/// Drops the steps of a repeated action that no longer apply. The remaining steps keep their times.
 fn fit_every(every: &Every, fit: &dyn Fn(&Action) -> Option<Action>, left: &mut Vec<Scripted>) -> Option<Every> {
     let mut kept: Option<Every> = None;
     let mut wait = Span::ZERO;
@@ -170,7 +172,7 @@ fn fit_every(every: &Every, fit: &dyn Fn(&Action) -> Option<Action>, left: &mut 
     kept
 }
 
-/// An action, by those who are there now; `None`: none of whom it is about is left, or too few.
+/// Maps an action to the new monitor ids. Returns `None` if too few of its monitors remain.
 fn fit(action: &Action, members: &Members) -> Option<Action> {
     let mut action = action.clone();
     match &mut action {
@@ -182,7 +184,7 @@ fn fit(action: &Action, members: &Members) -> Option<Action> {
         | Action::Wipe(mons)
         | Action::Terminate(mons)
         | Action::KillHost(mons) => {
-            // Nobody in particular is everybody.
+            // An empty list means all monitors.
             if !mons.is_empty() {
                 *mons = members.those(mons);
                 mons.first()?;
@@ -225,7 +227,7 @@ fn fit_comparison(scenario: &mut Scenario, members: &Members) {
     scenario.drop_invalid_comparison();
 }
 
-/// What is expected stays, unless it is about somebody who is gone; what is told goes with it.
+/// Drops expectations about removed monitors. If any is dropped, or a lesson's action changes, drops the story too.
 fn fit_story(scenario: &mut Scenario, members: &Members, left: &mut Left) {
     let fit = |condition: &mut Condition| match condition {
         Condition::Leader(Some(mon))
@@ -252,7 +254,7 @@ fn fit_story(scenario: &mut Scenario, members: &Members, left: &mut Left) {
 
 #[doc(hidden)]
 impl Scenario {
-    /// Leaves out what the author says, asks and repeats. True: there was something.
+    /// Removes the notes, questions and loops. Returns whether there were any notes or questions.
     pub fn forget_story(&mut self) -> bool {
         self.loops.clear();
         let told = !self.notes.is_empty() || !self.asks.is_empty();

@@ -1,4 +1,4 @@
-//! Which settings belong together, for those who show them.
+//! Groups the settings into sections for display.
 
 use super::{OWN, Setting};
 use crate::mon::named;

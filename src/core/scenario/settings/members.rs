@@ -1,4 +1,4 @@
-//! Who is a monitor of the changed cluster, and whom it was before.
+//! Builds the monitor list after the names or count change, and maps old monitor ids to new ones.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -8,13 +8,13 @@ use crate::scenario::{MonSpec, Scenario, Starts, default_addr, default_name, lim
 
 pub(super) struct Members {
     pub(super) monitors: Vec<MonSpec>,
-    /// Who each monitor of the scenario before is now.
+    /// The new id of each original monitor, or `None` if it was removed.
     pub(super) now: Vec<Option<MonId>>,
 }
 
 impl Members {
-    /// Who has these names. One that has a name of before is the same; one that has none, but stands where one stood
-    /// that is gone, is that one renamed; others are new, and have on disk what their neighbours have.
+    /// Matches `names` to the original monitors. An existing name keeps its monitor, and a new name at the index of a
+    /// removed monitor renames it. Any other name adds a monitor with the stored state of the last original member.
     pub(super) fn new(before: &Scenario, names: &[&str]) -> Self {
         let old = &before.monitors;
         let seats = before.seats();
@@ -60,7 +60,7 @@ impl Members {
             let map = &members.monitors[place].own_map;
             if !map.is_empty() {
                 let mut map = members.those(map);
-                // An empty one would say something else.
+                // An empty list would mean that the monitor has no monmap of its own.
                 if map.is_empty() {
                     map.push(MonId(place as u8));
                 }
@@ -78,12 +78,12 @@ impl Members {
         before.iter().filter_map(|mon| self.one(*mon)).collect()
     }
 
-    /// The monitors that the scenario did not have before.
+    /// Returns the monitors that are not in the original scenario.
     pub(super) fn added(&self) -> impl Iterator<Item = MonId> {
         (0..self.monitors.len()).map(|index| MonId(index as u8)).filter(|mon| !self.now.contains(&Some(*mon)))
     }
 
-    /// A bit for each of these names, by identity.
+    /// Returns the named monitors as a bit mask indexed by `MonId`.
     pub(super) fn named<'a>(&self, names: impl Iterator<Item = &'a str>) -> u64 {
         let mut all = RankSet::EMPTY;
         for name in names {
@@ -114,7 +114,7 @@ fn newborn(neighbour: Option<&MonSpec>, place: usize) -> MonSpec {
     }
 }
 
-/// The address after the highest one, at the same port: `10.0.0.6:6789`.
+/// Returns the address after the highest one, with the same port: `10.0.0.6:6789` follows `10.0.0.5:6789`.
 fn next_addr(monitors: &[MonSpec]) -> String {
     let read = |mon: &MonSpec| mon.addr.parse::<SocketAddr>().ok();
     let number = |addr: &SocketAddr| match addr.ip() {
@@ -138,7 +138,7 @@ fn next_addr(monitors: &[MonSpec]) -> String {
 }
 
 impl Settings {
-    /// Gives so many monitors a name: those that had one keep it, others are counted on.
+    /// Resizes the list of names to `count`. Existing names are kept, and new ones continue their sequence.
     pub(super) fn name(&mut self, count: usize) {
         let mut names: Vec<String> = self.names().into_iter().map(str::to_owned).collect();
         if names.len() > count {
@@ -156,7 +156,7 @@ impl Settings {
     }
 }
 
-/// The name after this one that nobody has: `stor6` after `stor5`, else a letter.
+/// Returns the next unused name: `stor6` after `stor5`, or a default name if `last` is not numbered.
 fn next_name(last: Option<&String>, taken: &dyn Fn(&String) -> bool) -> String {
     let last = last.map_or("", String::as_str);
     let stem = last.trim_end_matches(|c: char| c.is_ascii_digit());

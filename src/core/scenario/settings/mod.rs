@@ -1,9 +1,8 @@
-//! The settings of a run as a person types them: a text for each, what is wrong with it, and the scenario that comes
-//! of them.
+//! The model behind the settings form: the text of each field, its validation, and the resulting scenario.
 //!
-//! [`Settings::of`] a scenario gives the texts, [`Settings::set`] changes one and what goes with it,
-//! [`Settings::wrong`] says why it can't be, and [`Settings::apply`] makes another scenario of the same story: `change`
-//! has what becomes of monitors, script and expectations.
+//! [`Settings::of`] reads the fields from a scenario, [`Settings::set`] edits one, and [`Settings::wrong`] validates
+//! it. [`Settings::apply`] builds the updated scenario; the `change` module adapts its monitors, script and
+//! expectations.
 
 mod change;
 mod groups;
@@ -33,7 +32,7 @@ pub enum Setting {
     Session,
     Loss,
     Duplicate,
-    /// One of Ceph's options: its place in the table of options.
+    /// A Ceph option, by its index in the option table.
     Option(u8),
 }
 
@@ -86,7 +85,7 @@ impl Setting {
         }
     }
 
-    /// What it is when nobody says anything about it; `None`: there is nothing usual about it.
+    /// Returns the default value as text, or `None` if the setting has no default.
     pub fn usual(self) -> Option<String> {
         let own = matches!(self, Self::Monitors | Self::Names | Self::Seed);
         (!own).then(|| self.text(&Scenario::of(0)))
@@ -124,7 +123,7 @@ impl Setting {
         }
     }
 
-    /// How much of what is stored makes one of its unit, and the smallest and the largest stored number.
+    /// Returns the scale from the displayed value to the stored value, and the inclusive range of stored values.
     fn measure(self) -> (u32, (u64, u64)) {
         match self {
             Self::Monitors => (1, (1, limits::MONS_MAX)),
@@ -155,23 +154,28 @@ impl Setting {
     }
 }
 
+/// A validation error for one setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wrong {
-    /// It is no number between these two, with at most so many decimals.
+    /// The text is not a valid number. Holds the minimum, the maximum and the allowed number of decimal places.
     Number(String, String, u8),
+    /// The minimum latency exceeds the maximum.
     Order,
+    /// The session type does not support packet loss.
     LosesNothing,
+    /// The session type does not support duplicates.
     ComesOnce,
     Name(String),
     Twice(String),
     TooMany,
+    /// No monitor has this name.
     Nobody(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     texts: Vec<String>,
-    /// Names that a lower number of monitors left over; a higher one takes them again.
+    /// Names that were removed by lowering the monitor count. Raising the count restores them.
     spare: Vec<String>,
     newcomers: Vec<String>,
 }
@@ -187,14 +191,14 @@ impl Settings {
 
     pub fn text(&self, setting: Setting) -> &str {
         match setting {
-            // Only modern knows the others.
+            // Strategies other than classic require the modern edition.
             Setting::Edition if self.text(Setting::Strategy) != Strategy::Classic.name() => Edition::Modern.name(),
             _ => self.texts.get(setting.place()).map_or("", String::as_str),
         }
     }
 
-    /// Changes a setting, and what goes with it: names go with the number of monitors and the other way round; luminous
-    /// has no strategy but classic.
+    /// Changes a setting and those that depend on it. The monitor count and names stay in sync, and selecting Luminous
+    /// resets the strategy to classic.
     pub fn set(&mut self, setting: Setting, text: &str) {
         text.clone_into(&mut self.texts[setting.place()]);
         match setting {
@@ -264,7 +268,7 @@ impl Settings {
         (names.len() + others().count() > limits::MONS_MAX as usize).then_some(Wrong::TooMany)
     }
 
-    /// The stored number of a setting; an empty one of which something is usual is that.
+    /// Parses a setting into its stored value. An empty field uses the default, if there is one.
     fn stored(&self, setting: Setting) -> Option<u64> {
         let text = self.text(setting);
         let usual = setting.usual().filter(|_| text.trim().is_empty());

@@ -1,4 +1,4 @@
-//! Settings are read, checked and put into scenarios, whatever the scenario and whatever is typed.
+//! Tests for parsing, validating and applying settings.
 
 use super::{Kind, Left, Scenario, Setting, Settings, Strategy, Wrong};
 use crate::mon::{MonId, Span, Time};
@@ -78,7 +78,7 @@ fn bad_input_says_what_could_stand_there() {
     assert_eq!(wrong(option("mon_lease"), "0"), number("0.01", "86400", 6));
     assert_eq!(wrong(option("paxos_min"), "1.5"), number("0", "1000000000", 0));
     assert_eq!(wrong(option("mon_initial_members"), "a x"), Some(Wrong::Nobody("x".into())));
-    // What is usual may be left out, and units may be said.
+    // An empty field uses the default, and units are accepted.
     assert_eq!(wrong(option("mon_lease"), ""), None);
     assert_eq!(wrong(option("mon_lease"), "500ms"), None);
     assert_eq!(wrong(Setting::Longest, "1 s"), None);
@@ -92,7 +92,7 @@ fn names_go_with_their_number() {
     assert_eq!(settings.text(Setting::Names), "stor08 stor09 stor10 stor11");
     settings.set(Setting::Names, "stor08, db");
     assert_eq!(settings.text(Setting::Monitors), "2");
-    // Who types 12 types 1 first.
+    // Intermediate input, such as the 1 in 12, must not lose names.
     settings.set(Setting::Monitors, "1");
     settings.set(Setting::Monitors, "x");
     settings.set(Setting::Monitors, "2");
@@ -134,7 +134,7 @@ fn luminous_leaves_out_what_it_does_not_know() {
     let (scenario, left) = changed(&rules, &[(Setting::Edition, "luminous")]);
     assert!(left.rules && scenario.disallowed.is_empty());
     assert_eq!((left.script.len(), scenario.script.len()), (1, 1));
-    // Luminous elects by one strategy; who wants another gets modern with it.
+    // Selecting a strategy other than classic also selects the modern edition.
     let mut settings = Settings::of(&Scenario::of(3));
     settings.set(Setting::Strategy, "disallow");
     assert_eq!(settings.text(Setting::Edition), "modern");
@@ -175,7 +175,6 @@ fn default_latency_is_that_of_documents() {
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Unchanged settings change nothing.
     #[test]
     fn the_same_settings_make_the_same_scenario(scenario in round_trip_test::scenario()) {
         let settings = Settings::of(&scenario);
@@ -183,12 +182,12 @@ proptest! {
             prop_assert!(left.is_nothing(), "{left:?}");
             prop_assert_eq!(same, scenario);
         } else {
-            // A hostile name may be two.
+            // A generated name may not survive being split from the text field.
             prop_assert!(settings.all_wrong().next().is_some());
         }
     }
 
-    /// Whatever is typed: it is refused, or what comes of it is a document that can be written down and read.
+    /// Any input is either rejected, or gives a scenario that can be printed and parsed again.
     #[test]
     fn what_comes_of_any_settings_can_be_read(
         scenario in round_trip_test::scenario(),

@@ -1,4 +1,4 @@
-//! A place in a text that moves on, character by character, and knows its line and column.
+//! A character cursor that tracks its line and column.
 
 use super::error::Place;
 
@@ -37,7 +37,7 @@ impl<'a> Cursor<'a> {
         is
     }
 
-    /// Takes what comes next if it is this text (without a line break).
+    /// Consumes `expected` if the remaining text starts with it.
     pub(crate) fn take_str(&mut self, wanted: &str) -> bool {
         let is = self.rest.starts_with(wanted);
         if is {

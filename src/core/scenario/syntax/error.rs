@@ -1,11 +1,11 @@
-//! What is wrong with a document, where, and what could stand there instead.
+//! Parse errors, with source positions and spelling suggestions.
 
 use std::fmt;
 use std::ops::Deref;
 
 use crate::text::{Arg, Lang, Phrase, Said};
 
-/// A place in a document: line and column, both from 1. Line 0 is no place at all: the value came from a program.
+/// A position in a document, as a 1-based line and column. Line 0 marks a value that has no source text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
     pub line: u32,
@@ -51,11 +51,11 @@ impl DocError {
         Self::new(at, Phrase::DocExpected.with("expected", expected.into()).with("found", found.into()))
     }
 
-    /// A word that isn't one of the words known here. `kind` says what it should be: an action.
+    /// Creates the error for a word that is not in `known`. `kind` describes what was expected, such as "an action".
     pub fn unknown(at: Place, kind: impl Into<Said>, word: &str, known: &[&str]) -> Self {
         let said = match nearest(word, known) {
             Some(one) => Phrase::DocUnknownNear.with("near", one),
-            // More would be no sentence any more.
+            // A longer list would make the message unreadable.
             None if known.is_empty() || known.len() > 14 => Phrase::DocUnknown.into(),
             None => Phrase::DocUnknownAmong.with("known", known.join(", ")),
         };
@@ -111,7 +111,7 @@ pub(crate) fn shorten(word: &str) -> String {
     short
 }
 
-/// The known word that `word` was most likely meant to be.
+/// Returns the known word that `word` is most likely a misspelling of.
 pub(crate) fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     let allowed = match word.chars().count() {
         0 | 1 => return None,

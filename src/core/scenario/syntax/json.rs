@@ -1,4 +1,4 @@
-//! JSON text to a [`Value`] and back. Every error knows its line and column.
+//! Parses and prints JSON as a [`Value`]. Every error has a line and column.
 
 use super::cursor::Cursor;
 use super::error::{DocError, quoted};
@@ -12,7 +12,7 @@ pub fn parse(text: &str) -> Result<Value, DocError> {
     if cursor.peek().is_none() { Ok(value) } else { Err(expected(&cursor, Phrase::DocEnd)) }
 }
 
-/// Reads one value where the cursor stands, and leaves the cursor behind it.
+/// Parses one value, and advances the cursor past it.
 pub(crate) fn parse_value(cursor: &mut Cursor<'_>) -> Result<Value, DocError> {
     value(cursor, 0)
 }
@@ -90,7 +90,7 @@ fn number(cursor: &mut Cursor<'_>) -> Result<Data, DocError> {
     if let Some(number) = Number::parse(text) {
         return Ok(Data::Number(number));
     }
-    // Too large or too fine: kept as written. Anything else that looks like a number is a slip of the pen.
+    // Keep a number that is too large or too precise for `Number` as written. Anything else is a typo.
     let digits = text.strip_prefix('-').unwrap_or(text);
     let ends_well = digits.ends_with(|c: char| c.is_ascii_digit());
     let signs = digits.bytes().filter(|b| matches!(b, b'-' | b'+')).count();
@@ -181,7 +181,7 @@ fn print_field(field: &Field) -> String {
     [&print_string(&field.name), ": ", &print(&field.value)].concat()
 }
 
-/// Prints a document for people: a field a line, an item of a list a line, and what is inside those on one line.
+/// Pretty-prints a document with one line per top-level field, and one line per item in lists of objects.
 pub fn print_document(value: &Value) -> String {
     let is_object = |item: &Value| matches!(item.data, Data::Object(_));
     let fields = value.fields().iter().map(|field| {

@@ -1,4 +1,4 @@
-//! Values with their places in a document, and what is said of mistakes there.
+//! The value tree with source positions, its JSON parser, and parse errors.
 
 pub(crate) mod cursor;
 pub(crate) mod error;

@@ -1,16 +1,16 @@
-//! Numbers in documents: decimals kept exactly, as an integer part and millionths. No floats anywhere.
+//! Exact decimal numbers, stored as an integer part and millionths to avoid floating-point rounding.
 
 use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-/// A decimal number with at most six decimals, kept exactly.
+/// An exact decimal number with at most six decimal places.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Number {
-    /// Is it below zero? Never for zero itself.
+    /// Whether the number is below zero. There is no negative zero.
     negative: bool,
     whole: u64,
-    /// The part behind it, in millionths; below a million.
+    /// The fractional part in millionths; less than a million.
     millionths: u32,
 }
 
@@ -35,7 +35,7 @@ impl Number {
         Self { negative: !self.negative && (self.whole > 0 || self.millionths > 0), ..self }
     }
 
-    /// Whether it is negative, and its absolute value.
+    /// Returns whether the number is negative, and its absolute value.
     pub(crate) const fn split_sign(self) -> (bool, Self) {
         (self.negative, Self { negative: false, ..self })
     }
@@ -44,7 +44,7 @@ impl Number {
         Self { negative: false, whole, millionths }
     }
 
-    /// Reads JSON's notation of a number; `None` when it isn't one, or doesn't fit.
+    /// Parses a JSON number. Returns `None` if it is invalid or cannot be represented exactly.
     pub fn parse(text: &str) -> Option<Self> {
         let negative = text.starts_with('-');
         let digits = text.strip_prefix('-').unwrap_or(text);
@@ -60,13 +60,13 @@ impl Number {
         if !all_digits(whole) || !all_digits(fraction) {
             return None;
         }
-        // The number is these digits times ten to the power of `power`; it is kept in millionths.
+        // The value in millionths is `digits * 10^power`.
         let digits = || whole.bytes().chain(fraction.bytes());
         let mut power = 6 + exponent - fraction.len() as i32;
         let mut size: u128 = 0;
         let mut skipped = digits().rev().take_while(|b| *b == b'0').count();
         let mut left = whole.len() + fraction.len();
-        // Zeros at the end only move the point, so that 1.0000000 still fits.
+        // Drop trailing zeros, so that 1.0000000 is still representable.
         while power < 0 && skipped > 0 {
             (power, skipped, left) = (power + 1, skipped - 1, left - 1);
         }
@@ -89,7 +89,7 @@ impl Number {
         })
     }
 
-    /// This number times a million, thousand or one (`unit`), when that is a whole number that fits.
+    /// Multiplies by `unit`, such as 1,000. Returns `None` unless the result is an integer that fits in a `u64`.
     pub fn scaled(self, unit: u32) -> Option<u64> {
         let per = MILLION / unit.clamp(1, MILLION);
         if self.negative || !self.millionths.is_multiple_of(per) {
@@ -107,7 +107,7 @@ impl Number {
     }
 }
 
-/// With the decimals it needs: `12000.5`.
+/// Formats the number without trailing zeros: `12000.5`.
 impl fmt::Display for Number {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.negative {
@@ -123,7 +123,7 @@ impl fmt::Display for Number {
     }
 }
 
-/// Reads a time with its unit: `12s`, `1.5s`, `20ms`, `40us`. In microseconds; `None` when it is none.
+/// Parses a time such as `12s`, `1.5s`, `20ms` or `40us` into microseconds.
 pub(crate) fn parse_time(text: &str) -> Option<u64> {
     let unit = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
     let scale = match &text[unit..] {
@@ -135,7 +135,7 @@ pub(crate) fn parse_time(text: &str) -> Option<u64> {
     Number::parse(&text[..unit])?.scaled(scale)
 }
 
-/// Microseconds in the unit that needs the fewest digits: `12s`, `1.5s`, `20ms`, `40us`.
+/// Formats microseconds in a suitable unit: `12s`, `1.5s`, `20ms`, `40us`.
 pub(crate) fn duration(micros: u64) -> String {
     if micros >= 1_000_000 || micros == 0 {
         format!("{}s", Number::millionths(micros))
@@ -188,7 +188,7 @@ mod tests {
             ("2.5E+2", "250"),
             ("18446744073709551615", "18446744073709551615"),
             ("4540138314316775423", "4540138314316775423"),
-            // Doesn't fit, or isn't a number.
+            // Numbers that are unrepresentable or malformed.
             ("18446744073709551616", "-"),
             ("0.0000001", "-"),
             ("1e400", "-"),

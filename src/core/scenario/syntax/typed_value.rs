@@ -1,4 +1,4 @@
-//! Typed access to a [`Value`] tree. A node knows its path, so that every error can name it.
+//! Typed access to a [`Value`] tree. Each node tracks its path for error messages.
 
 use super::error::DocError;
 use super::value::{Data, Field, Number, Value};
@@ -24,7 +24,7 @@ impl<'a> Node<'a> {
         Self { value, up: None, step: Step::Root }
     }
 
-    /// Where it stands in the document: `script[3].mon`.
+    /// Returns the node's path in the document, such as `script[3].mon`.
     fn path(&self) -> String {
         self.up.map_or_else(String::new, |up| up.path_to(self.step))
     }
@@ -69,7 +69,7 @@ impl<'a> Node<'a> {
         self.only_known(kind, "", known)
     }
 
-    /// The same for what the format itself has a name for.
+    /// Like [`Self::check_fields`], but errors refer to the object by its keyword, `name`.
     pub(crate) fn only_of(&self, name: &str, known: &[&str]) -> Result<(), DocError> {
         self.only_known(Phrase::DocFieldOf, name, known)
     }
@@ -145,6 +145,7 @@ impl<'a> Node<'a> {
         if let Data::Bool(yes) = self.value.data { Ok(yes) } else { Err(self.expected(Phrase::DocFlag)) }
     }
 
+    /// Reads an optional boolean field, which defaults to false.
     pub(crate) fn yes(&self, name: &str) -> Result<bool, DocError> {
         self.get(name).map_or(Ok(false), |field| field.bool())
     }
@@ -159,7 +160,7 @@ impl<'a> Node<'a> {
         })
     }
 
-    /// A number of milliseconds, as microseconds, not above `highest`.
+    /// Reads a number of milliseconds, and returns it in microseconds. `max` is in microseconds.
     pub(crate) fn micros(&self, what: Phrase, highest: u64) -> Result<u64, DocError> {
         let Some(number) = self.as_number() else {
             return Err(self.expected(Phrase::DocMillis.with("what", what)));
@@ -171,6 +172,7 @@ impl<'a> Node<'a> {
         }
     }
 
+    /// Returns the index of this string in `known`.
     pub(crate) fn word(&self, kind: Phrase, known: &[&str]) -> Result<usize, DocError> {
         let text = self.text()?;
         #[cfg(test)]

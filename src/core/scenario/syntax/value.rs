@@ -1,4 +1,4 @@
-//! The one intermediate for every form of a document: a small tree of values that know where they stand.
+//! The intermediate representation of every document format: a tree of values with source positions.
 
 pub use super::error::Place;
 pub use super::number::Number;
@@ -9,14 +9,14 @@ use super::error::quoted;
 use crate::mon::{Span, Time};
 use crate::text::{Phrase, Said};
 
-/// How deep values may stand inside each other; what people write needs five or six.
+/// The maximum nesting depth. Typical documents need five or six levels.
 pub const DEPTH_MAX: usize = 64;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Value {
     pub at: Place,
     pub data: Data,
-    /// How it was typed, where errors would say it otherwise: `12s` for 12000 milliseconds.
+    /// The original spelling for error messages, if it differs from the value: `12s` for 12000 milliseconds.
     typed: Option<String>,
 }
 
@@ -29,7 +29,7 @@ pub enum Data {
     Digits(String),
     Text(String),
     List(Vec<Value>),
-    /// Named values, in their order; a name may come twice (Ceph prints such).
+    /// Fields in document order. Names can repeat, as they do in some of Ceph's output.
     Object(Vec<Field>),
 }
 
@@ -85,7 +85,7 @@ impl Serialize for Value {
     }
 }
 
-/// Values that were made by a program stand nowhere.
+/// Creates a value without a source position.
 impl From<Data> for Value {
     fn from(data: Data) -> Self {
         Self::new(Place::NOWHERE, data)
@@ -109,7 +109,7 @@ values! {
     bool: yes => Data::Bool(yes);
     u32: n => Number::whole(n.into());
     u64: n => Number::whole(n);
-    // In milliseconds.
+    // Durations and times are converted to milliseconds.
     Span: span => Number::thousandths(span.0);
     Time: at => Number::thousandths(at.0);
     Vec<Value>: items => Data::List(items);

@@ -1,4 +1,4 @@
-//! The table of actions: what a script can do.
+//! The grammar table for script actions.
 
 use std::cmp::Ordering;
 
@@ -16,10 +16,10 @@ use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 use crate::scenario::{Action, Deed, HealLink};
 use crate::text::Phrase;
 
-/// Each row: the action's name, what follows it in the text form, its fields in the order in which they are checked,
-/// the variant, and its phrases.
+/// Defines the action table. Each row gives the action's name, its text template, its fields in validation order, the
+/// `Action` variant, and its phrases.
 ///
-/// What stands behind `=>` is a pattern as well as an expression: by it, values are put together and taken apart.
+/// The tokens after `=>` are used both as an expression and as a pattern, to construct and to destructure values.
 macro_rules! actions {
     ($(
         $row:ident $name:ident $form:literal { $($field:ident = $term:expr => { $($value:tt)+ }),* }
@@ -43,7 +43,7 @@ macro_rules! actions {
             };)*
         }
 
-        /// An action's row, and its values in the order of the row's fields.
+        /// Returns an action's row, and its values in the order of the row's fields.
         fn values(action: &Action, names: &Names<'_>) -> (&'static Row<Option<Action>>, Vec<Value>) {
             match action.clone() {
                 $($($action)+ => (&rows::$row, vec![$(($term.show)(&{ $($value)+ }, names)),*]),)*
@@ -59,8 +59,8 @@ macro_rules! actions {
                 }
             }
 
-            /// Its phrases: as something that somebody did, as a command, and in menus, which say beside it what it is
-            /// done to, or how much.
+            /// Returns the action's phrases: in the past tense, as a command, and as a menu label. The label omits the
+            /// target and amount, which the menu shows next to it.
             pub fn told(&self) -> [Phrase; 3] {
                 match self.clone() {
                     $($($action)+ => $told,)*
@@ -182,12 +182,12 @@ pub fn names() -> Vec<&'static str> {
     names
 }
 
-/// The name of each action, and the form of what follows it.
+/// Returns the name and argument template of each action.
 pub fn forms() -> impl Iterator<Item = (&'static str, &'static str)> {
     ROWS.iter().map(|row| (row.name, row.syntax.form))
 }
 
-/// An action as the text form names it: `quorum exit`.
+/// Returns an action's spelling in the text format, such as `quorum exit` for `quorum_exit`.
 pub fn spoken(name: &str) -> String {
     name.replace("quorum_", "quorum ")
 }
@@ -210,7 +210,7 @@ pub fn take(line: &mut Line) -> Result<Vec<Field>, DocError> {
     };
     let mut fields = vec![Field::new("do", verb.value(Data::Text(name)))];
     fields.extend(row.syntax.take(line)?);
-    // Whether it can be done in more than one way is for the reader of the JSON form to say.
+    // Accept `how` after any action here. `read` rejects it if the action does not support it.
     if find(&fields, "how").is_none() && line.skip("how") {
         let how = line.word(Phrase::DocHow)?.text_value();
         fields.push(Field::new("how", how));
@@ -218,14 +218,15 @@ pub fn take(line: &mut Line) -> Result<Vec<Field>, DocError> {
     Ok(fields)
 }
 
-/// Reads an action of the JSON form. `around` names the fields that belong to what the action stands in.
+/// Reads an action from its JSON form. `outer_fields` are the additional fields that its context allows, such as
+/// `at_ms`.
 pub fn read(node: &Node<'_>, mons: &Mons<'_>, around: &[&str]) -> Result<Action, DocError> {
     let verb = node.need("do")?;
     let word = verb.text()?;
     let unknown = || verb.unknown(Phrase::DocAction, word, &names());
     let rows = || ROWS.iter().filter(|row| row.name == word);
     let mut own = rows().next().ok_or_else(unknown)?.syntax.names();
-    // The whole network needs no ends: what is set comes first.
+    // The link is optional for these actions, so error messages list the required value first.
     if own.first() == Some(&"from") && matches!(own.last(), Some(&("latency_ms" | "loss"))) {
         own.rotate_right(1);
     }

@@ -16,7 +16,7 @@ const NAMED_OPTION: Form = Form::Fields {
     say: |fields| OPTION.say_field("", find(fields, "option")?.fields()),
 };
 
-/// The word after `compare`, and what follows it. The first term names the field that identifies the JSON form.
+/// The keywords that can follow `compare`, and their syntax. In JSON, the first term's field identifies the change.
 const ROWS: &[(&str, Syntax)] = &[
     ("strategy", Syntax { form: "{strategy}", terms: &[("strategy", WORD)] }),
     ("edition", Syntax { form: "{edition}", terms: &[("edition", WORD)] }),

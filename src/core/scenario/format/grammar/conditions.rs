@@ -1,4 +1,4 @@
-//! The table of conditions: what an `expect` can say.
+//! The grammar table for the conditions of an `expect` statement.
 
 use super::terms::{
     BRANCH, ELECTIONS, EPOCH, INSTANT, INVARIANT, KIND, LEADER, LEADERS, LEASE, LENGTH, MESSAGES, MON, MON_OR_NONE,
@@ -12,12 +12,12 @@ use crate::scenario::format::text::{Kind, Line, object, put_at};
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 use crate::text::Phrase;
 
-/// Each row: how the JSON form has it, the condition's name, what follows that in the text form, and the variant with
-/// its fields, in the order in which they are checked. `0: mon = MON` is the variant's field 0, called `mon` in both
-/// forms. A condition that is one value has its own field in the JSON form, named like that value.
+/// Defines the condition table. Each row gives the JSON shape, the condition's name, its text template, and the variant
+/// with its fields in validation order. `0: mon = MON` maps the variant's field 0 to the name `mon` in both formats. A
+/// `Once` condition with one value uses that value's name as its JSON field.
 macro_rules! conditions {
     ($($shape:ident $name:ident $form:literal => $variant:ident { $($member:tt: $field:ident = $term:expr),* };)*) => {
-        /// Their names in the text form, in the order in which they are read.
+        /// The condition keywords of the text format, in table order.
         pub const CONDITIONS: &[&str] = &[$(keyword(stringify!($name))),*];
 
         static ROWS: &[&Row<Condition>] = &[$(&rows::$variant),*];
@@ -36,7 +36,7 @@ macro_rules! conditions {
             };)*
         }
 
-        /// A condition's row, and its values in the order of the row's fields.
+        /// Returns a condition's row, and its values in the order of the row's fields.
         fn values(condition: &Condition, names: &Names<'_>) -> (&'static Row<Condition>, Vec<Value>) {
             match condition {
                 $(Condition::$variant { $($member: $field),* } => {
@@ -77,13 +77,13 @@ conditions! {
     };
 }
 
-/// A condition's first word in the text form. `elections ==` and `elections >=` differ only in their operator.
+/// Returns a condition's keyword in the text format. `elections ==` and `elections >=` differ only in their operator.
 const fn keyword(name: &'static str) -> &'static str {
     if matches!(name.as_bytes(), b"min_elections") { "elections" } else { name }
 }
 
 impl Row<Condition> {
-    /// Its field in the JSON form.
+    /// Returns the name of the condition's JSON field.
     fn field(&self) -> &'static str {
         if let (Shape::Once, [(name, _)]) = (self.shape, self.syntax.terms) { name } else { self.name }
     }
@@ -103,7 +103,7 @@ impl Row<Condition> {
     }
 }
 
-/// The keyword of each condition, and the form of what follows it.
+/// Returns the keyword and argument template of each condition.
 pub fn forms() -> impl Iterator<Item = (&'static str, &'static str)> {
     ROWS.iter().map(|row| (keyword(row.name), row.syntax.form))
 }
@@ -112,7 +112,7 @@ pub fn fields() -> impl Iterator<Item = &'static str> {
     ROWS.iter().map(|row| row.field())
 }
 
-/// Reads the conditions of the JSON form, in the order of the table: an object has no order of its own.
+/// Reads the conditions from a JSON object. Returns them in table order, because objects are unordered.
 pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Condition>, DocError> {
     let mut what = Vec::new();
     for row in ROWS {
@@ -127,7 +127,7 @@ pub fn read(node: &Node<'_>, mons: &Mons<'_>) -> Result<Vec<Condition>, DocError
             }
             continue;
         }
-        // What takes no value has an opposite that is said by `never`.
+        // A condition without arguments is negated with `never`, not with `false`.
         if row.syntax.terms.is_empty() && !value.bool()? {
             return Err(value.error(Phrase::ExpectNever.with("name", row.name)));
         }
@@ -180,7 +180,7 @@ fn take(line: &mut Line, fields: &mut Vec<Field>) -> Result<(), DocError> {
     Ok(())
 }
 
-/// Adds to the list of that name; such a condition may stand in one line more than once.
+/// Appends `value` to the list field called `name`, creating the field if necessary.
 pub fn push_to_list(fields: &mut Vec<Field>, name: &str, value: Value) {
     let at = value.at;
     let list = fields.iter_mut().find(|field| field.name == name);

@@ -1,17 +1,17 @@
-//! How a value of the JSON form stands in a line of the text form.
+//! Converts single arguments between their text syntax and their JSON values.
 
 use crate::scenario::format::keywords::{STOPS, bare};
 use crate::scenario::format::text::{Kind, Line, quote};
 use crate::scenario::syntax::{Data, DocError, Field, Value, duration};
 use crate::text::Phrase;
 
-/// What stands in one place of a line; the phrase says what errors expect there.
+/// The text syntax of one argument. A `Phrase` describes the expected input in error messages.
 #[derive(Clone, Copy)]
 pub enum Form {
     Word(Phrase),
     /// Any word, printed in quotes.
     Text(Phrase),
-    /// Always in quotes.
+    /// A string that must be quoted.
     Quoted(Phrase),
     /// A word, a number, `true` or `false`.
     Scalar(Phrase),
@@ -23,15 +23,15 @@ pub enum Form {
     /// A monitor, or `none`, which is null in JSON.
     MonOrNone,
     Invariant,
-    /// Monitors, up to one of these words.
+    /// A list of monitors that ends at any of these keywords.
     Mons(&'static [&'static str]),
-    /// Monitors, or locations.
+    /// A list of monitors or locations. Also used to print any value verbatim.
     Places,
-    /// Monitors; none in particular means everybody.
+    /// An optional list of monitors. An empty list means all monitors.
     Everybody,
     Kinds,
     Groups,
-    /// What is several fields in the JSON form, or has a form of its own.
+    /// An argument with its own parser and formatter, which can map to several JSON fields.
     Fields {
         names: &'static [&'static str],
         take: fn(&mut Line) -> Result<Vec<Field>, DocError>,
@@ -90,7 +90,7 @@ impl Form {
         Ok(Value::new(at, data))
     }
 
-    /// What a line says of these fields here; `None`: nothing.
+    /// Formats the argument called `name` from `fields`. Returns `None` if it is absent.
     pub fn say_field(self, name: &str, fields: &[Field]) -> Option<String> {
         match self {
             Self::Fields { say, .. } => say(fields),

@@ -1,4 +1,4 @@
-//! Links and messages, which are several fields in the JSON form.
+//! Grammar terms for links and messages, each of which maps to several JSON fields.
 
 use super::terms::{KIND, Term};
 use super::{Form, find};
@@ -10,7 +10,7 @@ use crate::scenario::syntax::{Data, DocError, Field, Node, Number, Value};
 use crate::scenario::{Address, HealLink, limits};
 use crate::text::Phrase;
 
-/// `0 -> 1` one way, `0 - 1` both.
+/// A link: `0 -> 1` for one direction, or `0 - 1` for both.
 pub const LINK: Term<HealLink> = Term::new(
     link_form(take_link),
     |node, mons| read_link(node, mons)?.ok_or_else(|| node.error(Phrase::DocNoLink)),
@@ -24,7 +24,7 @@ pub const LINK: Term<HealLink> = Term::new(
     },
 );
 
-/// A link, or the whole network.
+/// An optional link. `None` means the whole network.
 pub const SOME_LINK: Term<Option<HealLink>> = Term::new(
     link_form(|line| match line.peek() {
         Some(word) if !STOPS.contains(&word.text.as_str()) => take_link(line),
@@ -34,7 +34,7 @@ pub const SOME_LINK: Term<Option<HealLink>> = Term::new(
     |link, names| link.map_or(Data::Null.into(), |link| (LINK.show)(&link, names)),
 );
 
-/// A link whose both directions are changed, or the whole network.
+/// An optional link that must be bidirectional. `None` means the whole network.
 pub const TWO_WAY: Term<Option<(MonId, MonId)>> = Term::new(
     link_form(|line| if line.sign_follows() { take_link(line) } else { Ok(Vec::new()) }),
     |node, mons| {
@@ -88,7 +88,7 @@ fn read_link(node: &Node<'_>, mons: &Mons<'_>) -> Result<Option<HealLink>, DocEr
     Ok(Some(HealLink { from, to, both: node.yes("both")? }))
 }
 
-/// `propose 2 -> 4 #3`
+/// A reference to one message, such as `propose 2 -> 4 #3`.
 pub const MESSAGE: Term<Address> = Term::new(
     Form::Fields {
         names: &["message", "from", "to", "ordinal"],

@@ -1,5 +1,5 @@
-//! The grammar: lines, actions and conditions are rows of tables, from which the text form and the JSON form are read
-//! and printed.
+//! The table-driven grammar. Each statement, action and condition is one row, which defines how it is parsed and
+//! printed in both the text and JSON formats.
 
 pub(in crate::scenario) mod actions;
 pub(super) mod changes;
@@ -14,16 +14,16 @@ use super::read::Mons;
 use super::text::Line;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Value};
 
-/// What follows the first word of a line, an action or a condition.
+/// The syntax of the arguments of a statement, action or condition.
 pub(super) struct Syntax {
-    /// `{mon} >= {version}`: each name in braces is a field of the JSON form. `[mon {mon}]` may be missing.
+    /// A template such as `{mon} >= {version}`. Names in braces are JSON fields, and `[mon {mon}]` is optional.
     pub(super) form: &'static str,
     pub(super) terms: &'static [(&'static str, Form)],
 }
 
 enum Part {
     Word(&'static str),
-    /// A field; with a word, it is only there after that.
+    /// A field. If it has a keyword, the field is optional and follows that keyword.
     Field(Option<&'static str>, &'static str, Form),
 }
 
@@ -46,7 +46,7 @@ impl Syntax {
         })
     }
 
-    /// Its fields in the JSON form, in the order of the text form.
+    /// Returns the JSON field names, in template order.
     fn names(&self) -> Vec<&'static str> {
         let mut names = Vec::new();
         for part in self.parts() {
@@ -71,7 +71,7 @@ impl Syntax {
         Ok(fields)
     }
 
-    /// The line, or the part of one, that begins with this word and says these fields.
+    /// Formats `keyword` followed by its arguments, which are taken from `fields`.
     pub(super) fn say(&self, word: &str, fields: &[Field]) -> String {
         let mut said = vec![word.to_owned()];
         for part in self.parts() {
@@ -89,19 +89,20 @@ impl Syntax {
     }
 }
 
+/// How a row is represented in JSON.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shape {
-    /// Once, as a plain value.
+    /// A single plain value.
     Once,
     /// Any number of plain values.
     Values,
     /// Any number of objects.
     Objects,
-    /// The same; one that has only its first field may stand as a plain value.
+    /// Like `Objects`, but an object with only its first field can be written as a plain value.
     Short,
 }
 
-/// One row of a table, for a variant of `M`.
+/// The grammar of one variant of `M`.
 struct Row<M: 'static> {
     name: &'static str,
     shape: Shape,
@@ -124,7 +125,7 @@ impl<M> Row<M> {
     }
 }
 
-/// Adds what a place of a line says: one field, several, or none.
+/// Appends the fields for one argument. A null value usually adds none, and `Form::Fields` can add several.
 fn push(fields: &mut Vec<Field>, name: &str, form: Form, value: Value) {
     match value.data {
         Data::Null if !form.may_be_null() => {}

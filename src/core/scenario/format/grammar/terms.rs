@@ -1,4 +1,4 @@
-//! What can stand in one place of an action or a condition: how it is read, and how it is shown.
+//! The argument types of actions and conditions, with their conversions to and from JSON values.
 
 use super::Form;
 use super::conditions::CONDITIONS;
@@ -17,7 +17,7 @@ pub struct Term<T> {
     pub form: Form,
     read: Read<T>,
     pub show: fn(&T, &Names<'_>) -> Value,
-    /// What it means when it isn't there; `None`: it has to be.
+    /// Returns the value of an omitted argument. `None` if the argument is required.
     missing: Option<fn() -> T>,
 }
 
@@ -30,20 +30,21 @@ impl<T> Term<T> {
         Self { missing: Some(missing), ..self }
     }
 
-    /// Reads its field of an action or a condition.
+    /// Reads the argument called `name` from an action or condition.
     pub fn field(&self, of: &Node<'_>, name: &str, mons: &Mons<'_>) -> Result<T, DocError> {
         let field = if matches!(self.form, Form::Fields { .. }) { Some(*of) } else { of.get(name) };
         match (field, self.missing) {
             (Some(field), _) => (self.read)(&field, mons),
             (None, Some(missing)) => Ok(missing()),
-            // A plain value stands for an object with nothing else in it.
+            // A plain value is shorthand for an object with only this field.
             (None, None) if of.fields().is_err() => (self.read)(of, mons),
             (None, None) => (self.read)(&of.need(name)?, mons),
         }
     }
 }
 
-/// A whole number from one limit to the other: what a line says that it expects, and what the JSON form does.
+/// Builds the term for an integer in an inclusive range. The two phrases describe it in syntax errors and in range
+/// errors.
 macro_rules! whole {
     ($said:ident, $what:ident, $lowest:expr, $highest:expr) => {
         Term::new(
@@ -249,7 +250,7 @@ pub const INVARIANT: Term<Option<String>> = Term::new(
     |id, _| id.as_deref().unwrap_or("none").into(),
 );
 
-/// A list of one is that one, and an empty one isn't there.
+/// Returns null for no items, the item itself for one, and a list for more.
 fn one_or_list(items: impl Iterator<Item = Value>) -> Value {
     let mut items: Vec<Value> = items.collect();
     match items.len() {

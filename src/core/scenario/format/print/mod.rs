@@ -1,4 +1,4 @@
-//! From a [`Scenario`] to its JSON form, and from that to its text form. Reading either gives the same scenario again.
+//! Prints a [`Scenario`] as JSON or text. Both outputs parse back to the same scenario.
 
 mod value;
 
@@ -26,25 +26,25 @@ impl Scenario {
         text::say("at", &[vec![Field::new("at_ms", at)], actions::fields(action, &Names::by_name(self))].concat())
     }
 
-    /// An expectation of this scenario, as the line of the text form that says it.
+    /// Formats an expectation as a line of the text format.
     #[doc(hidden)]
     pub fn expect_line(&self, expect: &Expect) -> String {
         text::say("expect", &Names::of(self).expect(expect))
     }
 
-    /// An action of this scenario, in the words of the text form: `kill 0`.
+    /// Formats an action without its time, such as `kill 0`.
     #[doc(hidden)]
     pub fn action_words(&self, action: &Action) -> String {
         actions::say(&actions::fields(action, &Names::of(self))).unwrap_or_default()
     }
 
-    /// An action of this scenario as a line of the text form: `at 12s kill 0`.
+    /// Formats an action as a line of the text format, such as `at 12s kill 0`.
     #[doc(hidden)]
     pub fn action_line(&self, at: Time, action: &Action) -> String {
         format!("at {} {}", duration(at.0), self.action_words(action))
     }
 
-    /// What follows `compare` in the text form: `option mon_lease 2s`.
+    /// Formats the arguments of a `compare` line, such as `option mon_lease 2s`.
     #[doc(hidden)]
     pub fn change_words(&self, change: &Change) -> String {
         changes::say(&changes::fields(change, &Names::of(self))).unwrap_or_default()
@@ -66,8 +66,8 @@ pub fn named_action_words(scenario: &Scenario, action: &Action) -> String {
     actions::say(&actions::fields(action, &Names::by_name(scenario))).unwrap_or_default()
 }
 
-/// How a scenario's monitors are named in print: by starting rank where they have the names they get without being
-/// named, else by name. One without a seat always goes by its name.
+/// Prints references to monitors: by initial rank if all members have default names, and by name otherwise. A monitor
+/// outside the initial monmap is always printed by name.
 pub struct Names<'a> {
     scenario: &'a Scenario,
     by_rank: Vec<MonId>,
@@ -108,7 +108,7 @@ impl<'a> Names<'a> {
             _ if self.is_numbered(id) => {
                 Number::whole(self.by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u64).into()
             }
-            // The one word that a field may hold instead of a monitor.
+            // A bare `none` would parse as "no monitor".
             "none" => "mon.none".into(),
             name => whole(name).into(),
         }
@@ -118,7 +118,7 @@ impl<'a> Names<'a> {
         ids.iter().map(|id| self.mon_value(*id)).collect()
     }
 
-    /// Who is marked down: a location when all monitors there are.
+    /// Lists the monitors that are marked down. A location replaces its monitors if all of them are marked.
     fn marked_down(&self) -> Value {
         let monitors = &self.scenario.monitors;
         let is_marked = |place: usize| self.scenario.marked_down.contains(&MonId(place as u8));
@@ -172,7 +172,7 @@ impl<'a> Names<'a> {
         }
         for condition in &expect.what {
             let field = conditions::value(condition, self);
-            // What may stand more than once becomes a list.
+            // Collect repeated conditions into a list.
             match fields.iter_mut().find(|other| other.name == field.name) {
                 None => fields.push(field),
                 Some(other) => {

@@ -1,4 +1,4 @@
-//! The JSON form. What a scenario gets without being told is left out.
+//! Converts a scenario to its JSON value tree. Most fields with default values are omitted.
 
 use super::Names;
 use crate::mon::{Features, MonId, Release, State};

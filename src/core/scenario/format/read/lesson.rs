@@ -9,7 +9,7 @@ use crate::text::Phrase;
 
 const RULE_FIELDS: [&str; 4] = ["forbid", "only", "limit", "require"];
 
-/// A note or question, and what the lesson adds to it.
+/// Notes or questions, each paired with its lesson data.
 type WithSpec<T, S> = Vec<(T, S)>;
 
 pub(super) fn notes(doc: &Node<'_>) -> Result<WithSpec<Note, Translations>, DocError> {

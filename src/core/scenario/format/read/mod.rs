@@ -1,4 +1,4 @@
-//! From a [`Value`] to a [`Scenario`]: the one reader behind every form that is a scenario.
+//! Validates a [`Value`] tree and converts it to a [`Scenario`]. The text and JSON formats share this reader.
 
 mod lesson;
 pub mod mons;
@@ -50,7 +50,7 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
         scenario.engine = Some(engine as u32);
     }
     if let Some(node) = doc.get("seed") {
-        // As a text where a program's numbers aren't that fine.
+        // The seed may be a string, because JavaScript numbers cannot represent every `u64`.
         let told = node.as_text().and_then(|text| text.parse().ok());
         scenario.seed = told.map_or_else(|| node.whole(Phrase::DocSeed, 0, u64::MAX), Ok)?;
     }
@@ -89,7 +89,7 @@ pub fn scenario(value: &Value) -> Result<Scenario, DocError> {
     if scenario.edition == Edition::Luminous {
         mons::refuse_releases(&doc)?;
     }
-    // A saved run has the first boot and what people did besides: neither counts.
+    // The initial boot and the user's actions, which a saved run adds, do not count toward the limit.
     let written = |scripted: &&Scripted| {
         let is_boot = scripted.at == Time::ZERO && scripted.action == Action::Boot(Vec::new());
         scripted.by == By::Author && !is_boot
@@ -147,14 +147,14 @@ pub fn change(value: &Value, scenario: &Scenario) -> Result<Change, DocError> {
     refuse_action(&node, scenario).map(|()| change)
 }
 
-/// Reads one action for a scenario, as the script has it (`{ "do": "kill", "mon": 0 }`).
+/// Reads one action for `scenario` from its JSON form, such as `{ "do": "kill", "mon": 0 }`.
 pub fn read_action(value: &Value, scenario: &Scenario) -> Result<Action, DocError> {
     let node = Node::root(value);
     refuse_action(&node, scenario)?;
     actions::read(&node, &Mons::new(&scenario.monitors, &scenario.by_rank()), &[])
 }
 
-/// Reads what is expected in the one line of a text form's `value`; true: it must never be so.
+/// Reads the first `expect` line of a parsed text. Returns whether it has `never`, and its conditions.
 pub fn conditions(value: &Value, scenario: &Scenario) -> Result<(bool, Vec<Condition>), DocError> {
     let order = scenario.by_rank();
     let doc = Node::root(value);
@@ -213,7 +213,8 @@ pub(super) fn refuse_loss(share: &Node<'_>, session: Session) -> Result<(), DocE
     if nothing || session.may_lose() { Ok(()) } else { Err(share.error(Phrase::DocLossless)) }
 }
 
-/// Do those start down that were outside the quorum when Ceph printed it? In a scenario of one's own nobody was.
+/// Sets whether the monitors that were out of quorum in the imported output start down. Has no effect on a scenario
+/// that was not imported.
 fn as_now(is_so: bool, scenario: &mut Scenario) {
     if let Origin::Ceph { down, led, .. } = &mut scenario.origin {
         for id in &*down {
@@ -227,7 +228,7 @@ fn as_now(is_so: bool, scenario: &mut Scenario) {
     }
 }
 
-/// The epoch of the first monmap: 0 is that of a cluster that doesn't exist yet.
+/// Reads the epoch of the initial monmap, which is 0 for a new cluster.
 fn monmap_epoch(doc: &Node<'_>) -> Result<u32, DocError> {
     let kind = doc.get("cluster").map(|node| node.word(Phrase::DocClusterKind, &["existing", "new"])).transpose()?;
     let new = kind == Some(1);
@@ -275,7 +276,7 @@ pub fn share(node: &Node<'_>) -> Result<Share, DocError> {
     share.ok_or_else(|| node.expected(Phrase::DocShare))
 }
 
-/// A latency: one number of milliseconds, or the shortest and the longest.
+/// Reads a latency in milliseconds: either one number, or a minimum and a maximum.
 pub fn range(node: &Node<'_>) -> Result<(Span, Span), DocError> {
     let mut ends = Vec::new();
     for end in node.items_or_one() {
@@ -360,7 +361,7 @@ fn every(node: &Node<'_>, mons: &Mons<'_>) -> Result<Every, DocError> {
 fn origin(node: &Node<'_>, mons: &Mons<'_>) -> Result<Origin, DocError> {
     node.only_of("imported", &["command", "modern", "quorum", "leader", "outside"])?;
     let command = node.need("command")?.word(Phrase::DocCommand, COMMANDS)?;
-    // Said before the editions could be told apart; today `edition` says it.
+    // `modern` is accepted for older documents, but `edition` replaces it.
     if let Some(modern) = node.get("modern") {
         modern.bool()?;
     }
@@ -386,7 +387,7 @@ fn list<T>(
     let mut all = Vec::new();
     let node = doc.get(name);
     for item in node.as_ref().map(Node::items).transpose()?.into_iter().flatten() {
-        // The script is counted with what is repeated, when all of it is known.
+        // The script's length is checked later, together with the repeated actions.
         if all.len() == limits::LINES_MAX && name != "script" {
             return Err(item.error(Phrase::DocLongList.with("name", name).with("most", limits::LINES_MAX as u64)));
         }

@@ -1,4 +1,4 @@
-//! The monitors of a document, and what names them.
+//! Reads the monitors of a document, and resolves references to them.
 
 use super::{each_action, is_empty, needs_modern, text};
 use crate::mon::release::feature::{FEATURES, RELEASES};
@@ -8,6 +8,7 @@ use crate::scenario::syntax::{DocError, Node, Number, shorten};
 use crate::scenario::{Edition, MonSpec, RankOrder, Starts, addr_key, limits, rank_order};
 use crate::text::{Phrase, Said};
 
+/// Resolves monitor names and initial ranks to ids.
 pub struct Mons<'a> {
     list: &'a [MonSpec],
     by_rank: &'a [MonId],
@@ -22,7 +23,7 @@ impl<'a> Mons<'a> {
         self.list.iter().map(|mon| mon.name.as_str()).collect()
     }
 
-    /// The monitor that a number (its starting rank) or a text (its name) means.
+    /// Resolves a number as an initial rank, or a string as a name.
     pub fn mon(&self, node: &Node<'_>) -> Result<MonId, DocError> {
         if let Some(number) = node.as_number() {
             let rank = number.as_whole().and_then(|n| usize::try_from(n).ok());
@@ -43,7 +44,7 @@ impl<'a> Mons<'a> {
         Rank(self.by_rank.iter().position(|other| *other == id).unwrap_or(id.index()) as u8)
     }
 
-    /// Monitors, or locations that stand for all monitors there; ascending.
+    /// Resolves a list of monitors and locations to sorted ids. A location selects all of its monitors.
     pub fn at_locations(&self, node: &Node<'_>) -> Result<Vec<MonId>, DocError> {
         let mut marked = vec![false; self.list.len()];
         for item in node.items_or_one() {
@@ -66,7 +67,7 @@ impl<'a> Mons<'a> {
         Ok(ids.zip(marked).filter_map(|(id, mark)| mark.then_some(id)).collect())
     }
 
-    /// Names in a text, between commas or blanks, or in a list: a bit for each, by identity.
+    /// Resolves a list of monitors, or names separated by commas or spaces, to a bit mask indexed by `MonId`.
     pub fn named_in(&self, node: &Node<'_>) -> Result<u64, DocError> {
         let mut all = 0;
         for item in node.items_or_one() {
@@ -94,7 +95,7 @@ impl<'a> Mons<'a> {
     }
 }
 
-/// Checks a monitor's name (without `mon.`); an error says what is wrong with it.
+/// Validates a monitor's name, given without the `mon.` prefix.
 pub fn check_name(name: &str) -> Result<(), Said> {
     check_word(name, Phrase::DocMonName)
 }
@@ -111,8 +112,7 @@ fn check_word(name: &str, what: Phrase) -> Result<(), Said> {
     }
 }
 
-/// Checks a location; an error says what is wrong with it. A number would be taken for a rank, and what begins with
-/// `mon.` for a name.
+/// Validates a location. Rejects a number or a `mon.` prefix, which would parse as a reference to a monitor.
 pub fn check_location(location: &str) -> Result<(), Said> {
     if Number::parse(location).is_some() || strip_mon(location) != location {
         return Err(Phrase::DocMonAsLocation.with("name", shorten(location)));
@@ -144,7 +144,7 @@ pub fn refuse_releases(doc: &Node<'_>) -> Result<(), DocError> {
     Ok(())
 }
 
-/// The monitors: `monitors`, those that the script names first, and then the single fields in `mon`.
+/// Reads the `monitors` field, adds the monitors that are introduced elsewhere, and applies the overrides in `mon`.
 pub fn monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocError> {
     let node = doc.need("monitors")?;
     let mut list = Vec::new();
@@ -181,8 +181,7 @@ pub fn monitors(doc: &Node<'_>, order: RankOrder) -> Result<Vec<MonSpec>, DocErr
     Ok(list)
 }
 
-/// Who is named first by what adds or boots it, or by a map that isn't everybody's: a monitor without a seat in the
-/// first map.
+/// Adds the monitors outside the initial monmap: those introduced by `add`, `boot` or a per-monitor `monmap`.
 fn newcomers(doc: &Node<'_>, list: &mut Vec<MonSpec>) -> Result<(), DocError> {
     each_action(doc, &mut |action| {
         let verb = action.get("do").and_then(|verb| verb.as_text());
@@ -303,7 +302,7 @@ fn fields(node: &Node<'_>, monitor: &mut MonSpec) -> Result<(), DocError> {
     Ok(())
 }
 
-/// Features by name; `None`: the list is empty, and says nothing.
+/// Reads a list of feature names. Returns `None` if the list is empty, which leaves the features unspecified.
 fn features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
     if is_empty(node) {
         return Ok(None);
@@ -318,7 +317,7 @@ fn features(node: &Node<'_>) -> Result<Option<Features>, DocError> {
     Ok(Some(all))
 }
 
-/// The maps on disks that aren't everybody's. They are read last, as they may name any monitor.
+/// Reads the per-monitor monmaps. They are read last, because they can refer to any monitor.
 fn own_maps(doc: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
     let by_rank = rank_order(list, order);
     let mut found: Vec<(MonId, Vec<MonId>)> = Vec::new();
@@ -349,8 +348,8 @@ fn own_maps(doc: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<()
     Ok(())
 }
 
-/// Fields of single monitors that stand apart from the list, as the text form's `mon` lines do. What names its
-/// monitor by its starting rank is read when the addresses are known, as those decide about ranks.
+/// Applies the per-monitor fields of `mon` lines. Entries with an address are applied first, because addresses
+/// determine the ranks that the other entries refer to.
 fn single_fields(extra: &Node<'_>, list: &mut [MonSpec], order: RankOrder) -> Result<(), DocError> {
     let in_place: Vec<MonId> = (0..list.len()).map(|place| MonId(place as u8)).collect();
     for with_addr in [true, false] {

@@ -1,4 +1,4 @@
-//! Lines that add to a line above them: translations, explanations, the actions of answers and the rules of tasks.
+//! Lines that extend an earlier statement: translations, explanations, answer scripts and task rules.
 
 use super::{object, put_at, quote, say};
 use crate::scenario::format::grammar::{Form, find};
@@ -11,7 +11,7 @@ pub(super) enum Translatable {
     Title,
     Note,
     Question,
-    /// Of the answer with this index.
+    /// The explanation of the answer with this index.
     Because(usize),
 }
 
@@ -52,7 +52,7 @@ fn orphan(at: Place) -> DocError {
     DocError::new(at, Phrase::DocNothingToTranslate)
 }
 
-/// The object that holds a text, and the name of the field for its translations.
+/// Returns the object that holds a text, and the name of the field for its translations.
 fn owner_of(document: &mut Vec<Field>, text: Translatable) -> Option<(&mut Vec<Field>, &'static str)> {
     Some(match text {
         Translatable::Title => (document, "title_in"),
@@ -102,14 +102,14 @@ fn items_mut<'a>(fields: &'a mut [Field], name: &str) -> Option<&'a mut Vec<Valu
     }
 }
 
-/// An answer's text, in quotes unless it is a plain word.
+/// Formats an answer's text, in quotes unless it is a plain word.
 pub(super) fn answer_word(text: &Value) -> String {
     let text = Form::Places.say(text);
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'.';
     if !text.is_empty() && text.bytes().all(is_plain) { text } else { quote(&text) }
 }
 
-/// The lines to print below the line that begins with `word` and has these `fields`.
+/// Returns the lines to print below the statement that begins with `word` and has these `fields`.
 pub(super) fn lines(word: &str, fields: &[Field]) -> Vec<String> {
     match word {
         "title" => translations("in", fields, "title_in"),

@@ -1,4 +1,4 @@
-//! One line of the text form: its words, and typed access to them.
+//! Tokenizes one line of the text format, and parses its tokens as typed values.
 
 use crate::scenario::format::keywords::MESSAGE_ACTIONS;
 use crate::scenario::syntax::error::quoted as quoted_word;
@@ -21,7 +21,7 @@ pub struct Token {
     pub text: String,
 }
 
-/// What the parser asks for at a position in a line.
+/// The token that the parser expects at a position in a line.
 #[derive(Clone, Copy)]
 pub(super) enum Request {
     Literal(&'static str),
@@ -34,7 +34,7 @@ pub struct Line {
     tokens: Vec<Token>,
     next: usize,
     end: Place,
-    /// Monitors that go by their names where a list would end at such a word.
+    /// Monitor names that do not end a list, even though they are also keywords.
     names: Vec<String>,
     /// Each request with the index of its token, if requests are being recorded.
     requests: Option<Vec<(usize, Request)>>,
@@ -43,7 +43,7 @@ pub struct Line {
 const SIGNS: &[&str] = &["->", ">=", "<=", "==", "|", "*"];
 
 impl Line {
-    /// Splits the line at which the cursor stands; leaves the cursor at its end.
+    /// Tokenizes the current line, and leaves the cursor at its end.
     pub fn split(cursor: &mut Cursor<'_>) -> Result<Self, DocError> {
         let mut tokens = Vec::new();
         loop {
@@ -93,7 +93,7 @@ impl Line {
         }
     }
 
-    /// Lets these words be names of monitors, whatever else they could be in a list.
+    /// Makes lists treat these words as monitor names, even if they are also keywords.
     pub fn know(&mut self, names: Vec<String>) {
         self.names = names;
     }
@@ -125,13 +125,13 @@ impl Line {
         Some(token)
     }
 
-    /// Takes the next word if it is this one, and not in quotes.
+    /// Consumes the next token if it is `literal` and is not quoted.
     pub fn take(&mut self, wanted: &'static str) -> bool {
         self.record(Request::Literal(wanted));
         self.skip(wanted)
     }
 
-    /// Like [`Self::take`], but the word is not offered for completion.
+    /// Like [`Self::eat`], but the word is not offered for completion.
     pub fn skip(&mut self, wanted: &str) -> bool {
         let is = self.peek().is_some_and(|token| token.kind != Kind::Quoted && token.text == wanted);
         self.next += usize::from(is);
@@ -153,7 +153,7 @@ impl Line {
         }
     }
 
-    /// A time, as a value in milliseconds.
+    /// Parses a time into a value in milliseconds.
     pub fn time(&mut self, what: Phrase) -> Result<Value, DocError> {
         let time = self.peek().and_then(|token| token.time(&token.text, 0));
         let time = time.ok_or_else(|| self.expected(Phrase::DocTimeSuch.with("what", what)))?;
@@ -161,7 +161,7 @@ impl Line {
         Ok(time)
     }
 
-    /// A time with an optional sign (`+8s`, `-200ms`), as a value in milliseconds.
+    /// Parses a time with an optional sign (`+8s`, `-200ms`) into a value in milliseconds.
     pub fn offset(&mut self) -> Result<Value, DocError> {
         let token = self.word(Phrase::DocOffsetSuch)?;
         let micros = parse_time(token.text.strip_prefix(['+', '-']).unwrap_or(&token.text));
@@ -171,7 +171,7 @@ impl Line {
         Ok(token.value(Data::Number(number)).typed(&token.text))
     }
 
-    /// A stretch of time from one to another (`20ms..60ms`), or a single one: values in milliseconds.
+    /// Parses a time range (`20ms..60ms`) or a single time into values in milliseconds.
     pub fn range(&mut self, what: Phrase) -> Result<(Value, Option<Value>), DocError> {
         let refuse = || self.expected(Phrase::DocRangeSuch.with("what", what));
         let token = self.peek().ok_or_else(refuse)?;
@@ -190,12 +190,12 @@ impl Line {
         Ok(ends)
     }
 
-    /// A monitor: a bare number is its starting rank, anything else its name.
+    /// Parses a monitor reference. An unquoted number is an initial rank, and anything else is a name.
     pub fn mon(&mut self) -> Result<Value, DocError> {
         self.mon_or(Phrase::DocMonSuch)
     }
 
-    /// The same, where something else may stand too.
+    /// Like [`Self::mon`], but errors describe the input as `expected`.
     pub fn mon_or(&mut self, expected: Phrase) -> Result<Value, DocError> {
         let token = self.word(expected)?;
         match token.kind {
@@ -205,7 +205,7 @@ impl Line {
         }
     }
 
-    /// One after the other, up to a sign or one of these words. There may be none.
+    /// Parses zero or more items, up to an operator or one of `stop_words`.
     pub fn list(
         &mut self,
         stops: &[&str],
@@ -223,7 +223,7 @@ impl Line {
         Ok(all)
     }
 
-    /// Monitors; there has to be one.
+    /// Parses one or more monitors.
     pub fn some_mons(&mut self, stops: &[&str]) -> Result<Vec<Value>, DocError> {
         let mons = self.list(stops, Self::mon)?;
         if mons.is_empty() {
@@ -246,7 +246,7 @@ impl Token {
         self.value(Data::Text(self.text.clone()))
     }
 
-    /// A number, a truth, or a text, as it is written.
+    /// Converts the token to a number, a boolean or a string.
     pub fn scalar(&self) -> Value {
         let data = match (self.kind, self.text.as_str()) {
             (Kind::Bare, "true") => Data::Bool(true),
@@ -257,7 +257,7 @@ impl Token {
         self.value(data)
     }
 
-    /// The time in this part of it, which stands so many characters from its beginning.
+    /// Parses `part`, which starts `offset` characters into the token, as a time.
     fn time(&self, part: &str, skipped: usize) -> Option<Value> {
         let micros = parse_time(part).filter(|_| self.kind == Kind::Bare)?;
         Some(Value::new(self.place_at(skipped), Data::Number(Number::thousandths(micros))).typed(part))
@@ -268,7 +268,7 @@ impl Token {
     }
 }
 
-/// Does `#` begin the number of a message here, and no comment? `drop propose 2 -> 4 #3`
+/// Returns whether the `#` at the start of `rest` begins a message number (`drop propose 2 -> 4 #3`), not a comment.
 fn counts(tokens: &[Token], rest: &str) -> bool {
     let [.., verb, _, _, arrow, _] = tokens else {
         return false;
@@ -278,7 +278,7 @@ fn counts(tokens: &[Token], rest: &str) -> bool {
         && rest[1..].starts_with(|c: char| c.is_ascii_digit())
 }
 
-/// A bare word: up to a blank, a quote, a comment or a sign.
+/// Consumes an unquoted word, up to whitespace, a quote, a comment or an operator.
 fn bare(cursor: &mut Cursor<'_>) -> (Kind, String) {
     let mut text = String::new();
     while let Some(c) = cursor.peek() {
@@ -293,7 +293,7 @@ fn bare(cursor: &mut Cursor<'_>) -> (Kind, String) {
     (kind, text)
 }
 
-/// Reads a text in quotes, with `\"`, `\\`, `\n` and `\t` inside.
+/// Parses a quoted string with the escapes `\"`, `\\`, `\n` and `\t`.
 pub fn quoted(cursor: &mut Cursor<'_>) -> Result<String, DocError> {
     let start = cursor.place;
     let mut text = String::new();

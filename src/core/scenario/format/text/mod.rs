@@ -1,5 +1,5 @@
-//! The text form: a table of its lines, by which it is read into the [`Value`] of its JSON form, and printed from that.
-//! What words mean is checked by the reader of the JSON form; here is only what may stand where.
+//! The statement table and parser of the text format. Text is parsed into the same [`Value`] tree as JSON, and printed
+//! from it. This module checks only syntax; `read` validates the values.
 
 mod below;
 mod line;
@@ -25,7 +25,7 @@ use below::Translatable;
 use line::quoted;
 use parts::{ANSWERS, MON_FIELDS, MONITORS, SECTION, THEN, TITLE};
 
-/// A kind of line: its first word, what follows, and where that stands in the JSON form.
+/// A statement's keyword and syntax, and where its fields go in the JSON form.
 struct Statement {
     word: &'static str,
     to: To,
@@ -34,13 +34,13 @@ struct Statement {
 
 #[derive(Clone, Copy)]
 enum To {
-    /// Its fields are the document's.
+    /// The fields are added to the top-level object.
     Document,
-    /// They are those of an object there.
+    /// The fields are added to the object with this name.
     Object(&'static str),
-    /// They make an item of a list there.
+    /// The fields form a new item of the list with this name.
     List(&'static str),
-    /// They add to a line above: see [`below`].
+    /// The fields extend an earlier statement: see [`continuation`].
     Above,
 }
 
@@ -58,7 +58,7 @@ pub(super) const ACTION: Form = Form::Fields { names: &["do"], take: actions::ta
 const CHANGE: Form = Form::Fields { names: &[], take: changes::take, say: changes::say };
 const EXPECT: Form = Form::Fields { names: &["at_ms"], take: conditions::take_expect, say: conditions::say_expect };
 
-/// In the order in which they are printed.
+/// All statements, in the order in which they are printed.
 #[rustfmt::skip]
 const STATEMENTS: &[Statement] = &[
     line("title", To::Document, "{title}", &[("title", TITLE)]),
@@ -125,7 +125,7 @@ pub fn statements() -> Vec<&'static str> {
     STATEMENTS.iter().map(|statement| statement.word).collect()
 }
 
-/// The fields of a document in the JSON form.
+/// Returns the top-level field names of the JSON form.
 pub fn fields() -> Vec<&'static str> {
     let fields = STATEMENTS.iter().map(|statement| match statement.to {
         To::Document => statement.syntax.terms[0].0,
@@ -149,7 +149,7 @@ pub fn is_setting(word: &str) -> bool {
     !["title", "engine"].contains(&word) && STATEMENTS.iter().any(|it| it.word == word && configures(it.to))
 }
 
-/// Stops at the first error.
+/// Parses a document, and stops at the first error.
 pub fn parse(text: &str) -> Result<Value, DocError> {
     let mut parser = Parser::default();
     (1..).zip(text.split('\n')).try_for_each(|(number, line)| parser.add_line(number, line))?;
@@ -190,7 +190,7 @@ struct Parser {
 }
 
 impl Parser {
-    /// An invalid line changes nothing.
+    /// Parses one line. An invalid line leaves the document unchanged.
     fn add_line(&mut self, number: u32, text: &str) -> Result<(), DocError> {
         let mut cursor = Cursor { rest: text, place: Place { line: number, column: 1 } };
         cursor.skip_blanks();
@@ -212,7 +212,7 @@ impl Parser {
     }
 }
 
-/// A title is the rest of its line as it is, up to a comment, or a text in quotes.
+/// Parses a `title` line, whose text is either quoted or runs up to a comment. Returns `None` for any other line.
 fn title(cursor: &mut Cursor<'_>) -> Result<Option<Value>, DocError> {
     let rest = cursor.rest.strip_prefix("title");
     if !rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_whitespace)) {
@@ -225,7 +225,8 @@ fn title(cursor: &mut Cursor<'_>) -> Result<Option<Value>, DocError> {
     Ok(Some(Value::new(at, Data::Text(text))))
 }
 
-/// The rest of a line up to a comment, which begins after a blank. `Rack #4` has none: a `#` before a digit numbers.
+/// Consumes the line up to a comment. A `#` starts a comment only after whitespace and not before a digit, so `Rack #4`
+/// is kept intact.
 fn unquoted(cursor: &mut Cursor<'_>) -> String {
     let mut text = String::new();
     while let Some(c) = cursor.peek().filter(|c| *c != '\n') {
@@ -258,7 +259,7 @@ fn statement(
     }
     let mut fields = statement.syntax.take(line).map_err(|error| suggest::misplaced_keyword(line).unwrap_or(error))?;
     line.finish()?;
-    // Who says one of these twice is shown the line; an option's name has its own place.
+    // Report a duplicate field at the statement's keyword. A duplicate option is reported at its name instead.
     if !matches!(statement.to, To::List(_)) && !["option", "on", "require"].contains(&statement.word) {
         fields.iter_mut().for_each(|field| field.at = word.at);
     }
@@ -278,8 +279,8 @@ fn statement(
     })
 }
 
-/// Monitors whose names became conditions later. Today they are listed as `mon.serving`; without `mon.` the document
-/// is older, and means the monitor.
+/// Returns the monitor names that later became condition keywords. The printer writes these as `mon.serving`, so a bare
+/// name indicates an older document, in which the word refers to the monitor.
 fn named_like_conditions(document: &[Field]) -> Vec<String> {
     let mut fields = document.iter();
     let Some(Data::List(names)) = fields.find(|field| field.name == "monitors").map(|field| &field.value.data) else {

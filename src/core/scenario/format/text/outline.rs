@@ -1,6 +1,6 @@
-//! What the grammar says about one line: the role of each word, and the words that can follow.
+//! Syntax highlighting and completion for one line: the role of each word, and the words that can follow.
 //!
-//! The parser runs on the line and records what it asks for at each word, so nothing here knows a particular action.
+//! Both use the tokens that the parser requests at each position, so this module needs no rules for specific actions.
 
 use std::ops::Range;
 
@@ -31,7 +31,7 @@ pub enum TokenRole {
     Value,
 }
 
-/// The byte range and the role of each word of a line, even if the line is invalid.
+/// Returns the byte range and role of each word of a line, even if the line is invalid.
 pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
     let mut cursor = Cursor::new(text);
     cursor.skip_blanks();
@@ -62,9 +62,10 @@ pub(crate) fn tokens(text: &str) -> Vec<(Range<usize>, TokenRole)> {
     tokens
 }
 
-/// The words that can follow the start of a line.
+/// Returns the words that can follow the start of a line.
 pub(crate) fn next_words(start: &str, scenario: &Scenario) -> Vec<String> {
-    // A list asks for another item only if there is one, and for what follows it only if there is none.
+    // Parse with and without a dummy word: a list requests an item only if one is present, and otherwise the next
+    // argument.
     let (ended, continued) = (record(start), record(&format!("{start} x")));
     let index = ended.tokens().len();
     if continued.tokens().len() == index {

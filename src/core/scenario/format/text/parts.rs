@@ -1,4 +1,4 @@
-//! Parts of lines with a form of their own.
+//! Statement arguments that have their own parser and formatter.
 
 use super::below::answer_word;
 use super::{Kind, Line, object, put_at, quote};
@@ -9,7 +9,7 @@ use crate::scenario::format::keywords;
 use crate::scenario::syntax::{Data, DocError, Field, Value, duration};
 use crate::text::Phrase;
 
-/// Printed without quotes where it can be.
+/// A title, printed without quotes if possible.
 pub const TITLE: Form = Form::Fields {
     names: &["title"],
     take: |line| {
@@ -23,14 +23,14 @@ pub const TITLE: Form = Form::Fields {
     },
 };
 
-/// A word that is only there or not.
+/// The `modern` flag of `imported`, which takes no value and is never printed.
 pub const YES: Form = Form::Fields {
     names: &["modern"],
     take: |line| Ok(vec![Field::new("modern", Value::new(line.place(), Data::Bool(true)))]),
     say: |_| None,
 };
 
-/// `5`, or `a b c`
+/// A monitor count or a list of names: `5` or `a b c`.
 pub const MONITORS: Form = Form::Fields {
     names: &["monitors"],
     take: |line| {
@@ -41,7 +41,7 @@ pub const MONITORS: Form = Form::Fields {
         let first = names[0].clone();
         let value = match &first.data {
             Data::Number(_) if names.len() == 1 => first,
-            // More than any number can be: no name, either.
+            // Treat digits that overflow `Number` as an invalid count, not as a name.
             Data::Text(text) if names.len() == 1 && text.bytes().all(|b| b.is_ascii_digit()) => {
                 Value::new(first.at, Data::Digits(text.clone()))
             }
@@ -64,7 +64,7 @@ pub const MONITORS: Form = Form::Fields {
     },
 };
 
-/// `addr 10.0.0.3:6789 epoch 6`
+/// The fields of a `mon` line, such as `addr 10.0.0.3:6789 epoch 6`.
 pub const MON_FIELDS: Form = Form::Fields {
     names: keywords::MON_FIELDS,
     take: |line| {
@@ -95,7 +95,7 @@ pub const MON_FIELDS: Form = Form::Fields {
     },
 };
 
-/// `mon_lease 5s`
+/// An option and its value, such as `mon_lease 5s`.
 pub const OPTION: Form = Form::Fields {
     names: &[],
     take: |line| {
@@ -116,7 +116,7 @@ pub const OPTION: Form = Form::Fields {
     },
 };
 
-/// `then restart 2 after 5s`
+/// The follow-up actions of an `every` line, such as `then restart 2 after 5s`.
 pub const THEN: Form = Form::Fields {
     names: &["then"],
     take: |line| {
@@ -140,7 +140,7 @@ pub const THEN: Form = Form::Fields {
     },
 };
 
-/// Answers, the right ones followed by a star: `0 1* "nobody at all"`
+/// The answers to a question. An asterisk marks the correct ones: `0 1* "no leader"`.
 pub const ANSWERS: Form = Form::Fields {
     names: &["answers"],
     take: |line| {
@@ -173,7 +173,7 @@ fn answer(line: &mut Line) -> Result<Value, DocError> {
     Ok(object(answer.at, fields))
 }
 
-/// `kill quorum_exit`
+/// The actions that a task forbids, such as `kill quorum_exit`.
 pub const FORBID: Form = Form::Fields {
     names: &["forbid"],
     take: |line| word_list(line, "forbid", Phrase::DocAction),
@@ -202,7 +202,7 @@ fn word_list(line: &mut Line, field: &str, what: Phrase) -> Result<Vec<Field>, D
     Ok(vec![Field::new(field, Value::new(at, Data::List(names)))])
 }
 
-/// `12s..30s`
+/// The time range of a `loop` line, such as `12s..30s`.
 pub const SECTION: Form = Form::Fields {
     names: &["from_ms", "to_ms"],
     take: |line| {

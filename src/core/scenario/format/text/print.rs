@@ -1,13 +1,13 @@
-//! From the value of the JSON form to the text form.
+//! Prints a value tree in the text format.
 
 use super::{STATEMENTS, To, below};
 use crate::scenario::format::grammar::find;
 use crate::scenario::syntax::{Data, Field};
 use crate::scenario::{Edition, Scenario, Strategy};
 
-/// Prints a document; `scenario` says what needn't be said.
+/// Prints a document, omitting the statements for which `scenario` has the default value.
 pub fn print(document: &[Field], scenario: &Scenario) -> String {
-    // What has a time goes by that; what is repeated comes last.
+    // The sort key puts settings first, then timed statements by time, then `every` and `loop`.
     let mut lines: Vec<((u8, u64), String)> = Vec::new();
     for statement in STATEMENTS {
         let mut say = |fields: &[Field]| {
@@ -40,7 +40,7 @@ pub fn print(document: &[Field], scenario: &Scenario) -> String {
                     say(fields);
                 }
             }
-            // It is printed with the line that it adds to.
+            // Printed together with the statement that it extends.
             To::Above => {}
             To::Document => {
                 if find(document, statement.syntax.terms[0].0).is_some() && !is_usual(statement.word, scenario) {
@@ -78,7 +78,7 @@ fn is_usual(word: &str, scenario: &Scenario) -> bool {
     }
 }
 
-/// A monitor's fields: those that are lists take lines of their own.
+/// Splits a monitor's fields into `mon` lines: one for all scalars, and one for each list.
 fn by_line(fields: &[Field]) -> Vec<Vec<Field>> {
     let Some((name, fields)) = fields.split_first() else {
         return Vec::new();

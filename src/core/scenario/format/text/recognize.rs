@@ -1,7 +1,7 @@
-//! Tells statements from the prose around them, in a scenario that was copied from an email or a ticket.
+//! Distinguishes statements from the prose around them, in a scenario that was copied from an email or a ticket.
 //!
-//! A line resembles a statement if it is made of the grammar's words and of values, even with a mistake in it. The
-//! parser then reads it or reports the mistake. The first word alone decides nothing: many keywords begin sentences.
+//! A line resembles a statement if it consists of keywords and values, even if it has an error. The parser then accepts
+//! it or reports the error. The first word alone is not enough, because many keywords also begin sentences.
 
 use super::suggest::{is_action, is_time, parses, similar_action};
 use super::{Kind, Line, STATEMENTS, adds_to_line_above, statements};
@@ -22,10 +22,10 @@ const PROSE_WORDS: &str = "about again also an and any are as be been but can ch
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LineKind {
-    /// A statement or an action, possibly with a mistake.
+    /// A statement or an action, possibly with an error.
     Statement,
     Prose,
-    /// A mistake if it is between statements, and prose otherwise.
+    /// Treated as an invalid statement if it is between statements, and as prose otherwise.
     Unclear,
 }
 
@@ -48,14 +48,14 @@ pub(crate) struct Recognizer {
     has_question: bool,
 }
 
-/// A line's words, and how it was typed.
+/// A line's words, capitalization and punctuation.
 struct Features {
     words: Vec<String>,
-    /// Of the words after the first.
+    /// The class of each word after the first.
     classes: Vec<Class>,
     first_class: Class,
     is_capitalized: bool,
-    /// A colon follows the first word, as in `Monitors: 5`.
+    /// Whether a colon follows the first word, as in `Monitors: 5`.
     is_labeled: bool,
     has_final_punctuation: bool,
     is_sentence: bool,
@@ -75,7 +75,7 @@ impl Features {
         !self.classes.is_empty() && self.unknown_words() == 0
     }
 
-    /// Whether it would parse if it began with these words instead.
+    /// Whether the line would parse if `start` replaced its first word.
     fn parses_after(&self, start: &str) -> bool {
         parses(&[start, &self.words[1..].join(" ")].join(" "))
     }
@@ -86,7 +86,7 @@ fn count_unknown(classes: &[Class]) -> usize {
 }
 
 impl Recognizer {
-    /// `lines` are the lines of the text that begin with a keyword, as typed and normalized.
+    /// Creates a recognizer from the lines that begin with a keyword, each in its raw and normalized form.
     pub fn new(lines: &[(&str, String)]) -> Self {
         let mut terms = keywords::words();
         terms.extend(OPTIONS.iter().map(|option| option.name));
@@ -114,7 +114,7 @@ impl Recognizer {
         recognizer
     }
 
-    /// `typed` is the line as it was typed, and `normalized` is the same line in the spelling of the format.
+    /// Classifies a line, given its `raw` text and its `normalized` spelling.
     pub fn classify(&self, typed: &str, normalized: &str) -> LineKind {
         let Some(line) = self.features(typed, normalized) else { return LineKind::Prose };
         let first = line.words[0].as_str();
@@ -145,7 +145,7 @@ impl Recognizer {
         }
     }
 
-    /// Whether it is a keyword such as `on`, `only` or `because`, in a text without the questions that they add to.
+    /// Whether `word` is a keyword that extends a question (`on`, `only`, `because`), in a text without questions.
     fn is_lesson_word(&self, word: &str) -> bool {
         !self.has_question && adds_to_line_above(word)
     }
@@ -198,7 +198,7 @@ impl Recognizer {
         }
     }
 
-    /// Whether what follows a keyword or an action is meant as its arguments.
+    /// Whether the words after a keyword or action look like its arguments.
     fn has_arguments(&self, line: &Features) -> bool {
         let first = line.words[0].as_str();
         let statement = STATEMENTS.iter().find(|statement| statement.word == first);
@@ -226,7 +226,7 @@ impl Recognizer {
             || is_typed_as_code && line.unknown_words() <= 1
     }
 
-    /// `sede 42`, `monitors5`, `kil 0`, `kill(0)`
+    /// Whether the first word is a mistyped keyword or action: `sede 42`, `monitors5`, `kil 0`, `kill(0)`.
     fn is_misspelled(&self, line: &Features) -> bool {
         let first = line.words[0].as_str();
         let stem = first.split(|c: char| c.is_ascii_digit() || c == '(').next().unwrap_or(first);
@@ -248,7 +248,8 @@ impl Recognizer {
     }
 }
 
-/// `12s kill 0`, `at12s kill 0`, `Then at 12s kil 0`, `at 12s kill the leader`
+/// Whether the line has a time followed by an action: `12s kill 0`, `at12s kill 0`, `Then at 12s kil 0`,
+/// `at 12s kill the leader`.
 fn has_timed_action(line: &Features) -> bool {
     let Some(time) = line.words.iter().take(3).position(|word| is_time(word)) else { return false };
     let action = &line.words[time + 1..];
@@ -259,7 +260,8 @@ fn has_timed_action(line: &Features) -> bool {
     }
 }
 
-/// `Step 2: kill 0`, `leader 1`, `mon_lease 2s`, `stop 0`, or the rest of a wrapped line such as `3 4`
+/// Whether the line looks like a statement without its keyword: `Step 2: kill 0`, `leader 1`, `mon_lease 2s`, `stop 0`,
+/// or the rest of a wrapped line such as `3 4`.
 fn lacks_keyword(line: &Features) -> bool {
     let first = line.words[0].as_str();
     let is_rank = |word: &String| word.parse::<u64>().is_ok_and(|number| number < limits::MONS_MAX);
@@ -280,14 +282,14 @@ fn ends_with_action(line: &Features, start: usize) -> bool {
     arguments.first() == Some(&Class::Value) && is_action(&line.words[start..]) && count_unknown(arguments) == 0
 }
 
-/// Chinese has no spaces between words, and no part in the grammar.
+/// Whether `word` occurs only in prose. This includes unquoted Chinese and Japanese, which the grammar never uses.
 pub(super) fn is_prose_word(word: &str) -> bool {
     let stem = word.split(['\'', '’']).next().unwrap_or(word);
     word.contains(|c| ('\u{3040}'..='\u{9fff}').contains(&c)) && !word.starts_with('"')
         || PROSE_WORDS.split(' ').any(|known| known == stem)
 }
 
-/// The first words of a line, in lower case. A quoted text becomes `""`, even if it is not closed.
+/// Returns the first words of a line, in lowercase. A quoted string becomes `""`, even if it is not closed.
 fn split(line: &str) -> Vec<String> {
     const MAX_WORDS: usize = 64;
     let before_quote = line.split('"').next().unwrap_or(line);

@@ -14,18 +14,19 @@ fn words(line: &Line) -> Vec<String> {
     line.tokens().iter().map(spell).collect()
 }
 
-/// `near` is shortened for the message. `statement` is the complete replacement for the line, if there is one.
+/// Builds a suggestion. Its `near` argument is shortened for display, and `statement` is the complete replacement line,
+/// if there is one.
 fn suggest(phrase: Phrase, replacement: String) -> Said {
     let said = phrase.with("near", shorten(&replacement));
     if replacement.contains(' ') { said.with("statement", replacement) } else { said }
 }
 
-/// The keyword that a line begins with, even if it is misspelled.
+/// Returns the keyword that a line begins with, even if it is misspelled.
 pub(crate) fn intended_keyword(line: &str) -> Option<&'static str> {
     nearest(line.split_whitespace().next().filter(|word| !word.starts_with('#'))?, &statements())
 }
 
-/// The error for a line such as `at 12s note "…"`.
+/// Returns the error for a keyword in the position of an action, as in `at 12s note "…"`.
 pub(super) fn misplaced_keyword(line: &Line) -> Option<DocError> {
     let words = words(line);
     let [at, time, keyword, rest @ ..] = &words[..] else { return None };
@@ -39,7 +40,7 @@ pub(super) fn misplaced_keyword(line: &Line) -> Option<DocError> {
         .then(|| DocError::new(line.tokens()[2].at, said.with("word", keyword).with("kind", Phrase::DocAction)))
 }
 
-/// The error for a line whose `first` word is not a keyword.
+/// Returns the error for a line whose `first` word is not a keyword.
 pub(super) fn unknown_statement(first: &Token, line: &Line) -> DocError {
     let said = match suggestion(&words(line)) {
         Some((phrase, replacement)) => suggest(phrase, replacement),
@@ -74,13 +75,13 @@ fn suggestion(words: &[String]) -> Option<(Phrase, String)> {
         return instead(timed_action(words, start));
     }
     let action = similar_action(first)?;
-    // `kill0`
+    // The rank may be attached to the action, as in `kill0`.
     let joined = first.strip_prefix(action).filter(|rest| rest.parse::<u8>().is_ok());
     let words = [action].into_iter().chain(joined).map(str::to_owned).chain(words[1..].iter().cloned());
     instead(timed_action(&words.collect::<Vec<_>>(), 0))
 }
 
-/// An `at` statement for the action that begins at `start`, with the time that the line gives or with an example.
+/// Builds an `at` statement for the action that begins at `start`, using the line's time or else an example time.
 fn timed_action(words: &[String], start: usize) -> String {
     let (time, action) = match &words[start..] {
         [action @ .., at, time] if at == "at" && is_time(time) => (time_in(time), action),
@@ -89,7 +90,7 @@ fn timed_action(words: &[String], start: usize) -> String {
     format!("at {} {}", time.unwrap_or("10s"), action.join(" "))
 }
 
-/// The time in `12s`, `at12s`, `12s:`, `t=12s`, `@12s` or `[12s]`.
+/// Extracts the time from `12s`, `at12s`, `12s:`, `t=12s`, `@12s` or `[12s]`.
 fn time_in(word: &str) -> Option<&str> {
     let time = ["at", "t="].iter().find_map(|prefix| word.strip_prefix(prefix)).unwrap_or(word);
     let time = time.trim_matches(['@', '+', '-', '[', ']', ':', ',']);
