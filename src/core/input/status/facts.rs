@@ -1,4 +1,4 @@
-//! What status output states, as observations. Their sources are filled in later.
+//! Converts status output to observations. Their sources are filled in later.
 
 use std::net::SocketAddr;
 
@@ -15,7 +15,7 @@ pub(super) fn observed(fact: Fact, monitors: Vec<String>) -> Observation {
     Observation::new(fact, monitors, Source::default())
 }
 
-/// Redacted and unassigned addresses are unknown.
+/// Creates a monmap member. A redacted or unassigned address is treated as unknown.
 pub(super) fn member(name: &str, address: &str) -> Member {
     let is_usable = address.parse::<SocketAddr>().is_ok_and(|address| !address.ip().is_unspecified());
     Member { name: name.to_owned(), address: is_usable.then(|| address.to_owned()) }
@@ -63,7 +63,7 @@ impl Listing {
 }
 
 impl Evidence {
-    /// What a saved scenario still records of the status output that it was imported from.
+    /// Recovers evidence from a saved scenario that was imported from status output.
     pub fn of_scenario(scenario: &Scenario) -> Self {
         Self { observations: of_scenario(scenario), ..Self::default() }
     }
@@ -77,7 +77,7 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
     let is_invented = |address: &str| (0..2 * scenario.monitors.len()).any(|index| default_addr(index) == address);
     let entry = |name: &str, address: &str| member(name, if is_invented(address) { "" } else { address });
     let ranked: Vec<MonId> = scenario.by_rank().into_iter().filter(|id| spec(id).seat).collect();
-    // A saved run has the epochs from which its first election reaches the printed one: see `as_printed`.
+    // A saved run stores adjusted epochs, chosen so that its first election reaches the epoch that Ceph printed.
     let has_printed_epochs = scenario.engine.is_none() || *led == Led::Nobody;
     let election_epoch = |mon: &MonSpec| mon.epoch.filter(|_| has_printed_epochs).map(u64::from);
     // For other commands, the import may have assumed the ranks, the strategy and the default epoch.
@@ -130,7 +130,7 @@ pub(in crate::input) fn of_scenario(scenario: &Scenario) -> Vec<Observation> {
     found.into_iter().map(|observation| Observation { source: source.clone(), ..observation }).collect()
 }
 
-/// An import of a summary assumes that every monitor may lead, which is then no evidence.
+/// Returns the monitors that may not lead, or `None` if the imported command does not show them.
 fn barred_leaders(scenario: &Scenario, command: &str) -> Option<Vec<String>> {
     let barred = scenario.disallowed.iter().chain(&scenario.tiebreaker).chain(&scenario.marked_down);
     let barred = barred.filter(|_| scenario.strategy != Strategy::Classic);

@@ -1,4 +1,4 @@
-//! Goes through a text, and through texts inside it, and hands what it finds to the readers of the commands.
+//! Scans a text, including texts quoted inside it, and passes each recognized output to its command's parser.
 
 use super::commands::{FORMS, Form, Lines, text_of};
 use super::objects::{Piece, pieces};
@@ -9,10 +9,10 @@ use crate::scenario::syntax::json::{parse, print};
 use crate::scenario::syntax::{Data, DocError, Node, Place, Value};
 use crate::text::Phrase;
 
-/// Tools put a text into an answer, others put that into a log.
+/// The maximum nesting of quoted texts, such as output inside a JSON response inside a log.
 const DEPTH_MAX: usize = 4;
 
-/// What the text is called where a log has an object for each line.
+/// The keys that hold the message in logs with one JSON object per line.
 const LOGGED: [&str; 3] = ["\"log\"", "\"MESSAGE\"", "\"message\""];
 
 pub(super) fn gather(text: &str, depth: usize, into: &mut Outputs) {
@@ -23,7 +23,7 @@ pub(super) fn gather(text: &str, depth: usize, into: &mut Outputs) {
     for piece in pieces(text) {
         let end = piece.start + piece.text.len();
         rest.push_str(&text[from..piece.start]);
-        // Lines keep their numbers.
+        // Preserve line numbers.
         rest.extend(piece.text.matches('\n'));
         from = end;
         let is_line = LOGGED.iter().any(|name| piece.text.contains(name));
@@ -41,7 +41,7 @@ pub(super) fn gather(text: &str, depth: usize, into: &mut Outputs) {
             Ok(value) if is_torn_out(&value, text, &piece) => {
                 into.damaged(DocError::new(first_field(&rest).unwrap_or(value.at), Phrase::GivenTornOut));
             }
-            // One monitor after the other, as `jq '.[]'` prints them: that is a list.
+            // Collect consecutive monitor objects, as printed by `jq '.[]'`, into one list.
             Ok(value) if is_one_of_several(&value) => {
                 named.push(value);
             }
@@ -89,7 +89,7 @@ pub(super) fn gather(text: &str, depth: usize, into: &mut Outputs) {
     }
 }
 
-/// Searches a text that is quoted on `line` of the outer one; 0 if that line is not known.
+/// Scans a text that is quoted on `line` of the outer text. `line` is 0 if it is unknown.
 fn gather_quoted(text: &str, line: u32, depth: usize, into: &mut Outputs) {
     let outer = into.outer_line;
     into.outer_line = outer.or(Some(line));
@@ -97,7 +97,7 @@ fn gather_quoted(text: &str, line: u32, depth: usize, into: &mut Outputs) {
     into.outer_line = outer;
 }
 
-/// The line and text of the field that best represents an output as evidence.
+/// Returns the line and text of the field that best represents an output as evidence.
 fn key_field(node: &Node<'_>) -> (u32, String) {
     let field = ["state", "quorum_names", "quorum"].into_iter().find_map(|name| Some((name, node.get(name)?.value)));
     match field {
@@ -106,7 +106,7 @@ fn key_field(node: &Node<'_>) -> (u32, String) {
     }
 }
 
-/// Texts with JSON inside, as logs put them in quotes: `msg="{\"name\": \"a\"}"`.
+/// Finds and unescapes JSON in quoted log fields, such as `msg="{\"name\": \"a\"}"`.
 fn escaped(text: &str) -> impl Iterator<Item = String> {
     let mut rest = text;
     std::iter::from_fn(move || {
@@ -136,7 +136,7 @@ fn is_of_monitors(text: &str) -> bool {
         .any(|word| text.contains(word))
 }
 
-/// Looks for what Ceph printed in a value; in what is inside it if it is none itself.
+/// Parses a value as command output. If no format matches, searches its children and strings recursively.
 pub(super) fn look_into(node: &Node<'_>, depth: usize, into: &mut Outputs) {
     let first = node.value.items().first().map(Node::root);
     let has = |name: &&str| first.as_ref().unwrap_or(node).get(name).is_some();
@@ -167,8 +167,8 @@ pub(super) fn look_into(node: &Node<'_>, depth: usize, into: &mut Outputs) {
     }
 }
 
-/// Is this the map out of something larger that can't be read as a whole? Without what stood around it nobody knows who
-/// is alive. (`ceph mon dump` has a quorum beside its map.)
+/// Returns whether `value` is the monmap of a larger output that failed to parse, so that its quorum is unknown.
+/// (`ceph mon dump` has the quorum in the monmap object itself.)
 fn is_torn_out(value: &Value, text: &str, piece: &Piece<'_>) -> bool {
     let node = Node::root(value);
     if node.get("mons").is_none() || node.get("quorum").is_some() {
@@ -179,14 +179,14 @@ fn is_torn_out(value: &Value, text: &str, piece: &Piece<'_>) -> bool {
         || text[piece.start + piece.text.len()..].trim_start().starts_with('}')
 }
 
-/// Where a field begins a line: what comes before the first one is missing, too.
+/// Returns the position of the first line that begins with a JSON field.
 fn first_field(text: &str) -> Option<Place> {
     let is_field = |line: &str| line.trim_start().starts_with('"') && line.contains("\":");
     let (index, line) = text.lines().enumerate().find(|(_, line)| is_field(line))?;
     Some(Place { line: index as u32 + 1, column: (line.len() - line.trim_start().len()) as u32 + 1 })
 }
 
-/// The place behind the last sign of a text.
+/// Returns the position after the last non-whitespace character.
 pub(super) fn end_of(text: &str) -> Place {
     let text = text.trim_end();
     let last = text.lines().last().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Reads the output of Ceph's commands, also inside a mail, a ticket or another tool's log.
+//! Parses the output of Ceph's commands, even when it is embedded in an email, a ticket or another tool's log.
 //!
 //! ```text
 //! text --surroundings--> bare text --gather, commands/--> outputs: observations and listings
@@ -29,14 +29,14 @@ use std::ops::Range;
 use super::observation::Monmap;
 use crate::scenario::syntax::Value;
 
-/// The JSON objects and lists in a text, each with its range of bytes.
+/// Returns the JSON objects and lists in a text, each with its byte range.
 pub(super) fn json_values(text: &str) -> Vec<(Value, Range<usize>)> {
     const MAX_VALUES: usize = 20;
     let value = |piece: &objects::Piece<'_>| Some((piece.value().ok()?, piece.start..piece.start + piece.text.len()));
     objects::pieces(text).iter().take(MAX_VALUES).filter_map(value).collect()
 }
 
-/// `monmap e3: 3 mons at {a=…,b=…,c=…}`
+/// Parses a monmap from a log line such as `monmap e3: 3 mons at {a=…,b=…,c=…}`.
 pub(super) fn logged_monmap(line: &str) -> Option<Monmap> {
     Some(import::stat(&[line], 0)?.ok()?.monmap())
 }

@@ -11,7 +11,7 @@ use crate::text::{Phrase, Said};
 
 #[derive(Default)]
 pub(super) struct Named {
-    /// Which command names them, as a person would type it.
+    /// The command that printed the output, such as `ceph status`.
     pub(super) command: &'static str,
     pub(super) mons: Vec<Mon>,
     pub(super) leader: String,
@@ -20,7 +20,7 @@ pub(super) struct Named {
     pub(super) election_epoch: Option<u64>,
     /// Whether the format is that of Nautilus or a later release.
     pub(super) is_modern: bool,
-    /// `is_up` comes from a process list or a log, neither of which shows the current quorum.
+    /// Whether `is_up` comes from a process list or a log, neither of which shows the current quorum.
     pub(super) is_quorum_assumed: bool,
     pub(super) quorum_age: Option<u64>,
 }
@@ -30,11 +30,11 @@ pub(super) struct Mon {
     pub(super) name: String,
     pub(super) addr: Option<String>,
     pub(super) rank: Option<usize>,
-    /// Whether it is in quorum or, in a process list, running.
+    /// Whether the monitor is in quorum or, in a process list, running.
     pub(super) is_up: Option<bool>,
-    /// What a process list says, where it is unambiguous.
+    /// Whether the process is running, if a process list shows that unambiguously.
     pub(super) is_running: Option<bool>,
-    /// Its row in a table. The line counts from the first row.
+    /// The monitor's table row. Its line number is relative to the first row.
     pub(super) row: Source,
 }
 
@@ -43,7 +43,7 @@ impl Mon {
         Self { name: name.to_owned(), is_up, ..Self::default() }
     }
 
-    /// With an address as it is printed; a port may be missing.
+    /// Sets the address, adding the default port if it has none.
     pub(super) fn at(mut self, addr: &str) -> Self {
         let has_port = addr_key(&Member::new("", addr).addr).1 != u128::MAX;
         let addr = if has_port || addr.is_empty() {
@@ -131,7 +131,7 @@ impl Named {
         }
     }
 
-    /// For output that names only the quorum, out of `size` monitors.
+    /// Returns the observation for output that names only the quorum members, out of `size` monitors.
     pub(super) fn partial_quorum(&self, size: usize) -> Observation {
         observed(Fact::Quorum(self.quorum(size)), self.mons.iter().map(|mon| mon.name.clone()).collect())
     }
@@ -145,7 +145,7 @@ impl Named {
         }
     }
 
-    /// Monitors without a known rank fill the gaps.
+    /// Sorts the monitors by rank. Monitors without a known rank fill the gaps.
     fn sort_by_rank(&mut self) {
         let mut places: Vec<Option<Mon>> = vec![None; self.mons.len()];
         let mut others = Vec::new();
@@ -160,7 +160,7 @@ impl Named {
     }
 }
 
-/// Sorts `node2` before `node10`.
+/// Returns a key that sorts `node2` before `node10`.
 fn numbered(name: &str) -> Vec<(u64, String)> {
     let parts = name.split_inclusive(|sign: char| !sign.is_ascii_digit());
     parts

@@ -1,13 +1,13 @@
-//! JSON that stands anywhere in a text: where it begins and ends.
+//! Locates and parses JSON that is embedded in arbitrary text.
 
 use crate::scenario::Place;
 use crate::scenario::syntax::json::{parse, parse_value};
 use crate::scenario::syntax::{Cursor, Data, DocError, Value};
 
-/// An object or a list that stands inside no other.
+/// A top-level JSON object or list within a text.
 pub(super) struct Piece<'a> {
     pub(super) text: &'a str,
-    /// Where it begins in the whole text, in bytes.
+    /// The byte offset in the enclosing text.
     pub(super) start: usize,
     place: Place,
 }
@@ -18,14 +18,14 @@ struct Bracket {
     place: Place,
 }
 
-/// Finds them in one go, however broken the rest is: each closing bracket looks for its own, and a string ends with its
-/// line, unless the next one has its other quote.
+/// Finds the JSON fragments in one pass, tolerating malformed text around them. A closing bracket matches the nearest
+/// open bracket of its kind. A string ends at the end of its line, unless the next line has an unmatched quote.
 pub(super) fn pieces(text: &str) -> Vec<Piece<'_>> {
     let bytes = text.as_bytes();
     let mut found: Vec<Piece<'_>> = Vec::new();
     let mut open: Vec<Bracket> = Vec::new();
     let mut lists = 0;
-    // Where the last bracket stands, and its place: columns are counted on from there.
+    // The last offset whose position is known. Columns are counted incrementally from there.
     let (mut last, mut place) = (0, Place { line: 1, column: 1 });
     let (mut in_string, mut at) = (false, 0);
     while at < bytes.len() {
@@ -69,17 +69,17 @@ pub(super) fn has_half_a_string(line: &str) -> bool {
     line.replace("\\\"", "").matches('"').count() % 2 == 1
 }
 
-/// Prompts and logs have brackets, too.
+/// Returns whether bracketed text looks like JSON, as opposed to a shell prompt or log prefix.
 fn is_json(text: &str) -> bool {
     let inside = text.trim_start_matches(|c: char| c.is_whitespace() || "[{".contains(c));
     inside.starts_with(['"', '\'', '\\']) || inside.starts_with("u'")
 }
 
-/// What is longer than this and has nothing of monitors in it, such as the OSDs of `ceph report`, isn't read: as values
-/// it would take many times the memory that it takes as text.
+/// Larger values are skipped unless they mention monitors, because parsed values take many times the memory of their
+/// text. An example is the OSD data in `ceph report`.
 const BULK: usize = 1 << 18;
 
-/// The same JSON with `null` for objects and lists of that kind. Lines keep their numbers.
+/// Replaces large objects and lists that do not mention monitors with `null`. Preserves line numbers.
 fn without_bulk(text: &str) -> String {
     let mut out = String::new();
     let (mut open, mut in_string, mut is_escaped, mut from) = (Vec::new(), false, false, 0);
@@ -120,7 +120,7 @@ impl Piece<'_> {
         whole.map_or_else(|| read(self.text), Ok).or_else(|error| self.escaped().or_else(|| self.mended()).ok_or(error))
     }
 
-    /// `{\"name\": \"a\"}`, out of a text in another text.
+    /// Parses JSON that was escaped for a string, such as `{\"name\": \"a\"}`.
     fn escaped(&self) -> Option<Value> {
         if !self.text[1..].trim_start().starts_with('\\') {
             return None;
@@ -130,7 +130,8 @@ impl Piece<'_> {
         parse(&inside).ok()
     }
 
-    /// With the quotes of Python (`{'rank': 0, 'quorum': None}`), or broken inside a string by a mail.
+    /// Parses JSON that has Python syntax (`{'rank': 0, 'quorum': None}`), comments, or strings wrapped by an email
+    /// client.
     fn mended(&self) -> Option<Value> {
         let mut out = String::with_capacity(self.text.len());
         let mut quote = None;
@@ -150,12 +151,12 @@ impl Piece<'_> {
                         "True" => "true",
                         "False" => "false",
                         "None" => "null",
-                        // Python 2 marks its texts.
+                        // Drop Python 2's Unicode string prefix.
                         "u" if signs.peek().is_some_and(|next| matches!(next, '"' | '\'')) => "",
                         other => other,
                     });
                 }
-                // Somebody says what is wrong here.
+                // Skip an annotation such as `<-- here`, `# …` or `// …`.
                 (None, '<' | '#' | '/') => while signs.next_if(|next| *next != '\n').is_some() {},
                 (Some(open), _) if sign == open => {
                     quote = None;

@@ -13,9 +13,9 @@ use crate::scenario::syntax::{Node, Value};
 use crate::scenario::{DocError, Place, Scenario};
 use crate::text::{Phrase, Strings};
 
-/// The health checks of stretch mode have these words.
+/// Strings that identify the health checks of stretch mode.
 const STRETCH_CHECKS: [&str; 2] = ["stretch mode buckets", "Stretch mode buckets"];
-/// An operator's log can quote the same output any number of times.
+/// Limits memory use, because an operator's log can repeat the same output any number of times.
 const MAX_OUTPUTS: usize = 1_000;
 
 #[derive(Default)]
@@ -25,13 +25,13 @@ pub(crate) struct Outputs {
     stretch_check: Option<Source>,
     /// The first output that is truncated or malformed.
     damage: Option<DocError>,
-    /// While a quoted text is searched, the line of the quotation: the text's own line numbers mean nothing.
+    /// The line of the quotation that is being scanned, if any. It replaces the line numbers within the quoted text.
     pub(super) outer_line: Option<u32>,
 }
 
 struct Output {
     command: &'static str,
-    /// Counts only the files that have outputs.
+    /// The file's index, counting only files that contain outputs.
     file: usize,
     line: u32,
     text: String,
@@ -76,7 +76,7 @@ impl Outputs {
         self.damage = self.damage.take().or(other.damage);
     }
 
-    /// The cluster that the outputs describe together, or why they describe none.
+    /// Merges the outputs into one scenario. The error, if known, explains why they describe no cluster.
     pub fn merge(&self) -> Result<Scenario, Option<DocError>> {
         let (mut all, mut ranges) = (Vec::new(), Vec::new());
         for (output, parsed) in self.parsed() {
@@ -91,7 +91,7 @@ impl Outputs {
         Ok(scenario)
     }
 
-    /// The commands whose output is usable, each once, in the order of the text.
+    /// Returns the distinct commands whose output is usable, in order of appearance.
     pub fn commands(&self) -> Vec<String> {
         let mut seen = BTreeSet::new();
         let usable = self.parsed().filter(|(output, parsed)| parsed.obstacle.is_none() && seen.insert(output.command));
@@ -106,7 +106,7 @@ impl Outputs {
         self.list.iter().filter_map(|output| Some((output, output.found.as_ref().ok()?)))
     }
 
-    /// Why the outputs describe no cluster.
+    /// Returns the error that best explains why the outputs describe no cluster.
     fn error(&self, all: &[Observation]) -> Option<DocError> {
         let first = self.list.iter().find_map(|it| it.found.as_ref().map_or_else(Some, |it| it.obstacle.as_ref()));
         self.damage.as_ref().or(first).cloned().or_else(|| {
@@ -122,7 +122,7 @@ impl Outputs {
         self.list.is_empty() && self.damage.is_none()
     }
 
-    /// A warning for each kind of output that was ignored, with the line of its first occurrence.
+    /// Returns a warning for each kind of output that was ignored, with the line of its first occurrence.
     pub fn omissions(&self) -> impl Iterator<Item = (Phrase, u64)> {
         let damage = self.damage.as_ref().map(|error| (Phrase::GivenLeftOut, error.line.into()));
         let unknown_state = self.parsed().find(|(_, parsed)| {

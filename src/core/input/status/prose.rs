@@ -10,9 +10,9 @@ use crate::text::{Said, Strings};
 const MAX_RANGES: usize = 20;
 
 struct TextLine<'a> {
-    /// Without quotation marks, bullets, line numbers and code fences.
+    /// The line without quote markers, bullets, line numbers and code fences.
     typed: &'a str,
-    /// How many code fences precede it.
+    /// The number of code fences before the line.
     block: usize,
     has_keyword: bool,
 }
@@ -48,7 +48,7 @@ impl<'a> Text<'a> {
         Self { recognizer: Recognizer::new(&with_keyword), lines, words }
     }
 
-    /// The line in the spelling of the format, and its kind. `None` for a blank line or a comment.
+    /// Returns the normalized line and its kind, or `None` for a blank line or a comment.
     fn read(&self, line: &TextLine<'_>) -> Option<(String, LineKind)> {
         let normalized = line.has_content().then(|| normalize(line.typed, &self.words))?;
         let kind = self.recognizer.classify(line.typed, &normalized);
@@ -58,7 +58,7 @@ impl<'a> Text<'a> {
     fn is_scenario(&self) -> bool {
         let is_statement = |line: &&TextLine<'_>| self.read(line).is_some_and(|(_, kind)| kind == LineKind::Statement);
         let statements: Vec<_> = self.lines.iter().filter(|line| line.has_keyword).filter(is_statement).collect();
-        // The word alone is the heading of a table.
+        // A line with only the word "monitors" is a table heading.
         let has_monitors =
             statements.iter().any(|line| first_word(line.typed) == "monitors" && line.typed.len() > "monitors".len());
         has_monitors || 2 * statements.len() > self.lines.iter().filter(|line| line.has_content()).count()
@@ -71,7 +71,7 @@ pub(in crate::input) fn parse_scenario(text: &str) -> Option<Result<Scenario, Do
     Some(scenario::parse(&document).map(|scenario| with_remark(scenario, &skipped)))
 }
 
-/// The normalized statements of a text, each on its original line, and the numbers of the lines of prose.
+/// Returns the normalized statements of a text, each on its original line, and the numbers of the prose lines.
 pub(in crate::input) fn statements_in(text: &str) -> Option<(String, Vec<usize>)> {
     let text = Some(Text::new(text)).filter(Text::is_scenario)?;
     let read: Vec<_> = text.lines.iter().map(|line| text.read(line)).collect();
@@ -131,7 +131,7 @@ fn remark(skipped: &[usize]) -> Option<Said> {
     (!skipped.is_empty()).then(|| phrase.with("lines", ranges.join(", ")))
 }
 
-/// Removes the marks of a quotation, a list, a numbered listing or a horizontal rule.
+/// Strips the markers of a quotation, a list, a numbered listing or a horizontal rule.
 fn without_marks<'a>(line: &'a str, is_listing: bool, has_keyword: &dyn Fn(&str) -> bool) -> &'a str {
     let is_mark = |c: char| c.is_whitespace() || ">|-*•+=_".contains(c);
     let is_number = |word: &str| word.parse::<u32>().is_ok();

@@ -45,7 +45,7 @@ const KINDS: &[(&[&str], Phrase, Phrase)] = &[
     (&["(probing", "(electing", "(leader", "(peon"], Phrase::GivenLog, Phrase::GivenInstead),
 ];
 
-/// The kinds of output that error messages are a part of.
+/// The kinds of output that normally contain error messages.
 const KINDS_WITH_ERRORS: [Phrase; 6] = [
     Phrase::GivenNoAnswer,
     Strings::GivenSocketDenied,
@@ -58,7 +58,8 @@ const KINDS_WITH_ERRORS: [Phrase; 6] = [
 const ERROR_WORDS: [&str; 10] =
     ["error", "failed", "fatal", "cannot", "unable", "denied", "aborted", "terminate", "exception", "traceback"];
 
-/// The first line with an error message. Comments, JSON fields and health checks use the same words for other things.
+/// Returns the first line with an error message. Skips comments, JSON fields and health checks, which use the same
+/// words for other purposes.
 fn error_line(text: &str) -> Option<u32> {
     let is_error = |word: &str| ERROR_WORDS.iter().any(|error| word.eq_ignore_ascii_case(error));
     let mut lines = (1..).zip(text.lines()).take_while(|(_, line)| !line.contains("HEALTH_"));
@@ -69,7 +70,7 @@ fn error_line(text: &str) -> Option<u32> {
     Some(number)
 }
 
-/// Says what this is, and then what to run.
+/// Appends advice on which command to run to a description of the input.
 pub(in crate::input) fn then_run(what: impl Into<Said>) -> Said {
     Phrase::GivenThen.with("what", what.into()).with("instead", Phrase::GivenInstead)
 }
@@ -78,11 +79,11 @@ pub(in crate::input) fn refuse<T>(what: Phrase) -> Result<T, DocError> {
     Err(DocError::new(Place::NOWHERE, then_run(what)))
 }
 
-/// Explains a text that is neither a scenario nor usable status output. `known` is the error of an output in it, and
-/// `json` is its first JSON value.
+/// Explains a text that is neither a scenario nor usable status output. `output_error` is the error of an output in it,
+/// and `json` is its first JSON value.
 pub(in crate::input) fn explain(text: &str, known: Option<DocError>, json: Option<&Value>) -> DocError {
     if hint::is_cut_off(text) {
-        // Where it ends, or where somebody left out something.
+        // Point to the ellipsis, or else to the end of the text.
         let dots = text.lines().position(|line| matches!(line.trim(), "..." | "…" | "[...]"));
         let place = dots.map_or_else(|| end_of(text), |line| Place { line: line as u32 + 1, column: 1 });
         return DocError::new(place, Phrase::PrintedCutOff);
@@ -94,7 +95,7 @@ pub(in crate::input) fn explain(text: &str, known: Option<DocError>, json: Optio
     let error_line = error_line(text);
     let mut kinds = KINDS.iter().filter(|(words, ..)| words.iter().any(|word| text.contains(word)));
     let has_kind = kinds.clone().next().is_some();
-    // People paste a text for its error, so a description of the routine output around that error would mislead.
+    // If the text has an error message, describing only the routine output around it would be misleading.
     if let Some((_, what, advice)) = kinds.find(|(_, what, _)| error_line.is_none() || KINDS_WITH_ERRORS.contains(what))
     {
         return DocError::new(Place::NOWHERE, Phrase::GivenThen.with("what", *what).with("instead", *advice));

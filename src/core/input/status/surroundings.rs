@@ -1,10 +1,10 @@
-//! Mails, tickets and tools put things around what Ceph printed: marks of a quotation, a prefix on each line, colours,
-//! HTML. Each line stays a line, so that errors still name the right one.
+//! Strips the formatting that emails, tickets and tools add to Ceph's output: quote markers, line prefixes, colors and
+//! HTML. Line numbers are preserved where possible, so that errors point to the right line.
 
 use super::objects::has_half_a_string;
 use crate::input::decode::strip_colours;
 
-/// The text without what is around it.
+/// Returns the text with all recognized formatting removed.
 pub(in crate::input) fn without(text: &str) -> String {
     let mut text = strip_colours(text);
     if ["&quot;", "&nbsp;", "<br", "<span", "<pre", "<td", "&#34;"].iter().any(|part| text.contains(part)) {
@@ -29,7 +29,7 @@ pub(in crate::input) fn without(text: &str) -> String {
     without_wraps(&without_prefix(&without_hosts(&without_quotation(&without_numbers(&text)))))
 }
 
-/// Markdown's way to say that a sign is just that: `last\_changed`, `\[v2:10.0.0.1:3300/0\]`. JSON has none of these.
+/// Removes Markdown escapes, as in `last\_changed` or `\[v2:10.0.0.1:3300/0\]`. None of them is valid in JSON.
 fn without_escapes(text: &str) -> String {
     const SIGNS: [&str; 7] = ["_", "[", "]", "*", "-", ">", "#"];
     SIGNS.iter().fold(text.to_owned(), |text, sign| text.replace(&["\\", sign].concat(), sign))
@@ -45,7 +45,7 @@ fn without_html(text: &str) -> String {
         let is_tag = after.starts_with(|c: char| c.is_ascii_alphabetic() || c == '/');
         match after.bytes().take(LONGEST).position(|sign| sign == b'>').filter(|_| is_tag) {
             Some(end) => {
-                // Cells of a table stand apart.
+                // Separate table cells with a space.
                 if after.starts_with("td") || after.starts_with("th") {
                     out.push(' ');
                 }
@@ -70,7 +70,7 @@ fn without_html(text: &str) -> String {
     ENTITIES.iter().fold(out, |text, (entity, sign)| text.replace(entity, sign))
 }
 
-/// Quoted-printable, as mails are sent: `=22` for a quote, `=` at the end of a line that goes on.
+/// Decodes quoted-printable email text, in which `=22` is a quote and a trailing `=` continues the line.
 fn without_soft_breaks(text: &str) -> String {
     let joined = text.replace("=\r\n", "").replace("=\n", "");
     let mut parts = joined.split('=');
@@ -85,7 +85,7 @@ fn without_soft_breaks(text: &str) -> String {
     out
 }
 
-/// JSON out of a terminal that breaks lines wherever it ends, in the middle of a word, too.
+/// Rejoins JSON lines that a terminal wrapped at a fixed width, possibly inside a word.
 fn without_wraps(text: &str) -> String {
     const NARROWEST: usize = 32;
     let lines: Vec<&str> = text.lines().collect();
@@ -96,7 +96,7 @@ fn without_wraps(text: &str) -> String {
     let mut out: Vec<String> = Vec::with_capacity(lines.len());
     while let Some(first) = lines.get(out.len()) {
         let from = out.len();
-        // Blanks at the end of a line get lost.
+        // Allow slightly different lengths, because trailing spaces are often lost.
         let is_full = |line: &&&str| line.len().abs_diff(first.len()) <= 2 && first.len() >= NARROWEST;
         let full = lines[from..].iter().take_while(is_full).count().max(1);
         let end = lines.len().min(from + full + 1);
@@ -111,7 +111,7 @@ fn without_wraps(text: &str) -> String {
     out.join("\n")
 }
 
-/// Tables of Markdown and of terminals have lines between their cells.
+/// Replaces the cell borders of Markdown and terminal tables with spaces.
 fn without_borders(text: &str) -> String {
     let row = |line: &str| {
         let is_row = ['|', '│'].iter().any(|border| line.trim().starts_with(*border) && line.trim().ends_with(*border));
@@ -120,7 +120,7 @@ fn without_borders(text: &str) -> String {
     text.lines().map(row).collect::<Vec<_>>().join("\n")
 }
 
-/// Numbers of lines, each on a line of its own, as some pages copy them.
+/// Removes line numbers that are on separate lines, as in text copied from some web pages.
 fn without_numbers(text: &str) -> String {
     let mut next = 1;
     let mut count = 0;
@@ -134,7 +134,7 @@ fn without_numbers(text: &str) -> String {
     if next > 5 && 3 * next >= count { lines.join("\n") } else { text.to_owned() }
 }
 
-/// `> > ` before each line, or before some of them.
+/// Removes email quote markers such as `> > ` from the start of lines.
 fn without_quotation(text: &str) -> String {
     const FEW: usize = 3;
     let is_quoted = |line: &&str| line.trim_start().starts_with('>');
@@ -147,8 +147,7 @@ fn without_quotation(text: &str) -> String {
     text.lines().map(bare).collect::<Vec<_>>().join("\n")
 }
 
-/// `host1: ` before each line, by tools that ask several hosts at once. What they answer is mixed: here each answer is
-/// whole again.
+/// Removes the `host1: ` prefixes of tools that query several hosts at once, and groups the interleaved lines by host.
 fn without_hosts(text: &str) -> String {
     let parts = |line: &'_ str| {
         let (host, rest) = line.split_once(':')?;
@@ -178,11 +177,11 @@ fn without_hosts(text: &str) -> String {
     lines.chain(others).collect::<Vec<_>>().join("\n")
 }
 
-/// What Ceph begins to print with.
+/// The strings that Ceph's JSON and monmap output begin with.
 const BEGINS: [&str; 3] = ["{", "epoch ", "dumped monmap epoch "];
 
-/// What a tool writes before each line, such as `[2018-08-18 22:04:51,980][rack1-b][DEBUG ] `: found where JSON or a
-/// map begins, and taken away wherever a line begins likewise, whatever its numbers are.
+/// Removes a per-line prefix such as `[2018-08-18 22:04:51,980][rack1-b][DEBUG ] `. The prefix is detected on the line
+/// where JSON or a monmap begins, and is stripped from every line that matches it, ignoring its numbers.
 fn without_prefix(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let ends_there = |line: &str| {
@@ -194,7 +193,7 @@ fn without_prefix(text: &str) -> String {
         });
         start.filter(|before| !before.trim().is_empty()).map(str::to_owned)
     };
-    // Whatever else looks like one stands inside of what was printed.
+    // Try only the first candidates, because later ones come from inside the output.
     const TRIES: usize = 20;
     for prefix in lines.iter().filter_map(|line| ends_there(line)).take(TRIES) {
         let begin_alike = lines.iter().filter(|line| after_prefix(line, &prefix).is_some()).count();
@@ -206,7 +205,7 @@ fn without_prefix(text: &str) -> String {
     text.to_owned()
 }
 
-/// What comes after a prefix of this form: numbers and blanks count as alike, however long they are.
+/// Strips `prefix` from `line`. Any run of digits matches any other, and so does any run of whitespace.
 fn after_prefix<'a>(line: &'a str, prefix: &str) -> Option<&'a str> {
     let (mut line, mut prefix) = (line, prefix);
     while let Some(sign) = prefix.chars().next() {

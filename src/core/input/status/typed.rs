@@ -1,4 +1,4 @@
-//! Converts a statement as people type it (`AT 12S KILL 0`, `12 sec`, curly quotes) to the spelling of the format.
+//! Normalizes loosely written statements (`AT 12S KILL 0`, `12 sec`, curly quotes) to the syntax of the text format.
 
 use crate::scenario::syntax::Number;
 
@@ -8,7 +8,7 @@ pub(super) fn first_word(line: &str) -> String {
     word.to_ascii_lowercase()
 }
 
-/// Letters and digits of East Asian keyboards are twice as wide.
+/// Maps the full-width characters and punctuation of East Asian keyboards to ASCII, and Greek mu to the micro sign.
 fn narrow(sign: char) -> char {
     match sign {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(sign as u32 - 0xfee0).unwrap_or(sign),
@@ -19,7 +19,7 @@ fn narrow(sign: char) -> char {
     }
 }
 
-/// A quote that opens a text, and those that may close it.
+/// Each opening quote, and the characters that can close it.
 const QUOTES: [(char, &str); 12] = [
     ('"', "\""),
     ('“', "”“\""),
@@ -35,12 +35,12 @@ const QUOTES: [(char, &str); 12] = [
     ('＂', "＂"),
 ];
 
-/// `words` are the words of the grammar, which are converted to lower case.
+/// Normalizes one line. Only the first word, times and `keywords` are converted to lowercase.
 pub(super) fn normalize(line: &str, words: &[&str]) -> String {
     let mut out = String::new();
     let mut rest = line;
     let is_title = first_word(line) == "title";
-    // What nothing closes from one place on, nothing closes later.
+    // Remember unclosed quote characters to avoid rescanning: a later occurrence cannot be closed either.
     let mut endless = String::new();
     while !rest.is_empty() {
         let is_opening = |at: usize| at == 0 || rest[..at].ends_with([' ', '\t', ':', '：']);
@@ -77,7 +77,7 @@ pub(super) fn normalize(line: &str, words: &[&str]) -> String {
     out.trim_end().to_owned()
 }
 
-/// Where a quoted text ends. An apostrophe inside of it has a letter behind it.
+/// Returns the offset of the closing quote. Except in a `"` string, a quote before a letter or digit is an apostrophe.
 fn end_of(inside: &str, open: char, closing: &str) -> Option<usize> {
     let mut is_escaped = false;
     for (at, sign) in inside.char_indices() {
@@ -91,7 +91,7 @@ fn end_of(inside: &str, open: char, closing: &str) -> Option<usize> {
     None
 }
 
-/// What stands outside of quotes, word by word.
+/// Normalizes the words outside quotes.
 fn plain(text: &str, known: &[&str], is_first: bool) -> String {
     let text: String = text.chars().map(narrow).collect();
     let text = text.replace('→', " -> ").replace(['–', '—'], "-");
@@ -100,7 +100,7 @@ fn plain(text: &str, known: &[&str], is_first: bool) -> String {
     while let Some(part) = parts.next() {
         let mut part = part;
         if is_first && words.is_empty() && !part.starts_with(|c: char| c.is_ascii_digit()) {
-            // `monitors: 5`
+            // Split the keyword from its value, as in `monitors: 5`.
             let (name, value) = part.split_once([':', '=']).unwrap_or((part, ""));
             words.push(name.to_ascii_lowercase());
             if value.is_empty() {
@@ -109,7 +109,7 @@ fn plain(text: &str, known: &[&str], is_first: bool) -> String {
             part = value;
         }
         let lower = part.to_lowercase();
-        // `12 s`
+        // Join a number and its unit, as in `12 s`.
         if part.ends_with(|c: char| c.is_ascii_digit())
             && let Some(unit) = parts.peek().map(|next| next.trim_end_matches(['.', ';', ',', ':']).to_lowercase())
             && unit_of(&unit).is_some()
@@ -125,14 +125,14 @@ fn plain(text: &str, known: &[&str], is_first: bool) -> String {
         } else if known.contains(&bare) {
             words.push(bare.to_owned());
         } else {
-            // `quorum 1,2,3`
+            // Split comma-separated lists, as in `quorum 1,2,3`.
             let part = part.trim_end_matches(['.', ';', ',']);
             words.extend(part.split(',').filter(|word| !word.is_empty()).map(str::to_owned));
         }
     }
     let mut said: Vec<String> = Vec::with_capacity(words.len());
     for word in words {
-        // `20ms - 60ms`
+        // Join a time range, as in `20ms - 60ms`.
         if let [.., from, dash] = said.as_slice()
             && dash == "-"
             && [from, &word].iter().all(|end| time(end).is_some())
@@ -147,7 +147,7 @@ fn plain(text: &str, known: &[&str], is_first: bool) -> String {
     said.join(" ") + if said.is_empty() { "" } else { " " }
 }
 
-/// How many microseconds.
+/// Returns the length of a time unit in microseconds.
 fn unit_of(unit: &str) -> Option<u32> {
     Some(match unit {
         "us" | "µs" | "usec" => 1,
@@ -159,7 +159,7 @@ fn unit_of(unit: &str) -> Option<u32> {
     })
 }
 
-/// A time, or two of them: `12sec`, `1m30s`, `20-60ms`.
+/// Normalizes a time or a time range: `12sec`, `1m30s`, `20-60ms`.
 fn times(text: &str) -> Option<String> {
     let Some((from, to)) = text.split_once("...").or_else(|| text.split_once("..")).or_else(|| text.split_once('-'))
     else {

@@ -5,23 +5,23 @@ use super::commands::Parsed;
 /// A monitor's description of itself and its cluster. A value that the output lacks is empty or `None`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// Its name, without the `mon.` in front.
+    /// The monitor's name, without the `mon.` prefix.
     pub mon: String,
     pub rank: Option<u8>,
-    /// As Ceph calls it: `probing`, `synchronizing`, `electing`, `leader` or `peon`.
+    /// Ceph's name for the state: `probing`, `synchronizing`, `electing`, `leader` or `peon`.
     pub state: String,
     pub fsid: Option<String>,
     pub monmap_epoch: Option<u64>,
     pub election_epoch: Option<u64>,
-    /// The monitors of its own map, each with its address, in order of rank.
+    /// The name and address of each member of this monitor's monmap, in rank order.
     pub members: Vec<(String, String)>,
-    /// The monitors that it reaches while there is no quorum, including itself.
+    /// The monitors that this one can reach while there is no quorum, including itself.
     pub outside_quorum: Vec<String>,
-    /// The release that it runs, such as `squid`.
+    /// The monitor's release, such as `squid`.
     pub release: Option<String>,
 }
 
-/// The last answer of each monitor, with its release from any output.
+/// Returns the latest status of each monitor, with its release from any output.
 pub(super) fn latest_views<'a>(outputs: impl Iterator<Item = &'a Parsed>) -> Vec<View> {
     const MAX_VIEWS: usize = 64;
     let mut views: Vec<View> = Vec::new();

@@ -1,14 +1,14 @@
-//! Ceph's XML (`-f xml`): what is an object or a list in JSON is an element here.
+//! Converts Ceph's XML output (`-f xml`) to the same value tree as its JSON output.
 
 use crate::scenario::syntax::json::parse;
 use crate::scenario::syntax::{Data, Field, Value};
 
-/// What Ceph calls the whole of what it prints.
+/// The root elements of the supported commands.
 const ROOTS: [&str; 5] = ["<mon_status>", "<quorum_status>", "<monmap>", "<report>", "<status>"];
-/// Elements whose parts are items.
+/// The elements that are lists in JSON.
 const LISTS: [&str; 6] = ["mons", "quorum", "quorum_names", "outside_quorum", "addrvec", "extra_probe_peers"];
 const DEPTH_MAX: usize = 32;
-/// As many answers as there can be monitors, and a few that are broken.
+/// Enough for one output per monitor, plus some malformed ones.
 const TRIES: usize = 64;
 
 pub(super) fn values(text: &str) -> Vec<Value> {
@@ -29,7 +29,7 @@ pub(super) fn values(text: &str) -> Vec<Value> {
     found
 }
 
-/// The element that begins here, with its name.
+/// Parses the element at the start of `rest` and advances past it. Returns its name and value.
 fn element<'a>(rest: &mut &'a str, depth: usize) -> Option<(&'a str, Value)> {
     let (name, mut inside) = rest.strip_prefix('<')?.split_once('>')?;
     if let Some(name) = name.strip_suffix('/') {

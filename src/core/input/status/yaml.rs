@@ -1,15 +1,15 @@
-//! The plain YAML that Ceph, Ansible and Kubernetes print: names and values, a line each, nested by indents. Other
-//! things stand around it, so it is known by a name that stands in all that is wanted here.
+//! Parses the block-style YAML subset that Ceph, Ansible and Kubernetes print. The YAML can be surrounded by other
+//! text, so it is recognized by the keys in `MARKER_KEYS`.
 
 use crate::scenario::syntax::json::parse;
 use crate::scenario::syntax::{Data, Field, Place, Value};
 
 const NAMED: [&str; 5] = ["mons:", "daemon_type:", "service_type:", "ceph_version:", "clusterIP:"];
 
-/// As deep as Kubernetes nests; what is deeper is left out.
+/// Enough for Kubernetes objects. Deeper values are ignored.
 const DEPTH_MAX: usize = 32;
 
-/// A name with its value, a value alone, or (without a text) the mark of a list's next item.
+/// A key with its value, a bare value, or a list item marker (with empty `text`).
 #[derive(Clone, Copy)]
 struct Part<'a> {
     indent: usize,
@@ -17,7 +17,7 @@ struct Part<'a> {
     line: u32,
 }
 
-/// Each run of lines that look like YAML and have such a name; several documents in one run make a list.
+/// Parses each run of YAML-like lines that contains a marker key. Several documents in one run become a list.
 pub(super) fn values(text: &str) -> Vec<Value> {
     let mut found = Vec::new();
     if !NAMED.iter().any(|name| text.contains(name)) {
@@ -76,7 +76,7 @@ fn push<'a>(run: &mut Vec<Part<'a>>, line: &'a str, number: u32) {
     }
 }
 
-/// The value that begins here at this indent; takes the parts that it reads, and always one.
+/// Parses the block at `indent`, and advances `rest` past it by at least one token.
 fn block(rest: &mut &[Part<'_>], indent: usize, depth: usize) -> Value {
     let Some(first) = rest.first().copied() else { return Data::Null.into() };
     let place = Place { line: first.line, column: first.indent as u32 + 1 };
@@ -86,11 +86,11 @@ fn block(rest: &mut &[Part<'_>], indent: usize, depth: usize) -> Value {
             break;
         }
         *rest = after;
-        // Deeper than all that it could belong to.
+        // Skip a token that is indented too deeply to have a parent.
         if part.indent > indent {
             continue;
         }
-        // A list may stand as far left as its name.
+        // List items may have the same indentation as their key.
         let next = after.first().filter(|next| {
             next.indent > indent || next.indent == indent && next.text.is_empty() && !part.text.is_empty()
         });
@@ -105,7 +105,7 @@ fn block(rest: &mut &[Part<'_>], indent: usize, depth: usize) -> Value {
             Some(name) => fields.push(Field { name: name.trim_matches(['"', '\'']).to_owned(), at: value.at, value }),
             None if part.text.is_empty() => items.push(value),
             None if fields.is_empty() => return value,
-            // A word below it, or the end of a fence.
+            // Ignore a stray word or closing code fence after the mapping.
             None => {}
         }
     }

@@ -1,4 +1,4 @@
-//! `ceph health detail`. It names the monitors only while one of them is missing.
+//! Parses `ceph health detail`, which names the monitors only while at least one is down.
 
 use super::super::facts::observed;
 use super::super::named::{Mon, Named};
@@ -8,7 +8,7 @@ use crate::input::observation::{Fact, Quorum};
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
-/// `1/3 mons down, quorum a,b`, and a line for each that is out:
+/// Parses `1/3 mons down, quorum a,b`, followed by a line for each monitor that is out of quorum:
 /// `mon.c (rank 2) addr [v2:10.0.0.3:3300/0,v1:10.0.0.3:6789/0] is down (out of quorum)`
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     const LENGTH: usize = 40;
@@ -19,7 +19,7 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let quorum =
         lines.above(LENGTH).chain(lines.on(1).iter().copied()).find_map(|line| line.split_once("down, quorum "));
     let words: Vec<&str> = quorum?.1.split_whitespace().collect();
-    // Before luminous the ranks stand in front.
+    // Releases before Luminous print the ranks before the names.
     let ranks: Vec<Option<usize>> = words.first()?.split(',').map(|rank| rank.parse().ok()).collect();
     let names =
         words.get(1).filter(|names| ranks.iter().all(Option::is_some) && names.split(',').count() == ranks.len());
@@ -47,7 +47,7 @@ fn down(line: &str) -> Option<Mon> {
     Some(Mon { rank: rank.parse().ok(), ..Mon::new(name, Some(false)).at(addr) })
 }
 
-/// JSON has the same lines, as messages.
+/// Parses the JSON format, which has the same lines in its `message` fields.
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let check = node.get("checks")?;
     let Some(check) = check.get("MON_DOWN") else {
@@ -63,7 +63,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     Some(found.unwrap_or_else(|| Ok(without_monitors(node))))
 }
 
-/// Only a quorum answers `ceph health`.
+/// Records only that a quorum exists, because `ceph health` gets no response without one.
 fn without_monitors(node: &Node<'_>) -> Parsed {
     let quorum = observed(Fact::Quorum(Quorum { is_from_health: true, ..Quorum::default() }), Vec::new());
     Parsed::without_listing(vec![quorum], node.error(then_run(Phrase::GivenHealth)))

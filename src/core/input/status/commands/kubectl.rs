@@ -1,5 +1,4 @@
-//! Rook's monitors as `kubectl get` lists them: their pods or deployments, or the services that have their
-//! addresses.
+//! Parses Rook's monitor pods, deployments and services from `kubectl get`.
 
 use super::super::facts::observed;
 use super::super::named::{Mon, Named};
@@ -9,9 +8,11 @@ use crate::scenario::syntax::Node;
 
 const COMMAND: &str = "kubectl get";
 
-/// `rook-ceph-mon-a-6f5c7d8b9-x2x4z  2/2  Running  0  5d`,
-/// `rook-ceph-mon-a  1/1  1  1  5d` (a deployment), or
-/// `rook-ceph-mon-a  ClusterIP  10.96.11.231  <none>  6789/TCP,3300/TCP  5d`
+/// Parses a table of pods, deployments or services, whose rows look like these:
+///
+/// - `rook-ceph-mon-a-6f5c7d8b9-x2x4z  2/2  Running  0  5d`
+/// - `rook-ceph-mon-a  1/1  1  1  5d`
+/// - `rook-ceph-mon-a  ClusterIP  10.96.11.231  <none>  6789/TCP,3300/TCP  5d`
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let mons = lines.rows(row)?;
     Named { command: COMMAND, mons, is_quorum_assumed: true, ..Named::default() }.finish()
@@ -41,13 +42,13 @@ fn row(line: &str) -> Option<Mon> {
     Some(Mon::new(name, None).at(&format!("{addr}:{port}")))
 }
 
-/// A pod's name ends in two words of its own.
+/// Strips the two generated suffixes from a pod's name. Returns `None` for a canary pod.
 fn of_pod(name: &str) -> Option<&str> {
     let name = name.rsplitn(3, '-').nth(2)?;
     (!name.ends_with("-canary")).then_some(name)
 }
 
-/// The same as JSON or YAML: one object, or a list of them.
+/// Parses a pod or service, or a list of them, from JSON or YAML.
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let mut named = Named { command: COMMAND, is_quorum_assumed: true, ..Named::default() };
     let mut faults = Vec::new();
@@ -70,7 +71,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     Some(named.finish()?.map(|parsed| Parsed { facts: [parsed.facts, faults].concat(), ..parsed }))
 }
 
-/// A pod's phase stays `Running` in a crash loop. Only the state of its `mon` container tells.
+/// Returns whether the `mon` container is running, and its fault. The pod's phase stays `Running` in a crash loop.
 fn container_state(status: &Node<'_>) -> (Option<bool>, Option<Message>) {
     let Some(containers) = status.get("containerStatuses") else { return (None, None) };
     let Some(mon) = containers.items_or_one().find(|it| text_of(it, "name").as_deref() == Some("mon")) else {

@@ -1,10 +1,10 @@
-//! The cluster's log, which names the quorum after each election.
+//! Parses the cluster log, which names the quorum after each election.
 
 use super::super::named::{Mon, Named};
 use super::{Found, Lines, Parsed};
 use crate::text::Phrase;
 
-/// `mon.a is new leader, mons a,c in quorum (ranks 0,2)`
+/// Parses `mon.a is new leader, mons a,c in quorum (ranks 0,2)`.
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     const LENGTH: usize = 400;
     const SOON: usize = 20;
@@ -12,7 +12,7 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let mon = |(rank, name): &(usize, &str), is_up| Mon { rank: Some(*rank), ..Mon::new(name, Some(is_up)) };
     let mut named = Named { command: "ceph log last", is_quorum_assumed: true, ..Named::default() };
     named.mons = members.iter().map(|member| mon(member, true)).collect();
-    // The others exist, too, and an earlier quorum may have had them.
+    // Add the ranks that are out of quorum. An earlier quorum may provide their names.
     let all = lines.on(SOON).iter().find_map(|line| count(line)).unwrap_or_default();
     let most = members.iter().map(|(rank, _)| *rank).max()?.max(all).min(64);
     let missing: Vec<usize> = (0..most).filter(|rank| members.iter().all(|(known, _)| known != rank)).collect();
@@ -35,7 +35,7 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     Some(found)
 }
 
-/// `1/3 mons down`: how many there are.
+/// Parses the total number of monitors from `1/3 mons down`.
 fn count(line: &str) -> Option<usize> {
     line.split_once(" mons down")?.0.rsplit_once('/')?.1.parse().ok()
 }

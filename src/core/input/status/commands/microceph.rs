@@ -1,9 +1,9 @@
-//! `microceph status` lists the hosts, and what runs on each: a monitor is called like its host.
+//! Parses `microceph status`, which lists each host's services. A monitor is named after its host.
 
 use super::super::named::{Mon, Named};
 use super::{Found, Lines};
 
-/// `- node-a (10.0.0.1)`, and below it `  Services: mds, mgr, mon, osd`
+/// Parses pairs of lines such as `- node-a (10.0.0.1)` and `Services: mds, mgr, mon, osd`.
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     const LENGTH: usize = 200;
     let mut named = Named { command: "microceph status", is_modern: true, ..Named::default() };

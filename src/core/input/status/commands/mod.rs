@@ -1,4 +1,4 @@
-//! The parsers for command output: one file for each command, and one row of `FORMS` for each of its formats.
+//! The parsers for command output: one module per command, and one row of `FORMATS` per output format.
 
 mod connection_scores;
 mod dashboard;
@@ -27,7 +27,7 @@ use crate::input::observation::{Observation, Source};
 use crate::scenario::syntax::{DocError, Node, Place};
 use crate::text::Phrase;
 
-/// What one command printed.
+/// The parsed output of one command.
 #[derive(Default)]
 pub(super) struct Parsed {
     pub(super) facts: Vec<Observation>,
@@ -39,7 +39,7 @@ pub(super) struct Parsed {
 }
 
 impl Parsed {
-    /// `locate` adds the position to an error.
+    /// Validates a listing and derives its observations. `locate` adds the position to an error.
     pub(super) fn of(listing: Listing, locate: impl Fn(DocError) -> DocError) -> Found {
         let error = |message| locate(DocError::new(Place::NOWHERE, message));
         listing.validate().map_err(error)?;
@@ -52,18 +52,18 @@ impl Parsed {
     }
 }
 
-/// An error says why this output isn't enough.
+/// The result of parsing a recognized output. An error explains why the output is unusable.
 pub(super) type Found = Result<Parsed, DocError>;
 
 pub(super) enum Form {
-    /// An object of JSON, YAML or XML that has these fields, or a list of such objects.
+    /// Matches a JSON, YAML or XML object that has these fields, or a list of such objects.
     Object(&'static [&'static str], fn(&Node<'_>) -> Option<Found>),
-    /// A line with all of these words in it.
+    /// Matches a line that contains all of these strings.
     Line(&'static [&'static str], fn(&Lines<'_>) -> Option<Found>),
 }
 use Form::{Line, Object};
 
-/// The first row that fits counts, so what has more fields stands above what has fewer.
+/// The known output formats. The first match wins, so more specific formats come first.
 pub(super) const FORMS: &[(&str, Form)] = &[
     ("ceph tell mon.X mon_status", Object(&["monmap", "state", "rank"], mon_status::json)),
     ("ceph report", Object(&["monmap", "monmap_last_committed"], quorum_status::json)),
@@ -104,7 +104,7 @@ pub(super) const FORMS: &[(&str, Form)] = &[
     ("ceph_mon_metadata", Line(&["ceph_mon_metadata{"], prometheus::text)),
 ];
 
-/// A text around the line that was recognised.
+/// The lines of a text, positioned at the line that matched a format.
 pub(super) struct Lines<'a> {
     pub(super) all: &'a [&'a str],
     pub(super) at: usize,
@@ -115,22 +115,22 @@ impl<'a> Lines<'a> {
         self.all[self.at]
     }
 
-    /// This line and what follows, so many in all.
+    /// Returns up to `count` lines, starting with the current one.
     pub(super) fn on(&self, count: usize) -> &'a [&'a str] {
         &self.all[self.at..self.all.len().min(self.at + count)]
     }
 
-    /// The lines above this one, so many at most, nearest first.
+    /// Returns up to `count` lines before the current one, nearest first.
     pub(super) fn above(&self, count: usize) -> impl Iterator<Item = &'a str> {
         self.all[self.at.saturating_sub(count)..self.at].iter().rev().copied()
     }
 
-    /// The same many lines in both directions.
+    /// Returns up to `count` lines in each direction.
     fn near(&self, count: usize) -> impl Iterator<Item = &'a str> {
         self.above(count).chain(self.on(count).iter().copied())
     }
 
-    /// The rows of a table whose first one this line is.
+    /// Parses consecutive table rows. Returns `None` unless the current line is the first row.
     pub(super) fn rows(&self, row: impl Fn(&str) -> Option<Mon>) -> Option<Vec<Mon>> {
         const MOST: usize = 64;
         let is_first = !self.above(1).any(|line| row(line).is_some());
@@ -146,7 +146,7 @@ impl<'a> Lines<'a> {
     }
 }
 
-/// A whole monmap in JSON.
+/// Parses a JSON output that contains a complete monmap.
 fn map_of(node: &Node<'_>) -> Found {
     if let Some(mons) = node.get("monmap").as_ref().unwrap_or(node).get("mons") {
         let last = mons.items_or_one().filter_map(|mon| whole_of(&mon, "rank")).max();

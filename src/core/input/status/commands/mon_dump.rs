@@ -1,4 +1,4 @@
-//! `ceph mon dump`, and the same map as `monmaptool --print` has it.
+//! Parses the monmap from `ceph mon dump` and `monmaptool --print`.
 
 use super::{Found, Lines, Parsed, map_of};
 use crate::input::status::import::one_dump;
@@ -6,11 +6,11 @@ use crate::scenario::format::keywords::MAPS;
 use crate::scenario::syntax::{Data, DocError, Field, Node, Place};
 use crate::text::Phrase;
 
-/// A map has a line for each monitor, and a few of its own; some copy it with more in between.
+/// Enough lines for the header and every monitor, even if pasting added blank lines.
 const LENGTH: usize = 80;
 
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
-    // Health has such a list, too, of disks and clocks.
+    // Health output also has a `mons` list, with disk and clock data.
     const FIELDS: [&str; 4] = ["rank", "addr", "public_addr", "public_addrs"];
     let is_member = |mon: Node<'_>| FIELDS.iter().any(|name| mon.get(name).is_some());
     if !node.get("mons")?.items_or_one().next().is_none_or(is_member) {
@@ -19,7 +19,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     Some(map_of(node))
 }
 
-/// The monitors alone, as `jq .monmap.mons` leaves them.
+/// Parses a bare list of monitors, as printed by `jq .monmap.mons`.
 pub(super) fn list(node: &Node<'_>) -> Option<Found> {
     let map = Data::Object(vec![Field::new("mons", node.is_list().then(|| node.value.clone())?)]).into();
     Some(map_of(&Node::root(&map)))
@@ -32,7 +32,7 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     map(lines, 0)
 }
 
-/// `monmaptool --print` first names the file.
+/// Parses `monmaptool --print`, which prints the file name before the monmap.
 pub(super) fn tool(lines: &Lines<'_>) -> Option<Found> {
     let first = lines.on(8).iter().position(|line| begins(line))?;
     let mut found = map(lines, first)?;
@@ -42,12 +42,12 @@ pub(super) fn tool(lines: &Lines<'_>) -> Option<Found> {
     Some(found)
 }
 
-/// The monitors alone, without the lines above them.
+/// Parses monitor lines whose header is missing.
 pub(super) fn headless(lines: &Lines<'_>) -> Option<Found> {
     (is_first(lines.this()) && !lines.above(LENGTH).any(begins)).then(|| map(lines, 0)).flatten()
 }
 
-/// All in one line: some pages take the breaks out.
+/// Parses a dump on a single line, because some web pages remove line breaks.
 pub(super) fn joined(lines: &Lines<'_>) -> Option<Found> {
     let mut out = String::new();
     let mut words = lines.this().split_whitespace().peekable();
@@ -72,7 +72,7 @@ fn begins(line: &str) -> bool {
     epoch && words.next() == Some("epoch") && words.next() != Some("monmap")
 }
 
-/// The map that begins so many lines on.
+/// Parses the monmap that begins `offset` lines after the current one.
 fn map(lines: &Lines<'_>, first: usize) -> Option<Found> {
     let rest = &lines.on(first + LENGTH)[first..];
     let is_headless = is_first(rest[0]);
@@ -84,7 +84,7 @@ fn map(lines: &Lines<'_>, first: usize) -> Option<Found> {
     let mut plain: Vec<String> = Vec::new();
     for line in &rest[..end] {
         let words: Vec<&str> = line.split_whitespace().collect();
-        // A long address leaves its name to the next line.
+        // After a long address, the name may wrap to the next line.
         let is_rest = words.first().is_some_and(|word| word.starts_with("mon."));
         match plain.iter_mut().rfind(|line| !line.is_empty()) {
             Some(before) if is_rest && !before.contains(" mon.") && before.contains(": ") => {
@@ -96,7 +96,7 @@ fn map(lines: &Lines<'_>, first: usize) -> Option<Found> {
     }
     let line = plain.iter().position(|line| rank_of(line).is_some())?;
     let place = Place { line: (lines.at + first + line) as u32 + 1, column: 1 };
-    // Some sort the lines by name, or have them twice.
+    // Pasted lines may be sorted by name or duplicated.
     plain.sort_by_key(|line| rank_of(line));
     plain.dedup();
     let ranks = plain.iter().filter_map(|line| rank_of(line));
@@ -112,7 +112,7 @@ fn rank_of(line: &str) -> Option<usize> {
     rank.parse().ok().filter(|_| rest.contains(" mon."))
 }
 
-/// Words of the map that begin a line.
+/// The keys that begin the header lines of a dump.
 const NAMES: [&str; 9] = [
     "fsid",
     "epoch",
@@ -129,7 +129,7 @@ fn is_rank(word: &str) -> bool {
     word.strip_suffix(':').is_some_and(|rank| rank.parse::<u8>().is_ok())
 }
 
-/// Where the map's own words begin: logs and tables put other things in front.
+/// Returns the index of the first word of the dump itself, after any log or table prefix.
 fn said(words: &[&str]) -> usize {
     let is_addr =
         |word: &str| word.starts_with(|c: char| c == '[' || c == 'v' || c.is_ascii_digit()) && word.contains(':');

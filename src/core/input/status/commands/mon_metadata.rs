@@ -1,4 +1,4 @@
-//! `ceph mon metadata`: where each monitor runs, and which release. It doesn't say who is up.
+//! Parses `ceph mon metadata`: each monitor's address and release. The output does not show which monitors are up.
 
 use super::super::facts::observed;
 use super::super::named::{Mon, Named};
@@ -12,10 +12,10 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let mut named = Named { command: "ceph mon metadata", ..Named::default() };
     let mut views = Vec::new();
     for mon in node.items_or_one() {
-        // A daemon of another kind has no such name in its list of monitors.
+        // Metadata without a `name` belongs to another kind of daemon.
         let name = text_of(&mon, "name")?;
         let addr = text_of(&mon, "addrs").or_else(|| text_of(&mon, "addr")).unwrap_or_default();
-        // Other daemons describe themselves alike, but have a nonce.
+        // Other daemons have similar metadata, but their addresses have a nonzero nonce.
         if addr.split(['/', ',', ']']).skip(1).any(|nonce| !nonce.contains(':') && !["", "0"].contains(&nonce)) {
             return None;
         }
@@ -37,7 +37,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     Some(found.map(|parsed| Parsed { views, facts: [parsed.facts, releases].concat(), ..parsed }))
 }
 
-/// `ceph version 16.2.10 (45fa1a0…) pacific (stable)`
+/// Extracts the release name from `ceph version 16.2.10 (45fa1a0…) pacific (stable)`.
 pub(super) fn release_of(version: &str) -> Option<String> {
     let (_, rest) = version.split_once(") ")?;
     rest.split_whitespace().next().map(str::to_owned)

@@ -1,4 +1,4 @@
-//! `ceph mon stat`, which older releases print inside `ceph status`, too.
+//! Parses `ceph mon stat`. Older releases also print its line in `ceph status`.
 
 use super::super::named::{Mon, Named};
 use super::{Found, Lines, Parsed, text_of, whole_of};
@@ -21,7 +21,7 @@ pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     }))
 }
 
-/// The JSON form names only the quorum.
+/// Parses the JSON format, which names only the quorum members.
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let mut named = Named { command: "ceph mon stat", is_modern: true, ..Named::default() };
     for mon in node.get("quorum")?.items().ok()? {

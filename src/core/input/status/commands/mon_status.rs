@@ -24,7 +24,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
         outside_quorum: names.filter_map(|name| name.as_text().map(str::to_owned)).collect(),
         ..View::default()
     };
-    // An empty monmap describes no cluster, but may be what is wrong with the monitor.
+    // An empty monmap cannot be simulated, but is kept as evidence because it may be the monitor's problem.
     let found =
         if mons.items_or_one().any(|mon| mon.get("name").is_some()) { map_of(node) } else { Ok(Parsed::default()) };
     Some(found.map(|mut parsed| {

@@ -7,7 +7,7 @@ use crate::scenario::syntax::Node;
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let mut named = Named { command: "ceph node ls", ..Named::default() };
     for host in node.get("mon")?.fields().ok()? {
-        // `ceph versions` has numbers here.
+        // `ceph versions` has the same keys, but with counts instead of lists of names.
         let names: Option<Vec<Mon>> = host.value.items().iter().map(|name| mon(&Node::root(name))).collect();
         named.mons.extend(names?);
     }

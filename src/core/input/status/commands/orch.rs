@@ -1,5 +1,5 @@
-//! `ceph orch ps` lists the daemons that cephadm runs. `ceph orch ls` counts them; where it lists hosts, it names the
-//! monitors, as each is called like its host.
+//! Parses `ceph orch ps`, which lists cephadm's daemons, and `ceph orch ls`, which counts them. If the latter lists
+//! placement hosts, the monitors are named after those hosts.
 
 use super::super::named::{Mon, Named};
 use super::super::refusal::then_run;
@@ -9,7 +9,7 @@ use crate::text::Phrase;
 
 const PS: &str = "ceph orch ps";
 
-/// `mon.host1  host1  running (5d)  3m ago  5d  500M  2048M  17.2.5  cc65afd6173a  a2b5b8e0c1d2`
+/// Parses rows such as `mon.host1  host1  running (5d)  3m ago  5d  500M  2048M  17.2.5  cc65afd6173a`.
 pub(super) fn ps_text(lines: &Lines<'_>) -> Option<Found> {
     let mons = lines.rows(daemon)?;
     Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.finish()
@@ -52,7 +52,7 @@ pub(super) fn ps_json(node: &Node<'_>) -> Option<Found> {
     Named { command: PS, mons, is_modern: true, is_quorum_assumed: true, ..Named::default() }.finish()
 }
 
-/// `mon    3/5  2m ago  4w  host1;host2;host3`
+/// Parses a row such as `mon    3/5  2m ago  4w  host1;host2;host3`.
 pub(super) fn ls_text(lines: &Lines<'_>) -> Option<Found> {
     let words: Vec<&str> = lines.this().split_whitespace().collect();
     let is_count = |word: &&str| {

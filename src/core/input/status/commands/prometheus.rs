@@ -1,12 +1,12 @@
-//! What Ceph's exporter for Prometheus says of the monitors: who they are, and who is in the quorum.
+//! Parses the monitors and their quorum status from Ceph's Prometheus metrics.
 
 use super::super::named::{Mon, Named};
 use super::{Found, Lines};
 
 const METADATA: &str = "ceph_mon_metadata{";
 
-/// `ceph_mon_metadata{ceph_daemon="mon.a",hostname="a",public_addr="10.0.0.1",rank="0",…} 1.0`, and
-/// `ceph_mon_quorum_status{ceph_daemon="mon.a"} 1.0`
+/// Parses `ceph_mon_metadata{ceph_daemon="mon.a",hostname="a",public_addr="10.0.0.1",rank="0",…} 1.0` and
+/// `ceph_mon_quorum_status{ceph_daemon="mon.a"} 1.0`.
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     const LENGTH: usize = 200;
     if lines.above(LENGTH).any(|line| line.contains(METADATA)) {

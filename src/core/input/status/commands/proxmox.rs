@@ -1,4 +1,4 @@
-//! Proxmox: the table of monitors on its page, and `pvesh get /nodes/localhost/ceph/mon`.
+//! Parses the monitor table of the Proxmox web interface, and `pvesh get /nodes/localhost/ceph/mon`.
 
 use super::super::named::{Mon, Named};
 use super::{Found, Lines, text_of, whole_of};
@@ -8,7 +8,7 @@ use crate::scenario::syntax::Node;
 
 const COMMAND: &str = "pvesh get ceph/mon";
 
-/// `mon.pve1  pve1  running  10.0.0.1:6789/0  17.2.6  Yes`
+/// Parses rows such as `mon.pve1  pve1  running  10.0.0.1:6789/0  17.2.6  Yes`.
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let mons = lines.rows(row)?;
     Named { command: COMMAND, mons, is_modern: true, ..Named::default() }.finish()
@@ -26,7 +26,7 @@ fn row(line: &str) -> Option<Mon> {
     Some(Mon::new(name, Some(is_up)).at(addr))
 }
 
-/// The table of `pvesh get`: its head names the columns, and cells can be empty.
+/// Parses the table of `pvesh get`. Cells can be empty, so columns are located by their offsets in the header.
 pub(super) fn table(lines: &Lines<'_>) -> Option<Found> {
     const MOST: usize = 80;
     let head = lines.this();

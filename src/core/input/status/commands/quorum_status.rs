@@ -1,4 +1,4 @@
-//! `ceph quorum_status`, and `ceph report`, which has the same fields among many others.
+//! Parses `ceph quorum_status`, and `ceph report`, which includes the same fields.
 
 use super::{Found, map_of};
 use crate::scenario::syntax::Node;

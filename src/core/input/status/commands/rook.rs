@@ -1,9 +1,9 @@
-//! What Rook's operator logs of the monitors, and where Kubernetes keeps their addresses.
+//! Parses monitors from the Rook operator's log and from the `rook-ceph-mon-endpoints` ConfigMap.
 
 use super::super::named::{Mon, Named};
 use super::{Found, Lines};
 
-/// `{Quorum:[0 2] MonMap:{Mons:[{Name:a Rank:0 Address:10.0.0.1:6790/0} …]}}`, a structure of Go.
+/// Parses a logged Go struct: `{Quorum:[0 2] MonMap:{Mons:[{Name:a Rank:0 Address:10.0.0.1:6790/0} …]}}`.
 pub(super) fn go(lines: &Lines<'_>) -> Option<Found> {
     let line = lines.this();
     let quorum = line.split_once("Quorum:[").and_then(|(_, rest)| rest.split(']').next())?;
@@ -19,7 +19,7 @@ pub(super) fn go(lines: &Lines<'_>) -> Option<Found> {
     named.finish()
 }
 
-/// `d=10.96.11.203:6789,a=10.96.11.231:6789`
+/// Parses an endpoint list such as `d=10.96.11.203:6789,a=10.96.11.231:6789`.
 pub(super) fn endpoints(lines: &Lines<'_>) -> Option<Found> {
     let line = lines.this();
     let member = |entry: &str| {
@@ -28,7 +28,7 @@ pub(super) fn endpoints(lines: &Lines<'_>) -> Option<Found> {
         let is_host = host.contains(['.', ':']) && host.chars().all(|c| c.is_ascii_hexdigit() || ".:[]xX*".contains(c));
         (is_host && port.parse::<u16>().is_ok() && !name.is_empty()).then(|| Mon::new(name, None).at(addr))
     };
-    // One address alone can be anything, unless its field is named.
+    // A single `name=address` pair is ambiguous, unless it is in the `data:` field.
     let least = if line.contains("data:") { 1 } else { 2 };
     let mons = line.split([' ', '"', '\'']).find_map(|word| {
         let list = word.strip_prefix("map[data:").or_else(|| word.strip_prefix("data:")).unwrap_or(word);
@@ -36,7 +36,7 @@ pub(super) fn endpoints(lines: &Lines<'_>) -> Option<Found> {
         mons.filter(|mons| mons.len() >= least)
     });
     let mut mons = mons?;
-    // The operator goes on to log whom it misses: `op-mon: mon "c" not found in quorum`.
+    // Later log lines name the missing monitors: `op-mon: mon "c" not found in quorum`.
     const LENGTH: usize = 400;
     let later = lines.on(LENGTH).iter().filter(|line| line.to_ascii_lowercase().contains("not found in quorum"));
     let missed: Vec<&str> =

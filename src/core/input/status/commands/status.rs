@@ -1,4 +1,4 @@
-//! `ceph status`, or `ceph -s`. Since luminous it names the monitors, but doesn't say where they are.
+//! Parses `ceph status` (`ceph -s`). Since Luminous, it prints the monitors' names but not their addresses.
 
 use super::super::named::{Mon, Named};
 use super::{Found, Lines, Parsed, map_of, text_of, whole_of};
@@ -6,24 +6,25 @@ use crate::input::status::import::hint;
 use crate::scenario::syntax::{DocError, Node};
 use crate::text::Phrase;
 
-/// `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`
+/// Parses `mon: 3 daemons, quorum a,b (age 2h) [leader: a], out of quorum: c`.
 pub(super) fn text(lines: &Lines<'_>) -> Option<Found> {
     let at = lines.this().find("mon: ")?;
-    // A long list is broken by mails.
+    // Email clients wrap a long list over several lines.
     const LENGTH: usize = 6;
     let ends =
         |line: &&&str| !["mgr: ", "osd: ", "mds: ", "rgw: "].iter().any(|part| line.trim_start().starts_with(part));
     let more: Vec<&str> = lines.on(LENGTH).iter().skip(1).take_while(ends).map(|line| line.trim()).collect();
     let this = &lines.this()[at..];
     let count: Option<usize> = this["mon: ".len()..].split(' ').next().and_then(|count| count.parse().ok());
-    // The start of `, out of quorum` is not one more name.
+    // If the line breaks inside `, out of quorum`, do not mistake the fragment for a name.
     let rest_of_out = [(", o", "ut"), (", ou", "t")].into_iter().find(|(start, _)| this.trim_end().ends_with(start));
     if rest_of_out.is_some_and(|(_, rest)| more.first().is_none_or(|next| !next.starts_with(rest))) {
         return Some(Err(DocError::new(lines.place(), Phrase::PrintedCutOff)));
     }
     let mut named = members(&[this, &more.join(" ")].join(" "));
     if rest_of_out.is_some() || count.is_some_and(|count| count != named.mons.len()) {
-        // Narrow windows break names, and some cut off the rest.
+        // Narrow terminals wrap inside names, so retry without spaces. If the count still differs, the line is
+        // truncated.
         let is_whole = |line: &str| ["quorum", "quorum:", "out", "of"].iter().any(|word| line.ends_with(word));
         let join = |line: String, next: &&str| line.clone() + if is_whole(&line) { " " } else { "" } + next;
         named = members(&more.iter().fold(this.trim_end().to_owned(), join));
@@ -52,13 +53,13 @@ fn members(line: &str) -> Named {
     let mut named = Named { command: "ceph status", ..Named::default() };
     named.mons = quorum.chain(out.iter().map(|name| Mon::new(name, Some(false)))).collect();
     named.leader = after("leader: ").unwrap_or_default().to_owned();
-    // Since nautilus it says how long a quorum has lasted.
+    // Only Nautilus and later releases print the quorum's age.
     named.is_modern = line.contains("(age ");
     named.quorum_age = line.split_once("(age ").and_then(|(_, rest)| seconds(rest.split_once(')')?.0));
     named
 }
 
-/// `27s`, `0.9s`, `41m`, `2w`
+/// Parses an age such as `27s`, `0.9s`, `41m` or `2w` into whole seconds.
 fn seconds(age: &str) -> Option<u64> {
     const UNITS: [(char, u64); 7] =
         [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400), ('w', 604_800), ('M', 2_592_000), ('y', 31_536_000)];
@@ -66,7 +67,7 @@ fn seconds(age: &str) -> Option<u64> {
     number.split('.').next()?.parse::<u64>().ok()?.checked_mul(*factor)
 }
 
-/// Since nautilus its map is a summary, with the names of those in the quorum beside it.
+/// Parses the JSON format. Since Nautilus, its monmap is only a summary, and only quorum members are named.
 pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     let map = node.get("monmap")?;
     if map.get("mons").is_some() {

@@ -11,7 +11,7 @@ pub(super) fn json(node: &Node<'_>) -> Option<Found> {
     for field in node.get("time_skew_status")?.fields().ok()? {
         let monitor = Node::root(&field.value);
         members.push(field.name.clone());
-        // `clock skew 0.2s > max 0.05s`
+        // For example, `clock skew 0.2s > max 0.05s`.
         let details = text_of(&monitor, "details").unwrap_or_default();
         if text_of(&monitor, "health").is_some_and(|health| health != "HEALTH_OK") {
             let seconds = details.strip_prefix("clock skew ").and_then(|rest| rest.split('s').next());

@@ -1,4 +1,4 @@
-//! What to paste instead: most of what Ceph prints lists no monitors.
+//! Identifies Ceph output that lists no monitors, and suggests what to paste instead.
 
 use crate::scenario::syntax::{Node, quoted};
 use crate::text::{Phrase, Said};
@@ -7,7 +7,7 @@ pub(crate) fn instead(said: Said) -> Said {
     said.with("instead", Phrase::PrintedInstead)
 }
 
-/// What an object of JSON without monitors is, in a sentence that says what to do.
+/// Returns a message that identifies JSON output without monitors, and suggests another command.
 pub(crate) fn of_json(doc: &Node<'_>) -> Said {
     let has = |name: &str| doc.get(name).is_some();
     if has("num_mons") {
@@ -27,14 +27,14 @@ pub(crate) fn of_json(doc: &Node<'_>) -> Said {
     no_monitors(what)
 }
 
-/// Is this JSON about monitors of which parts are missing: the end, or what somebody replaced by dots?
+/// Returns whether `text` is monitor JSON that is cut off, or has parts replaced by an ellipsis.
 pub(crate) fn is_cut_off(text: &str) -> bool {
     let has_field = ["\"monmap\"", "\"election_epoch\"", "\"mons\""].iter().any(|field| text.contains(field));
     let count = |sign: char| text.matches(sign).count();
     has_field && (count('{') > count('}') || text.lines().any(|line| matches!(line.trim(), "..." | "…" | "[...]")))
 }
 
-/// The same for a text, when it looks like something of Ceph's.
+/// Returns a hint for text output without usable monitors, or `None` if it does not look like Ceph output.
 pub(crate) fn of_text(text: &str) -> Option<Said> {
     let has = |part: &str| text.contains(part);
     if has("\"monmap\"") || has("\"mons\"") {

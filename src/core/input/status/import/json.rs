@@ -1,4 +1,4 @@
-//! Ceph's JSON. It has many fields; only those that matter here are read.
+//! Reads the monmap and quorum from Ceph's JSON output, ignoring unrelated fields.
 
 use super::{Listing, Location, Member, hint, strategy};
 use crate::mon::{Rank, RankSet};
@@ -53,7 +53,7 @@ fn monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<Listi
         let number = node.whole(Phrase::PrintedStrategy, 0, u64::from(u32::MAX))?;
         listing.strategy = strategy(number).map_err(|said| node.error(said))?;
     }
-    // The key of some releases ends in a colon and a blank.
+    // Some releases print this key with a trailing colon and space.
     let disallowed = listing.names(map, "disallowed_leaders: ");
     listing.disallowed = disallowed + &listing.names(map, "disallowed_leaders");
     listing.tiebreaker = listing.names(map, "tiebreaker_mon");
@@ -76,7 +76,7 @@ fn monmap(doc: &Node<'_>, map: &Node<'_>, command: &'static str) -> Result<Listi
     let leads = listing.text(doc, "state").as_deref() == Some("leader");
     let leader = listing.text(doc, "quorum_leader_name").or_else(|| listing.text(doc, "name").filter(|_| leads));
     listing.leader = leader.unwrap_or_default();
-    // A monitor that looks for others says whom it has found: the rest doesn't answer.
+    // A probing monitor lists the peers that it has reached. Assume that the others are down.
     let looks = listing.text(doc, "state").as_deref() == Some("probing") && listing.monmap_epoch != Some(0);
     if listing.as_now.unwrap_or(looks) && listing.quorum.is_none_or(RankSet::is_empty) {
         listing.quorum = Some(seen(doc, &mut listing));
@@ -105,7 +105,7 @@ impl Listing {
     }
 }
 
-/// Whom a monitor without a quorum has seen, itself included.
+/// Returns the ranks that a monitor without a quorum has reached, including its own.
 fn seen(doc: &Node<'_>, listing: &mut Listing) -> RankSet {
     let mut names = listing.names(doc, "outside_quorum");
     names.push(',');

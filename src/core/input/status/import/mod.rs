@@ -17,10 +17,10 @@ use crate::scenario::format::read::check_name;
 use crate::scenario::{Edition, Strategy, limits};
 use crate::text::{Phrase, Said};
 
-/// Whatever the output does not state is `None` or empty.
+/// The monitors and settings from one command's output. Fields that the output omits are `None` or empty.
 #[derive(Clone, Default)]
 pub(crate) struct Listing {
-    /// One of `COMMANDS`.
+    /// The command that printed the output; one of `COMMANDS`.
     pub command: &'static str,
     pub monmap_epoch: Option<u64>,
     pub fsid: Option<String>,
@@ -30,7 +30,7 @@ pub(crate) struct Listing {
     pub tiebreaker: String,
     pub stretch: bool,
     pub marked_down: String,
-    /// `min_mon_release`, or 0.
+    /// The `min_mon_release` number, or 0 if it is not printed.
     pub min_release: u64,
     pub election_epoch: Option<u64>,
     /// The quorum, or else the monitors that appear to be running.
@@ -40,18 +40,18 @@ pub(crate) struct Listing {
     /// The user's `as_now` field. If it is false, the monitors that are out of quorum start too.
     pub as_now: Option<bool>,
     pub quorum_age: Option<u64>,
-    /// The output gives neither the election strategy nor the ranks of monitors that are out of quorum.
+    /// Whether the output omits the election strategy and the ranks of monitors that are out of quorum.
     pub is_summary: bool,
     /// The command, if it does not print every address.
     pub omits_addresses: Option<&'static str>,
-    /// Why it cannot be simulated, although what it states is valid.
+    /// The reason that the output cannot be simulated, even though it is valid.
     pub obstacle: Option<Said>,
     pub mons: Vec<Member>,
     pub remarks: Vec<Said>,
 }
 
 impl Listing {
-    /// The monitors to start in a simulation of this output alone.
+    /// Returns the monitors to start in a simulation of this output alone.
     pub fn running(&self) -> Vec<&str> {
         let ranks = self.quorum.filter(|ranks| !ranks.is_empty() && self.as_now != Some(false));
         let running = (0..).zip(&self.mons).filter(|(rank, _)| ranks.is_none_or(|it| it.contains(Rank(*rank))));
@@ -87,7 +87,8 @@ impl Listing {
         read
     }
 
-    /// Nautilus and Octopus have no strategies, but elect like the modern edition with `classic`.
+    /// Selects the modern edition for Nautilus and later. Nautilus and Octopus have no strategies, but elect like the
+    /// modern edition with `classic`.
     pub fn guess_edition(&mut self) {
         let requires_nautilus = self.min_release >= u64::from(Release::NAUTILUS.0);
         if requires_nautilus || self.mons.iter().any(|member| member.of_nautilus) {
@@ -123,7 +124,7 @@ fn strategy(number: u64) -> Result<Strategy, Said> {
     known.ok_or_else(|| Phrase::PrintedNoStrategy.with("number", number))
 }
 
-/// The address to show of what Ceph prints: the old protocol's if there is one, without its nonce.
+/// Reduces a printed address to `host:port`, preferring the v1 address and dropping the nonce.
 /// `[v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]` and `10.0.0.1:6789/0` both become `10.0.0.1:6789`.
 pub(crate) fn plain_addr(printed: &str) -> String {
     let inner = match printed.strip_prefix('[') {

@@ -1,7 +1,7 @@
-//! `e1: 3 mons at {a=…,b=…,c=…}, election epoch 6, leader 0 a, quorum 0,1,2 a,b,c`
+//! Parses `e1: 3 mons at {a=…,b=…,c=…}, election epoch 6, leader 0 a, quorum 0,1,2 a,b,c`.
 //!
-//! Terminals wrap this long line inside words, and mail programs between words. A line break therefore may or may not
-//! stand for a space, so the parser ignores spaces, and uses the monmap's names to tell where a name ends.
+//! Terminals wrap this long line inside words, and email clients between words. A line break therefore may or may not
+//! replace a space, so the parser ignores spaces, and uses the monmap's names to find where a name ends.
 
 use super::hint::instead;
 use super::{Listing, Member};
@@ -45,7 +45,7 @@ impl Joined {
         rest.starts_with(',') || self.word_ends.binary_search(&(self.text.len() - rest.len())).is_ok()
     }
 
-    /// The indices of the `count` members that `rest` begins with.
+    /// Returns the indices of the `count` members whose names `rest` begins with.
     fn names(&self, mut rest: &str, count: usize, members: &[Member]) -> Option<Vec<usize>> {
         let mut indices = Vec::new();
         while indices.len() < count {
@@ -76,7 +76,7 @@ fn unquoted(line: &str) -> &str {
     line.trim_start_matches(['>', ' '])
 }
 
-/// Parses the output whose opening brace is in `lines[at]`.
+/// Parses the output whose opening brace is in `lines[index]`.
 pub(crate) fn stat(lines: &[&str], at: usize) -> Option<Result<Listing, Said>> {
     let line = lines[at];
     let brace = line.find("mons at {").map(|start| start + "mons at ".len()).or_else(|| line.find('{'))?;
@@ -110,7 +110,7 @@ pub(crate) fn stat(lines: &[&str], at: usize) -> Option<Result<Listing, Said>> {
     Some(Ok(listing))
 }
 
-/// The command, the epoch and the number of monitors. Older releases print the line in `ceph status` too.
+/// Parses the command, the epoch and the number of monitors. Older releases also print the line in `ceph status`.
 fn parse_head(head: &str) -> Option<(&'static str, u64, usize)> {
     let (before, numbers) = head.rsplit_once('e')?;
     let (epoch, count) = numbers.split_once(':')?;
@@ -140,7 +140,8 @@ fn parse_fields(listing: &mut Listing, joined: &Joined, fields: &str) {
     }
 }
 
-/// The members are printed by name. Those out of quorum get the remaining ranks by address, as in Luminous.
+/// Sorts the members, which Ceph prints by name, by rank. Members that are out of quorum get the remaining ranks by
+/// address, as in Luminous.
 fn sort_by_rank(members: &mut Vec<Member>, quorum: &[(usize, usize)]) {
     let mut order: Vec<usize> = (0..members.len()).filter(|i| quorum.iter().all(|(_, index)| index != i)).collect();
     order.sort_by_cached_key(|index| addr_key(&members[*index].addr));

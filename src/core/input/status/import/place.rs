@@ -1,18 +1,18 @@
-//! Where a monitor stands, as Ceph prints its `crush_location`.
+//! Parses a monitor's `crush_location`.
 
 use crate::scenario::format::read::check_location;
 use crate::scenario::syntax::Node;
 
-/// Kinds of places and their names, from the map of the cluster's hardware.
+/// A CRUSH location, as pairs of bucket type and bucket name.
 #[derive(Clone, Default)]
 pub(crate) struct Location {
     pairs: Vec<(String, String)>,
-    /// It says something in a form that isn't known here.
+    /// Whether the location was present but in an unrecognized format.
     unread: bool,
 }
 
 impl Location {
-    /// `{datacenter=dc1,rack=r2}`, as text has it, and JSON before 19.2.4 and 20.2.3.
+    /// Parses `{datacenter=dc1,rack=r2}`, the format of text output, and of JSON before 19.2.4 and 20.2.3.
     pub(super) fn of_text(printed: &str) -> Self {
         let inside = printed.trim().trim_start_matches('{').trim_end_matches('}');
         let trimmed = |(kind, name): (&str, &str)| (kind.trim().to_owned(), name.trim().to_owned());
@@ -20,7 +20,7 @@ impl Location {
         Self { unread: pairs.is_empty() && !inside.trim().is_empty(), pairs }
     }
 
-    /// That text, or a list of `{"key": "datacenter", "val": "dc1"}`.
+    /// Parses either a string in the text format, or a list of `{"key": "datacenter", "val": "dc1"}`.
     pub(super) fn of_json(node: &Node<'_>) -> Self {
         if let Some(text) = node.as_text() {
             return Self::of_text(text);
@@ -31,7 +31,8 @@ impl Location {
         Self { unread: pairs.is_none(), pairs: pairs.unwrap_or_default() }
     }
 
-    /// The site: its data centre, by which stretch mode divides a cluster as a rule, else the first place named.
+    /// Returns the site name: the data center, which is the usual dividing bucket in stretch mode, or else the first
+    /// bucket.
     pub(crate) fn site(&self) -> Option<String> {
         let mut pairs = self.pairs.iter();
         let centre = pairs.find(|(kind, _)| kind == "datacenter");
@@ -43,7 +44,7 @@ impl Location {
         check_location(&found).is_ok().then_some(found)
     }
 
-    /// Does it say something of which no site can be made?
+    /// Returns whether a location is present but no site can be derived from it.
     pub(crate) fn is_lost(&self) -> bool {
         self.unread || !self.pairs.is_empty() && self.site().is_none()
     }

@@ -1,4 +1,4 @@
-//! Addresses for the simulation, where the output has none that can be used.
+//! Assigns placeholder addresses to monitors that have no usable address in the output.
 
 use super::Listing;
 use crate::scenario::{addr_key, default_addr};
@@ -15,7 +15,7 @@ impl Listing {
             self.remarks.insert(0, Phrase::PrintedNoAddresses.with("command", command));
             omitted.into_iter().for_each(|index| self.assign(index, 0));
         }
-        // People redact addresses: `x.x.x.11:6789/0`, `<ip>`, or the same one for every monitor.
+        // Addresses are often redacted: `x.x.x.11:6789/0`, `<ip>`, or the same one for every monitor.
         let is_repeated = |addr: &str| self.indices(|other| addr_key(other) == addr_key(addr)).len() > 1;
         let unusable = self.indices(|it| UNASSIGNED.contains(&it) || addr_key(it).1 == u128::MAX || is_repeated(it));
         if !unusable.is_empty() {

@@ -1,4 +1,4 @@
-//! The text form of `ceph mon dump`.
+//! Parses the text format of `ceph mon dump`.
 
 use super::{Listing, Location, Member, strategy};
 use crate::scenario::Edition;
@@ -6,7 +6,7 @@ use crate::text::{Phrase, Said};
 
 type Found = Option<Result<Listing, Said>>;
 
-/// `0: 10.0.0.1:6789/0 mon.a` and what stands around such lines.
+/// Parses one dump: its header, and monitor lines such as `0: 10.0.0.1:6789/0 mon.a`.
 pub(crate) fn one_dump(text: &str) -> Found {
     let mut listing = Listing { command: "ceph mon dump", ..Listing::default() };
     let mut refused = None;
