@@ -1,4 +1,4 @@
-//! What can be done to cluster and network.
+//! Faults and operator commands that can be applied to a simulation.
 
 use crate::mon::{ClockOffset, Kind, MonId, Span, Strategy};
 use crate::sim::{How, Session, Share};
@@ -30,13 +30,13 @@ pub enum Action {
     },
     /// Cut every link between monitors of different groups; a monitor in no group keeps its links.
     Partition { groups: Vec<Vec<MonId>>, how: How },
-    /// Lose all messages of some kinds on a link, one way (`from` to `to`) or both, until it is healed.
+    /// Drop all messages of the given kinds on a link, one way (`from` to `to`) or both, until it is healed.
     #[doc(hidden)]
     Filter {
         from: MonId,
         to: MonId,
         both: bool,
-        /// What is lost; it takes the place of what the link lost before.
+        /// The message kinds to drop. Replaces the link's previous filter.
         kinds: Vec<Kind>,
     },
     /// Restore one link, or all links if `None`.
@@ -44,14 +44,14 @@ pub enum Action {
     /// Change how long messages take, everywhere or on the links between two monitors.
     Latency {
         link: Option<(MonId, MonId)>,
-        /// The shortest and the longest time, both included.
+        /// The minimum and maximum latency, inclusive.
         range: (Span, Span),
     },
-    /// Change how much of what is sent is lost, everywhere or on the links between two monitors.
+    /// Set the loss rate, on all links or on those between two monitors.
     #[doc(hidden)]
     Loss { link: Option<(MonId, MonId)>, share: Share },
-    /// Do something to one message. One that is still to be sent is waited for; one that has arrived or is lost is left
-    /// alone.
+    /// Tamper with one message. Deferred if the message has not been sent yet, and ignored if it was already delivered
+    /// or lost.
     #[doc(hidden)]
     Message { message: Address, deed: Deed },
     /// `ceph daemon mon.X quorum exit`.
@@ -75,9 +75,9 @@ pub enum Action {
     /// `ceph mon set election_strategy`
     #[doc(hidden)]
     SetStrategy(Strategy),
-    /// `ceph mon add disallowed_leader`: it may not lead.
+    /// `ceph mon add disallowed_leader`: prevent a monitor from leading.
     Disallow(MonId),
-    /// `ceph mon rm disallowed_leader`: it may lead again.
+    /// `ceph mon rm disallowed_leader`: allow a monitor to lead again.
     Allow(MonId),
     /// `ceph mon set_new_tiebreaker`
     SetTiebreaker(MonId),
@@ -100,24 +100,24 @@ pub struct HealLink {
     pub both: bool,
 }
 
-/// Which message: `propose 2 -> 4 #3`.
+/// Identifies one message of a run, as in `propose 2 -> 4 #3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Address {
     pub kind: Kind,
     pub from: MonId,
     pub to: MonId,
-    /// Which one of its kind on this link, counted from 1.
+    /// The 1-based position among messages of this kind on this link.
     pub ordinal: u32,
 }
 
-/// What can be done to a message on its way.
+/// An operation on a single message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
     Drop,
-    /// It arrives this much later. Where messages are in order, those after it wait for it.
+    /// Delay the message by this duration. In an ordered session, later messages wait for it.
     Delay(Span),
     Duplicate,
-    /// It arrives now. Where messages are in order, so do those before it.
+    /// Deliver the message immediately. In an ordered session, earlier messages are delivered too.
     Deliver,
 }
 
@@ -151,10 +151,10 @@ pub enum BadAction {
 
 #[doc(hidden)]
 impl Action {
-    /// Can it be meant in a cluster of this many monitors, with these sessions?
+    /// Validates the action for a cluster of `monitors` monitors with the given session model.
     ///
     /// # Errors
-    /// Why not.
+    /// Returns the reason why the action is invalid.
     pub fn check(&self, monitors: usize, session: Session) -> Result<(), BadAction> {
         if let Some(mon) = self.monitors().find(|mon| mon.index() >= monitors) {
             return Err(BadAction::Unknown(mon));
@@ -183,7 +183,7 @@ impl Action {
         }
     }
 
-    /// Changes every monitor it names; of a link, the sending end first.
+    /// Calls `visit` on every monitor id in the action. For a link, the sender comes first.
     pub fn each_mon(&mut self, change: &mut dyn FnMut(&mut MonId)) {
         match self {
             Self::Boot(mons)
@@ -229,7 +229,7 @@ impl Action {
         all.into_iter()
     }
 
-    /// The one monitor, or the two ends of the link, that it is about.
+    /// Returns the action's single target, or both ends of its link. Other actions yield `(None, None)`.
     pub fn about(&self) -> (Option<MonId>, Option<MonId>) {
         let is_link = matches!(
             self,

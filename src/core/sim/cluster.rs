@@ -1,4 +1,4 @@
-//! What a cluster is made of at 0 s.
+//! The initial configuration of a simulated cluster.
 
 use crate::mon::monmap::Rules;
 use crate::mon::{Edition, Features, MonId, Options, Release, State, named};
@@ -6,13 +6,13 @@ use crate::sim::Network;
 
 #[derive(Clone, Debug)]
 pub struct Cluster {
-    /// The monitors; one's index here is its [`MonId`].
+    /// The monitors, indexed by [`MonId`].
     pub monitors: Vec<MonSpec>,
-    /// All of them in the order of their addresses, which ranks follow in every map.
+    /// All monitors sorted by address, which is their rank order in every monmap.
     pub by_addr: Vec<MonId>,
-    /// The epoch of the first monmap; 0: the cluster doesn't exist yet.
+    /// The epoch of the initial monmap, or 0 for a new cluster.
     pub monmap_epoch: u32,
-    /// What the first monmap says of elections.
+    /// The election settings in the initial monmap.
     pub rules: Rules,
     pub edition: Edition,
     pub options: Options,
@@ -25,7 +25,7 @@ impl Cluster {
         self.monmap_epoch == 0
     }
 
-    /// The monitors in order of starting rank: those with a seat, then the others, numbered on.
+    /// Returns the monitors in order of starting rank: members of the initial monmap first, then the others.
     pub fn by_rank(&self) -> Vec<MonId> {
         let mut ids = self.by_addr.clone();
         ids.sort_by_cached_key(|id| u64::from(!self.monitors[id.index()].seat));
@@ -35,7 +35,7 @@ impl Cluster {
 
 #[cfg(test)]
 impl Cluster {
-    /// An existing cluster of `n` monitors, with every default.
+    /// Creates an existing cluster of `n` monitors with default settings.
     pub(super) fn of(n: usize, edition: Edition) -> Self {
         Self {
             monitors: (0..n).map(MonSpec::nth).collect(),
@@ -52,76 +52,76 @@ impl Cluster {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MonSpec {
-    /// Its name, without the `mon.` in front.
+    /// The name, without the `mon.` prefix.
     pub name: String,
-    /// Its address as written, `10.0.0.1:6789` or `[fd00::1]:6789`.
+    /// The address, such as `10.0.0.1:6789` or `[fd00::1]:6789`.
     pub addr: String,
-    /// The election epoch on its disk; `None`: the cluster's default, 2.
+    /// The stored election epoch. Defaults to 2, or to 0 if the monitor never joined.
     pub epoch: Option<u32>,
-    /// May it send election messages? (Its session carries the execute capability.)
+    /// Whether the monitor's session has the execute capability, which election messages require.
     pub capable: bool,
     pub starts: Starts,
-    /// Has it a seat in the first map? Others are named first by what adds or boots them.
+    /// Whether the monitor is in the initial monmap. Other monitors are introduced by an `add` or `boot` action.
     pub seat: bool,
-    /// Was it ever in a quorum with a committed monmap? `None`: as the cluster has it.
+    /// Whether the monitor was ever in a quorum with a committed monmap. If `None`, inferred from its monmap.
     pub joined: Option<bool>,
-    /// The last Paxos version on its disk; `None`: the cluster's default, 1.
+    /// The last Paxos version in the store. Defaults to 1 for an up-to-date member, and otherwise to 0.
     pub last_committed: Option<u64>,
-    /// Its site, as stretch mode divides the cluster (`crush_location`); `None`: not said.
+    /// The site in stretch mode (`crush_location`), if specified.
     pub location: Option<String>,
-    /// Its priority in the map. Clients go by it, elections don't.
+    /// The priority in the monmap. Affects clients, but not elections.
     pub priority: u16,
-    /// Its weight in the map. Clients go by it, elections don't.
+    /// The weight in the monmap. Affects clients, but not elections.
     pub weight: u16,
-    /// Its release; `None`: the cluster's least one.
+    /// The Ceph release. Defaults to the cluster's minimum release.
     pub release: Option<Release>,
-    /// What it supports; `None`: everything.
+    /// The supported features. Defaults to all features of the edition.
     pub features: Option<Features>,
-    /// What it requires of others; `None`: all that it supports.
+    /// The features required of peers. Defaults to the supported features.
     pub required_features: Option<Features>,
-    /// Where it listens; `None`: at `addr`, where everybody looks for it.
+    /// The address that the daemon listens on, if it differs from `addr`, which its peers use.
     pub public_addr: Option<String>,
-    /// The members of the map on its disk; empty: those with a seat. One that has a map of its own never joined, unless
-    /// the document says so, or the map has an epoch.
+    /// The members of this monitor's stored monmap, or empty to use the initial monmap's. A monitor with its own monmap
+    /// counts as never having joined, unless `joined` or `monmap_epoch` says otherwise.
     pub own_map: Vec<MonId>,
-    /// The epoch of the map on its disk; `None`: everybody's, or 0 for the one that it was made with.
+    /// The epoch of the stored monmap. Defaults to the cluster's, or to 0 if `own_map` is set.
     pub monmap_epoch: Option<u32>,
-    /// The cluster that it belongs to; `None`: this one.
+    /// The monitor's fsid, if it belongs to a different cluster.
     pub fsid: Option<String>,
-    /// What it said of itself when Ceph was asked. A run doesn't go by that.
+    /// The state that the real monitor reported. The simulation ignores it.
     pub state: Option<State>,
 }
 
 named! {
-    /// Whether a monitor takes part in a `boot` of everybody.
+    /// Whether a `boot` action without arguments starts a monitor.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     pub enum Starts by name {
         #[default]
         Up => "up",
-        /// It stays down until it is booted or restarted by name.
+        /// The monitor stays down until it is booted or restarted by name.
         Down => "down",
     }
 }
 
 impl MonSpec {
-    /// Has it a map that was everybody's once, or another cluster's?
+    /// Returns whether the monitor overrides the cluster's monmap epoch, fsid or address for it.
     pub const fn is_apart(&self) -> bool {
         self.monmap_epoch.is_some() || self.fsid.is_some() || self.public_addr.is_some()
     }
 
-    /// The monitor that stands at place `index` (from 0) when the document names none.
+    /// Returns the default monitor for a 0-based index.
     pub fn nth(index: usize) -> Self {
         Self { name: default_name(index), addr: default_addr(index), capable: true, seat: true, ..Self::default() }
     }
 }
 
-/// The name of the monitor at this place: `a` to `z`, then `aa`, `ab`, ….
+/// Returns the default name for a monitor index: `a` to `z`, then `aa`, `ab`, ….
 pub fn default_name(index: usize) -> String {
     let letter = char::from(b'a' + (index % 26) as u8);
     if index < 26 { String::from(letter) } else { String::from_iter(['a', letter]) }
 }
 
-/// The address of the monitor at this place: `10.0.0.1:6789` and on.
+/// Returns the default address for a monitor index, starting at `10.0.0.1:6789`.
 pub fn default_addr(index: usize) -> String {
     format!("10.0.0.{}:6789", index + 1)
 }

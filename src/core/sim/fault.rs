@@ -1,4 +1,4 @@
-//! What people do to cluster and network: every action of a scenario, carried out at the present instant.
+//! Applies faults and operator commands to a [`World`].
 
 use std::sync::Arc;
 
@@ -11,13 +11,13 @@ use crate::sim::{
 };
 
 impl World {
-    /// Does this now; gives the event that records it. What makes no sense at this moment (killing the dead, resuming
-    /// what runs, a command to a process that doesn't) is recorded and changes nothing.
+    /// Applies an action at the current time, and returns the event that records it. An action that has no effect in
+    /// the current state, such as killing a stopped daemon, is still recorded.
     ///
-    /// `index` is the action's place in the run's list of actions.
+    /// `index` is the action's index in the run's script.
     ///
     /// # Errors
-    /// When it can't be meant, whatever the moment; then nothing was changed.
+    /// Fails without changing the world if the action is invalid.
     pub fn act(&mut self, action: &Action, index: u32, trace: &mut Trace) -> Result<EventId, BadAction> {
         action.check(self.monitors.len(), self.wire.session())?;
         let (mon, peer) = action.about();
@@ -92,7 +92,7 @@ impl World {
             Action::SetLocation { mon, location } => {
                 let site = self.site(location);
                 let m = &mut self.monitors[mon.index()];
-                // Its daemon starts with it from now on: else it would ask for the old one after each election.
+                // Update the daemon's own setting too, or it would request the old location after each election.
                 m.settings.site = Some(site);
                 let name = m.name;
                 self.ask(None, Request::SetLocation { name, site }, event, trace);
@@ -108,7 +108,7 @@ impl World {
     }
 
     pub(super) fn boot(&mut self, mons: &[MonId], because: EventId, trace: &mut Trace) {
-        // All of them listen before the first one speaks.
+        // Mark every process as listening before any of them sends a message.
         let mut started = Vec::with_capacity(mons.len());
         for mon in mons {
             let process = &mut self.processes[mon.index()];
@@ -135,7 +135,7 @@ impl World {
         }
     }
 
-    /// Empties the disk of a process that doesn't run: it is made anew, with the map it knew as its seed.
+    /// Recreates the store of a stopped monitor, seeded with its latest monmap.
     fn wipe(&mut self, mon: MonId) {
         let m = &mut self.monitors[mon.index()];
         let mut seed = MonMap::clone(m.store.latest_map());
@@ -145,7 +145,7 @@ impl World {
         self.checker.disk_wiped(mon);
     }
 
-    /// SIGTERM; a stopped process sees it when it goes on.
+    /// Sends SIGTERM. A paused process handles the signal when it resumes.
     fn terminate(&mut self, mon: MonId, because: EventId, trace: &mut Trace) {
         let process = &mut self.processes[mon.index()];
         if process.paused_by.is_some() {
@@ -155,7 +155,7 @@ impl World {
         }
     }
 
-    /// A client asks a monitor; by itself it finds the leader, or else the first one that answers.
+    /// Submits a client request to `mon`. Defaults to the leader, or else to the first running monitor.
     fn ask(&mut self, mon: Option<MonId>, request: Request, because: EventId, trace: &mut Trace) {
         let leading = self.monitors.iter().filter(|m| m.state == State::Leader).max_by_key(|m| m.elector.epoch());
         let answers = |mon: &MonId| {
@@ -188,8 +188,8 @@ impl World {
         process.since = now;
         self.wire.paused(now, mon, false, &mut self.queue);
         let mut waiting = std::mem::take(&mut process.waiting);
-        // What falls due later was set aside earlier when it was the queue's next; equal times keep their order. Real
-        // timers wake before anybody reads what lies in the sockets, and fire though it would have cancelled them.
+        // Requeue by due time, keeping the order of ties. With messenger sessions, timers go first: a real daemon fires
+        // them before it reads its sockets, even if a pending message would have canceled them.
         let timers_first = self.wire.session() == Session::Messenger;
         let last = |due: &Due| u64::from(timers_first && matches!(due, Due::Arrival { .. }));
         waiting.sort_by_cached_key(|(at, due)| last(due) << 63 | at.0);
@@ -257,7 +257,7 @@ mod tests {
     use crate::mon::{Branch, Edition, Kind, Time};
     use crate::sim::Cluster;
 
-    /// A daemon that listens otherwise than its map says starts anew, and then belongs as before. (BOOT-5b)
+    /// A daemon whose protocols differ from its monmap entry respawns and rejoins the quorum (BOOT-5b).
     #[test]
     fn a_process_starts_again_in_its_own_place() {
         let mut world = World::new(&Cluster::of(3, Edition::Modern));
@@ -273,7 +273,6 @@ mod tests {
         assert_eq!(world.violations(), []);
     }
 
-    /// One way only, and only these kinds.
     #[test]
     fn a_filter_loses_kinds_of_messages_until_it_is_healed() {
         let mut world = World::new(&Cluster::of(3, Edition::Luminous));

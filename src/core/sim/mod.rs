@@ -1,14 +1,14 @@
-//! The simulated network in virtual time: it owns the monitors, the clock and all that is left to chance.
+//! The discrete-event simulator, which owns the monitors, the network, virtual time and all randomness.
 //!
-//! * [`world`]: the whole of it; takes one entry from the queue at a time.
-//! * [`queue`]: what is to happen, in one explicit order.
-//! * [`random`]: one seeded generator, split into a stream for each link and purpose.
-//! * [`network`]: links, cuts, and the messages on their way.
-//! * [`cluster`]: what a cluster is made of when it starts.
-//! * [`action`]: what people can do to cluster and network; [`fault`] carries it out.
-//! * [`trace`]: every fact, typed, with its cause.
-//! * [`timeout_cause`]: what a timer waited for in vain, and what explains it.
-//! * [`invariants`]: the properties that must hold in every reachable state, checked as it runs.
+//! * [`world`]: the simulation state, advanced one queue entry at a time.
+//! * [`queue`]: scheduled work, in a deterministic order.
+//! * [`random`]: a seeded generator, split into one stream per link and purpose.
+//! * [`network`]: links, cuts and messages in flight.
+//! * [`cluster`]: the initial configuration.
+//! * [`action`]: faults and operator commands; [`fault`] applies them.
+//! * [`trace`]: the event log, with the cause of each event.
+//! * [`timeout_cause`]: finds the event that explains a timeout.
+//! * [`invariants`]: safety properties, checked during the run.
 
 pub mod action;
 pub mod cluster;

@@ -1,11 +1,11 @@
-//! What is to happen, in one explicit order: by time, then by the order in which it was put in.
+//! The queue of scheduled work, ordered by time and then by insertion.
 
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
 use crate::mon::{MonId, Time, Timer};
 
-/// Something that is to happen. An entry whose token is stale was overtaken by events and is skipped.
+/// A scheduled task. An entry with a stale token has been canceled, and is skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Due {
     Arrival {
@@ -17,13 +17,13 @@ pub enum Due {
         timer: Timer,
         token: u32,
     },
-    /// An end of a session attempts to connect. (It is nothing that happens to a monitor, and has no event.)
+    /// A connection attempt. Monitors do not see it, so it records no event.
     Call {
         from: MonId,
         to: MonId,
         token: u32,
     },
-    /// A commit that was queued for the disk is written.
+    /// A queued commit finishes writing to disk.
     Write {
         mon: MonId,
         token: u32,
@@ -44,7 +44,7 @@ struct Entry {
 
 impl Ord for Entry {
     fn cmp(&self, other: &Self) -> Ordering {
-        // The heap gives its greatest first; the earliest must come first.
+        // Reversed, because `BinaryHeap` is a max-heap.
         (other.at, other.seq).cmp(&(self.at, self.seq))
     }
 }
@@ -62,7 +62,7 @@ pub struct Queue {
 }
 
 impl Queue {
-    /// Puts something in; among equal times, what was put in first comes out first.
+    /// Schedules a task. Tasks with equal times run in insertion order.
     pub fn push(&mut self, at: Time, due: Due) {
         self.heap.push(Entry { at, seq: self.next_seq, due });
         self.next_seq += 1;

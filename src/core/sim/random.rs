@@ -1,7 +1,7 @@
-//! Chance, seeded: one generator split into streams, so that one fault does not reshuffle unrelated latencies.
+//! Seeded random numbers, split into streams so that one fault does not change unrelated latencies.
 //!
-//! The engine is PCG-32, whose values are pinned by a test here; only the sampling below is ours, because the
-//! samplers of general-purpose crates may change between releases and a shared run must replay for years.
+//! The generator is PCG-32, and a test pins its output. Sampling is implemented here, because the samplers of
+//! general-purpose crates can change between releases, and shared runs must replay identically.
 
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
@@ -10,22 +10,23 @@ use crate::mon::{MonId, Span};
 use crate::sim::Share;
 use crate::sim::network::all_links;
 
-/// What a stream is for; a new purpose takes a new number and leaves the others' values alone.
+/// The use of a random stream. Discriminants select the stream, so existing ones must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// How long a message takes on a link.
+    /// Message latencies.
     Latency = 1,
-    /// Which messages of a lossy link are lost or doubled.
+    /// Loss and duplication in lossy sessions.
     Loss = 2,
-    /// What happens to the session of a link that is a messenger's.
+    /// Packet loss and timing in messenger sessions.
     Session = 3,
 }
 
+/// A deterministic random number generator for one stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chance(Pcg32);
 
 impl Chance {
-    /// The stream of a link and a purpose under a seed.
+    /// Creates the stream for a link and a purpose.
     pub fn of_link(seed: u64, purpose: Purpose, from: MonId, to: MonId) -> Self {
         let label = (purpose as u64) << 32 | u64::from(from.0) << 16 | u64::from(to.0);
         Self(Pcg32::new(scatter(seed ^ scatter(label)), label))
@@ -37,17 +38,17 @@ impl Chance {
         Self(Pcg32::new(scatter(seed ^ scatter(label)), label))
     }
 
-    /// Those of all links, in the order in which links are kept.
+    /// Creates one stream per link, in the order of [`all_links`].
     pub fn of_links(seed: u64, purpose: Purpose, monitors: usize) -> Vec<Self> {
         all_links(monitors).map(|(from, to)| Self::of_link(seed, purpose, from, to)).collect()
     }
 
-    /// A number below `n`, every one equally likely; 0 when `n` is 0.
+    /// Returns a uniformly distributed number below `n`, or 0 if `n` is 0.
     pub fn below(&mut self, n: u64) -> u64 {
         if n <= 1 {
             return 0;
         }
-        // Values from the incomplete last stretch would favour small numbers: draw again.
+        // Use rejection sampling to avoid modulo bias.
         let fair = u64::MAX - u64::MAX % n;
         loop {
             let drawn = u64::from(self.0.next_u32()) << 32 | u64::from(self.0.next_u32());
@@ -57,18 +58,18 @@ impl Chance {
         }
     }
 
-    /// Does something happen that happens in this share of all cases?
+    /// Returns `true` with the given probability.
     pub fn hits(&mut self, share: Share) -> bool {
         share > Share::NONE && self.below(Share::ALL.0.into()) < share.0.into()
     }
 
-    /// A span from `shortest` to `longest`, both included, in whole microseconds.
+    /// Returns a uniformly distributed duration in `min..=max`, in whole microseconds.
     pub fn span(&mut self, shortest: Span, longest: Span) -> Span {
         shortest + Span(self.below((longest - shortest).0 + 1))
     }
 }
 
-/// Spreads close numbers far apart (the finaliser of splitmix64).
+/// Mixes the bits of `x` with the SplitMix64 finalizer.
 const fn scatter(x: u64) -> u64 {
     let x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -79,7 +80,7 @@ const fn scatter(x: u64) -> u64 {
 mod tests {
     use super::*;
 
-    /// A shared run replays to the same bit for as long as these values stand.
+    /// Changing these values would change how shared runs replay.
     #[test]
     fn the_first_values_of_a_stream_are_pinned() {
         let mut chance = Chance::of_link(42, Purpose::Latency, MonId(0), MonId(1));

@@ -1,5 +1,5 @@
-//! What a timer waited for in vain: the first expected message that was lost since it was armed, or the death, pause or
-//! cut that explains why none came.
+//! Finds the cause of a timeout: the first expected message lost since the timer was armed, or the fault that kept a
+//! peer from responding.
 
 use std::collections::VecDeque;
 
@@ -7,10 +7,10 @@ use super::world::Arming;
 use crate::mon::{Kind, MonId, Monitor, RankSet, State, Timer};
 use crate::sim::{EventId, World};
 
-/// How many losses are remembered; a timer waits seconds, and losses are rare.
+/// The number of recent losses to keep. Timers last only seconds, and losses are rare.
 const LOSSES_MAX: usize = 256;
 
-/// What a message belongs to, as far as waiting goes.
+/// The protocol exchange that a message belongs to, used to match losses to timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Class {
     Probe,
@@ -38,7 +38,7 @@ impl Class {
     }
 }
 
-/// A message that was lost, or swallowed unread.
+/// A message that was lost, or discarded by its receiver.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Lost {
     pub(super) event: EventId,
@@ -83,14 +83,14 @@ fn expected(m: &Monitor, timer: Timer) -> (RankSet, Class) {
         }
         Timer::LeaseAck => (without(members, m.paxos.acked_lease), Class::Lease),
         Timer::LeaseTimeout => (m.leader.map_or(RankSet::EMPTY, RankSet::one), Class::Lease),
-        // They wait for nobody.
+        // These timers do not wait for a peer.
         Timer::LeaseRenew => (RankSet::EMPTY, Class::Lease),
         Timer::Ping => (RankSet::EMPTY, Class::Ping),
         Timer::Recovery => (RankSet::EMPTY, Class::Commit),
     }
 }
 
-/// What `timer` of `mon` waited for in vain; `None`: nothing, or nothing explains it.
+/// Returns the event that explains why `timer` expired on `mon`, if any.
 pub(super) fn explain(world: &World, mon: MonId, timer: Timer, armed: Arming) -> Option<EventId> {
     let m = world.monitor(mon);
     let (peers, class) = expected(m, timer);
@@ -111,7 +111,7 @@ fn clock_jump(world: &World, (mon, peer): (MonId, MonId), timer: Timer, armed: A
     own.or(leaders.filter(|_| timer == Timer::LeaseTimeout)).map(|jump| jump.by)
 }
 
-/// A leader that is itself waiting for somebody grants no lease: what explains that.
+/// Returns the fault that a leader is itself waiting on, which keeps it from granting leases.
 fn leader_waits_for(world: &World, leader: MonId) -> Option<EventId> {
     if world.monitor(leader).state != State::Leader {
         return None;

@@ -1,11 +1,11 @@
-//! The trace: every fact as a small fixed record with its cause. It is the log, and nothing else is.
+//! The event log of a run. Each event is a small fixed-size record that links to its cause.
 
 use std::num::NonZeroU32;
 
 use crate::mon::rank::MONITORS_MAX;
 use crate::mon::{Branch, Kind, MonId, RankSet, State, Time, Timer, named};
 
-/// Names an event of a run; they count from 1.
+/// The 1-based id of an event within a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EventId(pub NonZeroU32);
 
@@ -16,28 +16,28 @@ impl EventId {
 }
 
 named! {
-    /// What an event is. A new kind goes to the end: the rolling hash of a run knows it by its number.
+    /// The type of an event. Add new variants at the end, because the run's hash includes the discriminant.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     #[repr(u8)]
     pub enum EventKind by name {
         User => "user",
         /// A process starts; its monitor bootstraps.
         Boot => "boot",
-        /// A monitor carries out a command (`quorum exit`, `quorum enter`).
+        /// A monitor handles a command, such as `quorum exit`.
         Command => "command",
         Send => "send",
         Deliver => "deliver",
-        /// A message is lost; its cause is its send, and `missing` names what explains the loss.
+        /// A message is lost. `cause` is the send event, and `missing` is the event responsible for the loss.
         Drop => "drop",
         Timer => "timer",
         State => "state",
         Epoch => "epoch",
         Victory => "victory",
         Exit => "exit",
-        /// An assertion of Ceph's failed: the process went down. The path's last branch says which.
+        /// A Ceph assertion failed and ended the process. The last branch of the path identifies the assertion.
         Abort => "abort",
         Violation => "violation",
-        /// A commit that was queued for the disk is written; its cause is what queued it.
+        /// A commit finishes writing to disk. `cause` is the event that queued it.
         Write => "write",
         /// A leader compared the clocks; see [`Event::skewed`]. It occurs only in runs in which a clock was set.
         Timecheck => "timecheck",
@@ -45,7 +45,7 @@ named! {
 }
 
 impl EventKind {
-    /// Did a monitor handle an input here? (Such an event has a path.)
+    /// Returns whether events of this kind record a monitor handling an input, and so have a path.
     pub const fn is_handled(self) -> bool {
         matches!(self, Self::Boot | Self::Command | Self::Deliver | Self::Timer | Self::Write)
     }
@@ -58,31 +58,31 @@ named! {
     pub enum Loss by name {
         /// No process listens at the address.
         PeerDown => "peer_down",
-        /// An end of the session died while the message was on its way.
+        /// The sender or receiver died while the message was in flight.
         EndDied => "end_died",
         /// The session was dropped (a rank changed).
         SessionDropped => "session_dropped",
         Network => "network",
         Cut => "cut",
-        /// It was sent in the session of a process that is gone; the one that runs now will not have it.
+        /// The message was sent in a session with a process that has since restarted.
         StaleSession => "stale_session",
         ByHand => "by_hand",
     }
 }
 
-/// The most branches an event's record lists.
+/// The maximum number of branches stored in an event.
 pub const PATH_MAX: usize = 8;
 
-/// How many of them fit a word of the rolling hash; only a longer path adds another.
+/// The number of branches packed into one word of the rolling hash. Only longer paths add a second word.
 const PATH_WORD: usize = 4;
 
-/// A fact of the run. Small and fixed: values, and before and after, are computed again when somebody looks.
+/// An entry in the trace. To keep it small, branch values and full monitor states are recomputed on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub id: EventId,
-    /// The event behind it: the send of a delivery, the arming of a timer, the input that led to a send.
+    /// The direct cause: the send for a delivery, the arming for a timer, or the input for a send.
     pub cause: Option<EventId>,
-    /// What a timer waited for in vain, or what explains a loss.
+    /// The event that explains a timeout or a loss, or that a violation contradicts.
     pub missing: Option<EventId>,
     pub at: Time,
     pub kind: EventKind,
@@ -90,23 +90,23 @@ pub struct Event {
     /// The other monitor: receiver of a send, sender of a delivery.
     pub peer: Option<MonId>,
     pub message: Option<Kind>,
-    /// The epoch the message carries; 0: none.
+    /// The epoch in the message, or 0 if it has none.
     pub message_epoch: u32,
     pub timer: Option<Timer>,
     pub loss: Option<Loss>,
     pub state_before: State,
-    /// The monitor's state after.
+    /// The monitor's state after the event.
     pub state: State,
     pub epoch_before: u32,
-    /// The monitor's election epoch after.
+    /// The monitor's election epoch after the event.
     pub epoch: u32,
-    /// Whether the monitor has all it needs to serve after it (its Paxos is active).
+    /// Whether the monitor's Paxos is active after the event.
     pub active: bool,
     pub quorum: RankSet,
-    /// The branches taken, each where it was taken first.
+    /// The distinct branches taken, in order of first occurrence.
     pub path: [Option<Branch>; PATH_MAX],
-    /// For [`EventKind::User`], the place of the action in the run's list of actions; for a violation, the property's
-    /// number; for a time check, one bit for each monitor with clock skew.
+    /// For [`EventKind::User`], the action's index in the script; for a violation, the property's discriminant; for a
+    /// time check, one bit for each monitor with clock skew.
     pub index: u32,
 }
 
@@ -125,8 +125,8 @@ impl Event {
         RankSet(bits.into()).iter().map(|bit| MonId(bit.0))
     }
 
-    /// Is it kept when others around it are not any more? What people did, what became of each monitor, who won, what
-    /// broke: there is little of it, and it explains what happens long after.
+    /// Returns whether the event is a mark, which is retained when its neighbors are evicted. Marks are rare, and can
+    /// explain much later events.
     pub const fn is_kept(&self) -> bool {
         matches!(
             self.kind,
@@ -139,7 +139,7 @@ impl Event {
         )
     }
 
-    /// The record as a few words, for the run's rolling hash.
+    /// Packs the event into words for the run's rolling hash.
     fn words(&self) -> [u64; 6] {
         let id = |event: Option<EventId>| event.map_or(0, |event| u64::from(event.get()));
         let mon = |mon: Option<MonId>| mon.map_or(255, |mon| u64::from(mon.0));
@@ -159,7 +159,7 @@ impl Event {
         ]
     }
 
-    /// Folds the record into a rolling hash: equal histories, and only they, keep equal hashes.
+    /// Folds the event into a rolling hash that identifies the run's history.
     pub fn fold(&self, hash: u64) -> u64 {
         let more = path_word(&self.path[PATH_WORD..]);
         let words = self.words().into_iter();
@@ -174,36 +174,34 @@ fn path_word(path: &[Option<Branch>]) -> u64 {
     path.iter().fold(0, |all, branch| all << 16 | branch.map_or(0, |branch| branch as u64 + 1))
 }
 
-/// The most events that are kept in a row; when there are as many, the oldest quarter goes. Ten minutes with 50 000
-/// messages have fewer.
+/// The maximum number of consecutive events kept. At the limit, the oldest quarter is evicted. A ten-minute run with
+/// 50,000 messages fits.
 pub const EVENTS_KEPT: usize = 3 << 16;
 
-/// The most marks that are kept of a whole run. When there are as many, the oldest changes of state go first, and what
-/// people or the script did stays.
+/// The maximum number of marks kept. At the limit, the oldest state changes are evicted first; actions never are.
 pub const MARKS_KEPT: usize = 1 << 15;
 
-/// What is known of a run's events: all of one stretch of it, which ends with the latest unless somebody went back
-/// further than it reaches; and of the whole run the few that explain others long after ([`Event::is_kept`]).
+/// The retained events of a run: a contiguous window, plus the marks ([`Event::is_kept`]) of the whole run. The window
+/// ends at the latest event, unless a seek went back beyond its start.
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
-    /// How many events there were before the stretch.
+    /// The number of events before the window.
     pub(crate) before: u32,
     events: Vec<Event>,
-    /// What is kept of the whole run, in order; those of the stretch are among them.
+    /// The marks of the whole run in order, including those inside the window.
     pub(crate) marks: Vec<Event>,
-    /// The latest event that was ever recorded, and not forgotten since; 0: none.
+    /// The highest event id recorded and not truncated, or 0 if there is none.
     pub(crate) last: u32,
     off: bool,
 }
 
 impl Trace {
-    /// A trace that keeps nothing: for a replay whose events are known.
+    /// Creates a trace that discards all events, for replays.
     pub fn off() -> Self {
         Self { off: true, ..Self::default() }
     }
 
-    /// Adds an event. One that is there already, or came before the stretch (a replay), changes nothing; one that comes
-    /// later than the next one begins a new stretch.
+    /// Appends an event. Replayed events in or before the window are ignored, and a gap in ids starts a new window.
     pub fn record(&mut self, event: Event) {
         let (id, end) = (event.id.get(), self.before + self.events.len() as u32);
         if self.off || id <= end {
@@ -221,7 +219,7 @@ impl Trace {
         }
     }
 
-    /// Makes room for the event of this id, which is seldom needed.
+    /// Restarts, trims or grows the window so that event `id` can be appended.
     #[cold]
     fn make_room(&mut self, id: u32) {
         let kept = self.events.len();
@@ -231,7 +229,7 @@ impl Trace {
             self.events.drain(..EVENTS_KEPT / 4);
             self.before += EVENTS_KEPT as u32 / 4;
         } else {
-            // By doubling, but not beyond what is ever needed.
+            // Double the capacity, up to the limit.
             self.events.reserve_exact(kept.max(64).min(EVENTS_KEPT - kept));
         }
     }
@@ -244,7 +242,7 @@ impl Trace {
         self.marks.push(event);
     }
 
-    /// Makes room for marks. Of each monitor it stays known what it was where the kept changes begin.
+    /// Evicts old marks, keeping each monitor's last state change before the cutoff if there is room.
     fn shed_marks(&mut self) {
         let old = self.marks[MARKS_KEPT / 2].id;
         let mut latest = [None; MONITORS_MAX];
@@ -264,7 +262,7 @@ impl Trace {
         self.before = event;
     }
 
-    /// Forgets every event after this id.
+    /// Discards all events after `last_id`.
     pub fn truncate(&mut self, last: u32) {
         self.events.truncate(last.saturating_sub(self.before) as usize);
         self.before = self.before.min(last);
@@ -273,12 +271,12 @@ impl Trace {
         self.last = self.last.min(last);
     }
 
-    /// The events of the stretch, in order and without gaps.
+    /// Returns the events in the window, in order and without gaps.
     pub fn events(&self) -> &[Event] {
         &self.events
     }
 
-    /// Those of them after an event (0: from the first one on), up to another one.
+    /// Returns the events in the window with ids greater than `after`, up to and including `until`.
     pub fn between(&self, after: u32, until: u32) -> &[Event] {
         let place = |event: u32| self.events.len().min(event.saturating_sub(self.before) as usize);
         let until = place(until);

@@ -1,4 +1,4 @@
-//! SAFE-6 and 7: who follows whom, and that no two lead at once.
+//! Checks SAFE-6 and SAFE-7: each epoch has at most one active leader, which the election strategy permits.
 
 use std::collections::VecDeque;
 
@@ -21,7 +21,7 @@ struct Place {
     leader: Option<Rank>,
 }
 
-/// Where a monitor stands that never ran.
+/// The role of a monitor that has never run.
 const NOWHERE: Place = Place { epoch: 0, state: State::Down, leader: None };
 
 #[derive(Clone, Debug, Default)]
@@ -71,14 +71,14 @@ impl Following {
         }
     }
 
-    /// SAFE-6c, as far as nothing is in the way now.
+    /// Checks SAFE-6c. The world discards the violation if a fault is still in effect.
     fn one_victory(&self, m: &Monitor, epoch: u32, report: &mut Report<'_>) {
         let Some(other) = other_deed(&self.won, epoch, m.id) else {
             return;
         };
         let round = epoch.wrapping_sub(1);
         let first = self.rounds.iter().find(|deed| deed.epoch == round);
-        // A round too old to be remembered is too old to have gone well.
+        // A round that is too old to be in `rounds` counts as disturbed.
         let undisturbed = first.is_some_and(|first| Some(first.event) > self.disturbed);
         report.unless(!undisturbed, Property::OneVictory, Some(other.event));
     }
@@ -89,7 +89,7 @@ impl Following {
         for (epoch, _) in look.victories() {
             push(&mut self.won, deed(epoch));
         }
-        // A candidate proposes itself once in an epoch, but for the first boot.
+        // Record only the first proposal in each epoch.
         let epoch = look.epoch();
         if m.elector.electing_me() && !self.rounds.iter().any(|round| round.epoch == epoch) {
             push(&mut self.rounds, deed(epoch));
@@ -116,12 +116,13 @@ fn other_deed(deeds: &VecDeque<Deed>, epoch: u32, mon: MonId) -> Option<Deed> {
     deeds.iter().rev().find(|deed| deed.epoch == epoch && deed.by != mon).copied()
 }
 
-/// A leader with peons that has finished its collect.
+/// Returns whether the monitor leads at least one peon and has finished its collect phase.
 fn serves(m: &Monitor) -> bool {
     m.state == State::Leader && m.paxos.phase == Phase::Active && m.quorum.len() > 1
 }
 
-/// Who follows whom, by the strategy and the map of the election. (A later map has other ranks, and ends the quorum.)
+/// Returns whether the strategy permits this monitor's leader. The current monmap is the election's, because a new
+/// monmap ends the quorum.
 fn order_holds(m: &Monitor) -> bool {
     let (strategy, disallowed) = match m.monmap.rules.strategy {
         Strategy::Classic => (Strategy::Classic, RankSet::EMPTY),

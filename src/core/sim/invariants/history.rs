@@ -1,4 +1,4 @@
-//! SAFE-8 to 10: what the cluster as a whole has committed, by whom, and under which numbers.
+//! Checks SAFE-8 to SAFE-10: committed values, proposal numbers and quorum intersection.
 
 use std::collections::VecDeque;
 
@@ -40,7 +40,7 @@ pub(super) struct History {
 }
 
 impl History {
-    /// For this many monitors, of which a majority has versions up to `newest`.
+    /// Creates the history of a cluster in which a majority has all versions up to `newest_version`.
     pub(super) fn new(monitors: usize, newest: u64) -> Self {
         Self { held: vec![Held::default(); monitors], newest, ..Self::default() }
     }
@@ -66,7 +66,7 @@ impl History {
         }
     }
 
-    /// SAFE-8: nobody loses what was committed but by a copy that wipes first, and all hold the same.
+    /// Checks SAFE-8: a monitor loses committed versions only during a full sync, and all stores agree.
     fn kept(&self, look: &Look<'_>, report: &mut Report<'_>) {
         let paxos = &look.m.store.paxos;
         let held = &self.held[look.m.id.index()];
@@ -84,7 +84,7 @@ impl History {
         }
     }
 
-    /// SAFE-8: everybody accepted what is committed, and it stays.
+    /// Checks SAFE-8: every quorum member accepted each committed value, and the value never changes.
     fn commits(&mut self, look: &Look<'_>, owner: impl Fn(Addr) -> Option<MonId>, report: &mut Report<'_>) {
         for effect in look.effects_if(look.commit) {
             let Effect::Committed { version, value, by } = effect else {
@@ -115,7 +115,7 @@ impl History {
 
     fn quorums_meet(&mut self, look: &Look<'_>, report: &mut Report<'_>) {
         let map_epoch = look.m.monmap.epoch;
-        // Who founds a cluster may have a map of its own.
+        // The monitors of a new cluster can have different seed monmaps, all with epoch 0.
         for (_, quorum) in look.victories().filter(|_| map_epoch > 0) {
             let members = look.m.monmap.addrs_of(quorum);
             let apart = |other: &&Quorum| other.map_epoch == map_epoch && !other.members.meets(members);
@@ -140,7 +140,7 @@ impl History {
     }
 }
 
-/// SAFE-9. A copy that wipes first brings the provider's numbers with it.
+/// Checks SAFE-9. A full sync is exempt, because it copies the provider's proposal numbers.
 pub(super) fn numbers(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
     let paxos = &look.m.store.paxos;
     let (mut drawn, since) = seen.last_pn;

@@ -1,10 +1,13 @@
-//! Properties that hold in every reachable state, checked while it runs: cheap, and reported rather than asserted.
+//! Safety properties that must hold in every reachable state. They are checked during the run, and violations are
+//! reported rather than asserted.
 //!
-//! [`Checker::observe`] looks at a monitor after every input it handled. What is broken comes back with the earlier
-//! event that it contradicts; the world records both. The properties themselves:
+//! [`Checker::observe`] inspects a monitor after each input. It reports each violation with the earlier event that it
+//! contradicts, and the world records both.
 //!
-//! * `round`: SAFE-1 to 5, an election as one monitor sees it.  * `following`: SAFE-6 and 7, who follows whom.
-//! * `history`: SAFE-8 to 10, what Paxos keeps.  * `scores`: SAFE-11, who reaches whom.
+//! * `round`: SAFE-1 to 5, one monitor's view of an election.
+//! * `leadership`: SAFE-6 and 7, leaders and their peons.
+//! * `history`: SAFE-8 to 10, Paxos commits, proposal numbers and quorums.
+//! * `scores`: SAFE-11, connectivity scores.
 
 mod following;
 mod history;
@@ -32,57 +35,57 @@ named! {
     pub enum Property by id {
         /// SAFE-1: a live monitor's epoch never decreases, nor does the stored one.
         EpochMonotone => "SAFE-1",
-        /// SAFE-2: odd while electing, even when settled; messages likewise.
+        /// SAFE-2: epochs are odd during an election and even in a quorum, both in monitors and in messages.
         Parity => "SAFE-2",
-        /// SAFE-3: a victory has more than half of the map behind it: just those who acked, the declarer included.
+        /// SAFE-3: a winner's quorum is a majority of the monmap, made up of the winner and the monitors that acked.
         Majority => "SAFE-3",
-        /// SAFE-4: everybody who counts as a voter acked in the candidate's round.
+        /// SAFE-4: every counted vote is an ack from the candidate's current round.
         AcksOfTheRound => "SAFE-4",
-        /// SAFE-5: a candidate has acked nobody, and within an epoch a vote only moves to a better candidate.
+        /// SAFE-5: a candidate has acked no other monitor, and within an epoch a vote only moves to a better candidate.
         OneVote => "SAFE-5",
         /// SAFE-6a: a monitor follows at most one leader in an epoch.
         OneLeaderFollowed => "SAFE-6a",
         /// SAFE-6b: at most one leader of an epoch finishes its collect.
         OneLeaderActive => "SAFE-6b",
-        /// SAFE-6c: where everybody hears everybody in time, one monitor at most declares victory in an epoch.
+        /// SAFE-6c: if all messages arrive in time, at most one monitor declares victory in an epoch.
         OneVictory => "SAFE-6c",
-        /// SAFE-7: a leader's rank is lower than its peons', as far as the strategy goes by ranks, and it may lead.
+        /// SAFE-7: the leader is allowed to lead and, under a rank-based strategy, outranks its eligible peons.
         RankOrder => "SAFE-7",
-        /// SAFE-8: what is committed was accepted by the whole quorum, and stays.
+        /// SAFE-8: a committed value was accepted by the whole quorum, and is never lost or changed.
         Committed => "SAFE-8",
-        /// SAFE-9: proposal numbers drawn increase, promised ones don't decrease; they end in the rank of who drew
-        /// them.
+        /// SAFE-9: generated proposal numbers increase and end in the proposer's rank; accepted ones never decrease.
         ProposalNumbers => "SAFE-9",
         /// SAFE-10: two quorums of the same monmap have a member in common.
         QuorumsMeet => "SAFE-10",
-        /// SAFE-11: scores stay within their bounds, reports only get newer, and nobody's own is overwritten.
+        /// SAFE-11: scores stay in range, reports only get newer, and peers never overwrite a monitor's own report.
         Scores => "SAFE-11",
-        /// Ceph's own assertions, as far as a correct run never trips them.
+        /// An assertion in Ceph that a correct run never triggers.
         Assertion => "ASSERT",
     }
 }
 
+/// A violation of a safety property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Broken {
     pub property: Property,
-    /// The earlier event that the present one contradicts, where there is one: the first of two victories, the vote
-    /// that was given before, the event that raised the epoch.
+    /// The earlier event that the current one contradicts, if any, such as the first of two victories.
     pub against: Option<EventId>,
 }
 
+/// An epoch, and the event at which it was observed.
 type Reached = (u32, Option<EventId>);
 
-/// What is remembered of a monitor between two of its inputs.
+/// A monitor's state as of its previous input.
 #[derive(Clone, Debug, Default)]
 struct Seen {
     epoch: Reached,
     stored_epoch: u32,
     electing_me: bool,
     voters: RankSet,
-    /// The latest ack that it heard from each monitor, by identity; epoch 0: none.
+    /// The latest ack received from each monitor, indexed by `MonId`. Epoch 0 means none.
     acks: Vec<Reached>,
     leader_acked: Option<(Rank, EventId)>,
-    /// The scores that its choice sent along.
+    /// The scores sent by the candidate that this monitor acked.
     choice: Option<ConnectionTracker>,
     last_pn: (u64, Option<EventId>),
     accepted_pn: u64,
@@ -97,25 +100,23 @@ pub struct Checker {
     seen: Vec<Seen>,
     following: Following,
     history: History,
-    /// A disk was emptied: a voter that forgets its vote may give it twice, and nothing keeps two leaders of an epoch
-    /// apart any more; nor is a value kept that it had accepted. No property promises that, so it isn't checked from
-    /// then on.
+    /// Whether any store was wiped. A wiped monitor can vote twice in an epoch and forget accepted values, so the
+    /// properties that depend on durable storage are no longer checked.
     amnesia: bool,
-    /// Some map has fewer members than the one before it.
+    /// Whether a monitor was ever removed from a monmap.
     shrunk: bool,
-    /// Messages may arrive twice, late or not at all. Ceph's assertions rely on sessions that keep that from happening.
+    /// Whether messages can be duplicated, reordered or lost. Ceph's assertions assume that they cannot.
     untrusted: bool,
 }
 
-/// What there is to look at: a monitor, and the input that it just handled.
+/// A monitor, and the outcome of the input that it just handled.
 struct Look<'a> {
     m: &'a Monitor,
     event: &'a Event,
     effects: &'a [Effect],
     steps: &'a [Step],
-    /// The process ended within the handler, so the monitor may not have come to its new state.
+    /// Whether the process ended inside the handler, possibly midway through a state change.
     ended: bool,
-    /// Is a victory among the effects? An election message? A commit?
     victory: bool,
     election: bool,
     commit: bool,
@@ -145,7 +146,7 @@ impl<'a> Look<'a> {
         look
     }
 
-    /// The effects, if there is anything of the kind among them.
+    /// Returns the effects if `condition` holds, and otherwise an empty slice, to skip needless scans.
     const fn effects_if(&self, any: bool) -> &'a [Effect] {
         if any { self.effects } else { &[] }
     }
@@ -154,7 +155,7 @@ impl<'a> Look<'a> {
         self.steps.iter().any(|step| step.branch == branch)
     }
 
-    /// The only monitor of its map elects itself, by rules of its own.
+    /// Returns whether the monmap has no other member. Such a monitor wins without a normal election.
     fn is_alone(&self) -> bool {
         self.m.monmap.len() < 2
     }
@@ -178,8 +179,8 @@ impl<'a> Look<'a> {
     }
 }
 
-/// How many of the latest rounds, victories, collects, quorums and versions are remembered. Epochs only grow, so old
-/// ones can't matter; and only a leader that was paused while writing can commit an older version again.
+/// The number of recent rounds, victories, collects, quorums and versions to keep. Epochs only grow, so old ones cannot
+/// matter, and only a leader that was paused during a write can commit an older version again.
 const REMEMBERED: usize = 16;
 
 fn push<T>(latest: &mut VecDeque<T>, one: T) {
@@ -200,7 +201,8 @@ impl Report<'_> {
 }
 
 impl Checker {
-    /// A checker for monitors with these addresses, of which a majority has Paxos versions up to `newest`.
+    /// Creates a checker. `owners` maps addresses to monitors, and `last_committed` is the highest Paxos version that a
+    /// majority has.
     pub fn new(owners: &[MonId], newest: u64) -> Self {
         let monitors = owners.len();
         let seen = Seen { acks: vec![(0, None); monitors], ..Seen::default() };
@@ -213,7 +215,7 @@ impl Checker {
         }
     }
 
-    /// The process of this monitor ended: its memory starts anew, its disk does not.
+    /// Forgets a monitor's in-memory state after its process ends. Its persistent state is kept.
     pub fn process_ended(&mut self, mon: MonId) {
         let seen = &mut self.seen[mon.index()];
         *seen = Seen {
@@ -234,19 +236,19 @@ impl Checker {
         self.history.forget(mon);
     }
 
-    /// From now on messages may be lost, doubled or overtaken though nobody died.
+    /// Stops checking Ceph's assertions, because messages can now be lost, duplicated or reordered.
     pub const fn distrust_sessions(&mut self) {
         self.untrusted = true;
     }
 
-    /// Something happened that may keep an election message from its receiver: an action, a loss, a message thrown away
-    /// or late. Two victories in a round that it falls into are nobody's fault.
+    /// Records an event that may have blocked an election message: an action, or a lost, rejected or late message. Two
+    /// victories in a round that contains such an event are not a violation.
     pub fn disturbed(&mut self, event: EventId) {
         self.following.disturbed(event);
     }
 
-    /// Looks at a monitor that just handled an input, and notes every property that does not hold. That no disturbance
-    /// lasts, which [`Property::OneVictory`] asks for as well, only the world can say.
+    /// Checks a monitor that just handled an input, and appends any violations to `violations`. The caller must discard
+    /// a [`Property::OneVictory`] violation if a fault is still in effect.
     pub fn observe(&mut self, m: &Monitor, event: &Event, outcome: &Outcome, broken: &mut Vec<Broken>) {
         let look = Look::new(m, event, outcome);
         let report = &mut Report(broken);
@@ -268,13 +270,13 @@ impl Checker {
     }
 }
 
-/// Ceph aborts, so the process is down: what it left behind is no state to look at.
+/// Reports failed Ceph assertions, except those that a change of ranks explains.
 fn assertions(look: &Look<'_>, shrunk: bool, report: &mut Report<'_>) {
     for effect in look.effects_if(look.ended) {
         if let Effect::Abort(branch) = effect {
-            // Who missed a map that took ranks away counts its own differently from the next one, in Ceph as here. Who
-            // follows such a one by its old rank acks to whoever has that rank now; and who has it now draws the same
-            // proposal numbers, so that promises given to another one are taken for its own.
+            // As in Ceph, a monitor that missed a removal still uses its old rank. Acks for that rank go to its new
+            // holder, which also generates the same proposal numbers, and so mistakes promises made to the stale
+            // monitor for its own.
             let by_old_ranks = matches!(branch, Branch::B5Epoch | Branch::HandleBegin2);
             let ranks_moved = *branch == Branch::C3 || shrunk && by_old_ranks;
             report.unless(ranks_moved, Property::Assertion, None);

@@ -1,4 +1,4 @@
-//! SAFE-1 to 5: epochs, acks and votes, as one monitor sees a round.
+//! Checks SAFE-1 to SAFE-5: one monitor's epochs, acks and votes.
 
 use super::{Look, Report, Seen};
 use crate::mon::message::ElectionOp;
@@ -19,17 +19,17 @@ pub(super) fn check(look: &Look<'_>, seen: &mut Seen, owner: impl Fn(Addr) -> Op
     }
 }
 
-/// Who acked me. Nobody did, unless an election runs.
+/// Returns the ranks that acked the monitor, or an empty set if it is not a candidate.
 pub(super) fn voters(m: &Monitor) -> RankSet {
     if m.elector.electing_me() { m.elector.voters() } else { RankSet::EMPTY }
 }
 
-/// Can this input have moved the vote, or what stands behind it?
+/// Returns whether the input could have changed the monitor's vote, or the scores stored with it.
 pub(super) fn may_choose(look: &Look<'_>) -> bool {
     look.event.message == Some(Kind::Propose) || look.event.epoch != look.event.epoch_before
 }
 
-/// Notes an ack that is counted: with the epoch it carries, whatever the monitor thinks of that.
+/// Records an ack that the elector counted, with the epoch from the message rather than the monitor's.
 fn hear(look: &Look<'_>, seen: &mut Seen) {
     let event = look.event;
     if let (Some(Kind::Ack), Some(from)) = (event.message, event.peer)
@@ -52,7 +52,7 @@ fn parity(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
     let state_fits = match look.m.state {
         _ if look.ended => true,
         State::Leader | State::Peon => !odd,
-        // One that takes no part may stand in any epoch.
+        // A monitor that is not participating can be in any epoch.
         State::Electing if look.m.elector.participating() => odd,
         _ => true,
     };
@@ -73,11 +73,11 @@ fn majority(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
     for (_, quorum) in look.victories() {
         let most = quorum.len() >= m.monmap.majority();
         let with_me = m.rank.is_some_and(|me| quorum.contains(me));
-        // Just those who had acked, and whose ack it is that is handled now.
+        // The quorum must be exactly the earlier voters, plus the sender if this input is an ack.
         let news = RankSet(quorum.0 & !seen.voters.0);
         let counted = usize::from(look.event.message == Some(Kind::Ack));
         let just_them = news.len() <= counted && RankSet(seen.voters.0 & !quorum.0).is_empty();
-        // A majority that is not everybody waits for its timer.
+        // Without acks from every member, the candidate must wait for the election timer.
         let in_time = look.event.timer == Some(Timer::Election) || quorum.len() == m.monmap.len();
         let holds = most && with_me && (look.is_alone() || just_them && in_time);
         report.unless(holds, Property::Majority, seen.epoch.1);
@@ -86,7 +86,7 @@ fn majority(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
 
 fn acks(look: &Look<'_>, seen: &Seen, owner: impl Fn(Addr) -> Option<MonId>, report: &mut Report<'_>) {
     let m = look.m;
-    // An election that a new map calls counts its own ack by the rank that the monitor had until then.
+    // In an election triggered by a new monmap, the monitor counts its own ack under its previous rank.
     let mut all_of = |voters: RankSet, round: u32| {
         for voter in voters.iter().filter(|voter| ![m.rank, seen.rank].contains(&Some(*voter))) {
             let id = m.monmap.addr(voter).and_then(&owner);
@@ -121,12 +121,12 @@ fn vote(look: &Look<'_>, seen: &Seen, report: &mut Report<'_>) {
     }
 }
 
-/// May a vote move from one candidate to the other within an epoch?
+/// Returns whether a vote may move from `old_vote` to `new_vote` within an epoch.
 fn improves(m: &Monitor, choice: Option<&ConnectionTracker>, before: Rank, now: Rank) -> bool {
     match m.monmap.rules.strategy {
         Strategy::Classic => now < before,
         Strategy::Disallow => now < before && !m.monmap.disallowed_leaders().contains(now),
-        // Only to someone to whom the present choice would defer as well, by the scores that it sent along.
+        // The old candidate must itself prefer the new one, according to the scores that it sent.
         Strategy::Connectivity => choice.is_some_and(|scores| {
             let total = |rank| scores.total(Some(rank)).0;
             let (theirs, its) = (total(now), total(before));

@@ -1,25 +1,25 @@
-//! SAFE-11: the trackers of the modern edition.
+//! Checks SAFE-11: the connection trackers of the modern elector.
 
 use super::{Look, Report};
 use crate::mon::tracker::{ConnectionReport, ConnectionTracker, Real};
 use crate::mon::{Branch, Kind, Rank, Timer};
 use crate::sim::{EventId, EventKind, Property};
 
-/// How new a report is: the epoch in which it was made, and how often it had changed in it.
+/// A report's epoch, and its version within that epoch.
 type Age = (u32, u64);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reports {
     own: Age,
-    /// By rank; `None`: it held none.
+    /// The last version seen of each peer's report, indexed by rank.
     ages: Vec<Option<Age>>,
-    /// Since which event; `None`: nothing is known yet, or ranks have changed.
+    /// The event of the previous check, or `None` after a boot or a change of ranks.
     since: Option<EventId>,
 }
 
 impl Reports {
-    /// `shrunk`: a monitor was removed. Reports that count ranks as before may travel on, under ranks that no map has
-    /// any more, and then a total has more than one for each of the others, in Ceph as here.
+    /// Checks the monitor's scores. After a removal (`has_shrunk`), totals have no upper bound: as in Ceph, reports for
+    /// ranks that no longer exist can keep circulating.
     pub(super) fn check(&mut self, look: &Look<'_>, shrunk: bool, report: &mut Report<'_>) {
         let Some(owner) = look.m.elector.modern() else {
             return;
@@ -29,13 +29,13 @@ impl Reports {
         let mut renumbered = look.event.kind == EventKind::Boot;
         for step in look.steps {
             match step.branch {
-                // A total that it went by: at most 1 for each of the others.
+                // Each peer contributes at most 1 to a total score.
                 Branch::AScore => {
                     let total = step.values[1];
                     let holds = (0..=most).contains(&total) || total == Real::DISALLOWED.billionths();
                     report.unless(holds, Property::Scores, None);
                 }
-                // Ranks are counted anew, or what was known by ranks is forgotten.
+                // These branches renumber ranks or clear per-rank state.
                 Branch::C2 | Branch::C3 | Branch::Dispatch6 | Branch::Reply2 => renumbered = true,
                 _ => {}
             }
@@ -58,7 +58,7 @@ impl Reports {
             }
             let (before, age) = (self.ages[rank.index()], (now.epoch, now.version));
             if let Some(before) = before.filter(|_| known) {
-                // Only I make my report anew, and my tracker gets newer with it.
+                // A monitor's own report may only change together with its tracker's version.
                 let mine = tracker.rank == Some(rank);
                 holds &= age >= before && (!mine || own != self.own || age == before);
             }
@@ -73,7 +73,7 @@ impl Reports {
     }
 }
 
-/// Can this input have changed a tracker?
+/// Returns whether the input could have changed the monitor's tracker.
 fn touches(look: &Look<'_>) -> bool {
     let event = look.event;
     matches!(event.message, Some(Kind::Ping | Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak | Kind::Probe))

@@ -1,14 +1,12 @@
-//! How connections come about between messengers, by the rules that make it take long after a restart.
+//! Connection setup between messengers, including the rules that slow down reconnection after a restart.
 //!
-//! Every attempt has a number, and a process counts its own from 1: one more for each attempt that reaches the other
-//! end, for each that comes to nothing, and for each that it accepts. Each end remembers the number of the connection
-//! that it had. So a process that takes the place of another is refused as a straggler of the old one, by everybody
-//! who remembers a higher number than it has come to; until it has tried often enough.
+//! Each process has a sequence number that starts at 1 and increases with every attempt that it makes or accepts. Each
+//! endpoint remembers the peer's number from their last connection, and rejects lower ones as stale. A restarted
+//! process is therefore refused until its retries have raised its number far enough.
 //!
-//! Two who call each other at the same time and have never met settle it by their addresses: the lower one's call is
-//! taken, and the higher one has to wait for it.
+//! If two processes with no earlier session connect to each other at once, the lower address wins and the other waits.
 //!
-//! What an end waits before it calls again doubles each time, and begins anew only when its own call was taken.
+//! An endpoint's backoff doubles after each failure, and resets only when its own attempt is accepted.
 
 use super::Wire;
 use super::messenger::{Call, Joint, UNLUCKY_MAX};
@@ -16,24 +14,24 @@ use super::retries::{LONGEST_WAIT, next_wait, own_latency, timeout};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Due, How, Queue};
 
-/// How often two processes write to each other before a connection is made.
+/// The number of round trips needed to establish a connection.
 const HANDSHAKE_TURNS: u32 = 4;
 
-/// The kernel's first wait for the answer to a request to connect.
+/// The kernel's initial timeout for a TCP connection request.
 const CONNECT_TIMEOUT: Span = Span::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Answer {
     Lost,
-    /// Nobody listens there, a network resets it, or the other end remembers a later one.
+    /// The peer is down, the network resets the connection, or the sequence number is stale.
     Refused,
-    /// The other end calls, too, and goes first.
+    /// The peer is connecting at the same time, and wins the race.
     Wait,
     Taken,
 }
 
 impl Wire {
-    /// An end has something to say and no connection: it calls, if it doesn't already.
+    /// Schedules a connection attempt, unless one is already pending.
     pub(super) fn call(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let side = self.side(from, to);
         if side.call.is_some() {
@@ -62,7 +60,7 @@ impl Wire {
         call.is_some_and(|call| call.token == token && !call.hangs)
     }
 
-    /// An end attempts to connect, or has the answer to its attempt.
+    /// Starts a scheduled connection attempt, or handles the reply to its handshake.
     pub fn connect(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         self.catch_up(now, from, to);
         let link = self.index(from, to);
@@ -83,7 +81,7 @@ impl Wire {
                     let caller = &mut self.messenger.hosts[from.index()];
                     caller.number += 1;
                     let number = Some(caller.number);
-                    // Whoever was not told that the other process ended learns it now.
+                    // A half-open endpoint now learns that the old peer process has ended.
                     let side = &mut self.messenger.sides[link];
                     side.unaware = false;
                     side.tries = None;
@@ -103,7 +101,7 @@ impl Wire {
         }
     }
 
-    /// What comes of an attempt: of its first packet, when it has no number yet.
+    /// Returns the outcome of a connection attempt, or of its first packet if `seq` is `None`.
     fn answer(&self, from: MonId, to: MonId, number: Option<u32>) -> Answer {
         let (link, back) = (self.index(from, to), self.index(to, from));
         let cuts = [link, back].map(|link| self.is_cut(link).then_some(self.links[link].how));
@@ -135,7 +133,7 @@ impl Wire {
         self.call_at(at, from, to, None, queue);
     }
 
-    /// An attempt was taken: there is a connection, and what waited for it leaves.
+    /// Opens the connection after an accepted attempt, and sends the queued messages.
     fn open(&mut self, now: Time, from: MonId, to: MonId, number: u32, queue: &mut Queue) {
         let taker = &mut self.messenger.hosts[to.index()];
         taker.number += 1;
@@ -156,7 +154,7 @@ impl Wire {
         }
     }
 
-    /// A stopped process goes on, and with it what it was called for, or called.
+    /// Reschedules the connection attempts between two monitors that a pause had blocked.
     pub(super) fn go_on(&mut self, now: Time, a: MonId, b: MonId, queue: &mut Queue) {
         for (from, to) in [(a, b), (b, a)] {
             let call = self.messenger.sides[self.index(from, to)].call;
@@ -166,6 +164,7 @@ impl Wire {
         }
     }
 
+    /// Clears the retransmission state of an open session's endpoints once their successful retry has passed.
     pub(super) fn catch_up(&mut self, now: Time, a: MonId, b: MonId) {
         if self.joint(a, b) == Joint::Broken {
             return;

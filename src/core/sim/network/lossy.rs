@@ -1,4 +1,4 @@
-//! No sessions: every message on its own. It may be lost, come twice, or be overtaken; a cut loses what meets it.
+//! The lossy session model: each message can be lost, duplicated or reordered, and a cut drops messages.
 
 use super::{Flight, Link, LostAtOnce, Wire};
 use crate::mon::{MonId, Time};
@@ -38,7 +38,7 @@ impl Wire {
         None
     }
 
-    /// Takes off what is under way on a link that is cut now.
+    /// Removes and returns the messages that are still traveling on a link.
     pub(super) fn under_way(&mut self, now: Time, from: MonId, to: MonId) -> Vec<Flight> {
         let passes = |flight: &Flight| flight.due.is_some_and(|due| due > now);
         self.take_all(&|flight| flight.message.from == from && flight.to == to && passes(flight))

@@ -1,24 +1,21 @@
-//! Sessions as Ceph's messenger has them over TCP, as far as they decide when a message arrives; measured on real
-//! clusters.
+//! Models the timing of Ceph's messenger sessions over TCP, based on measurements of real clusters.
 //!
-//! An *open* session passes everything on, until a packet is lost or a cut swallows it. Then its direction is stuck:
-//! the kernel sends the first unacknowledged packet again and again, and the first try that gets through brings all
-//! that was queued, in order. Where only the way back is cut, acknowledgements are missing, and that stops a direction
-//! as well.
+//! An *open* session delivers messages until a packet is lost. That direction then stalls while the kernel retransmits,
+//! and the first successful retry delivers all queued messages in order. Cutting only the reverse direction causes a
+//! stall too, because acknowledgments are lost.
 //!
-//! A *broken* session is one whose connection ended so that it was noticed: it was reset, or an end died. Each end that
-//! has something to say connects again and again (`connect`); the first try that gets through opens
-//! it, and what was queued is kept. Except for what is meant for a process that has gone.
+//! A *broken* session has no connection: it was reset, or a process died. An endpoint with messages to send keeps
+//! reconnecting (see `connect`). Queued messages survive, unless they were addressed to a process that has ended.
 
 use super::retries::{Tries, timeout};
 use super::{End, LostAtOnce, Wire};
 use crate::mon::{MonId, Span, Time};
 use crate::sim::{Chance, How, Loss, Network, Purpose, Queue, Session};
 
-/// No more than so many packets in a row are lost for nothing but chance.
+/// The maximum number of consecutive random packet losses.
 pub(super) const UNLUCKY_MAX: u32 = 10;
 
-/// What both ends of a session make of it.
+/// The state that both endpoints of a session share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Joint {
     #[default]
@@ -28,65 +25,65 @@ pub(super) enum Joint {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Side {
-    /// Which process of the other monitor it has a session with, counted from 1; 0: it has none.
+    /// The incarnation of the peer process in this session, or 0 if there is no session.
     pub(super) knows: u32,
-    /// The number that the other process gave to their connection: one that comes with a lower number is refused.
+    /// The peer's sequence number for this connection. Attempts with a lower number are refused.
     pub(super) number: u32,
-    /// How long it waited last before it connected again; zero when that went well.
+    /// The latest reconnect delay, or zero after a successful attempt.
     pub(super) backoff: Span,
     pub(super) call: Option<Call>,
-    /// What it sends again and again while it waits for an answer.
+    /// The retransmission schedule of the oldest unacknowledged packet.
     pub(super) tries: Option<Tries>,
-    /// The try that gets through, when that is known.
+    /// The time of the first successful retransmission, once known.
     pub(super) resumes: Option<Time>,
-    /// Only acknowledgements are missing: what it sends until then gets through.
+    /// If only acknowledgments are being lost, the time until which outgoing messages still arrive.
     deaf_until: Option<Time>,
-    /// The other process ended, and nothing told it.
+    /// Whether the peer process ended without this endpoint being notified.
     pub(super) unaware: bool,
 }
 
-/// An end's next attempt to connect.
+/// An endpoint's pending connection attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Call {
     pub(super) at: Time,
     pub(super) token: u32,
-    /// Its number, once it was made: then it is the answer that comes at that time.
+    /// The sequence number, once the handshake has started. `at` is then the time of the reply.
     pub(super) number: Option<u32>,
-    /// It has come, and one of the processes is stopped: it goes on with it.
+    /// Whether the attempt is due, but waiting for a paused process to resume.
     pub(super) hangs: bool,
 }
 
-/// A monitor's process, as the network knows it.
+/// The network's view of a monitor process.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Host {
-    /// Which one it is, counted from 1.
+    /// The number of times that the monitor has started.
     pub(super) process: u32,
     pub(super) up: bool,
     pub(super) paused: bool,
-    /// The number of its latest connection. They begin anew with the process.
+    /// The latest connection sequence number. Resets when the process restarts.
     pub(super) number: u32,
 }
 
-/// All sessions; nothing where there are none of this kind.
+/// The state of all messenger sessions. Empty under other session models.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Messenger {
     pub(super) hosts: Vec<Host>,
-    /// By link: the end of its sender.
+    /// The sender's endpoint of each link.
     pub(super) sides: Vec<Side>,
     pub(super) chances: Vec<Chance>,
-    /// By link, from the lower end to the higher one.
+    /// Indexed by the link from the lower `MonId` to the higher.
     pub(super) joints: Vec<Joint>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkState {
     Passes,
-    /// Messages wait for a packet that is sent again and again.
+    /// Messages are queued behind a packet that is being retransmitted.
     Retries {
         at: Time,
     },
     Broken {
-        /// When its sender tries to connect; `None`: it has nothing to say.
+        /// The time of the sender's next connection attempt, or `None` if it has nothing to send.
         at: Option<Time>,
     },
 }
@@ -112,7 +109,7 @@ impl Side {
 }
 
 impl Wire {
-    /// A process listens: who waits for it can connect the next time.
+    /// Records that a monitor's process has started and accepts connections.
     pub fn started(&mut self, mon: MonId) {
         if self.session == Session::Messenger {
             let host = &mut self.messenger.hosts[mon.index()];
@@ -120,7 +117,7 @@ impl Wire {
         }
     }
 
-    /// A process is stopped, or goes on: its kernel keeps its connections, and it can't make any.
+    /// Records that a process was paused or resumed. A paused process keeps its connections, but cannot open new ones.
     pub fn paused(&mut self, now: Time, mon: MonId, paused: bool, queue: &mut Queue) {
         if self.session != Session::Messenger {
             return;
@@ -172,7 +169,7 @@ impl Wire {
         if self.joint(from, to) != Joint::Open {
             self.call(now, from, to, queue);
             let (knows, host) = (self.messenger.sides[here].knows, self.messenger.hosts[to.index()]);
-            // A session with a process that has gone takes with it what is queued; who has none yet keeps it.
+            // Messages in a session with an ended process are lost. Without a session, they are queued.
             if knows > 0 && !host.up {
                 return Some((Loss::PeerDown, None));
             }
@@ -199,7 +196,7 @@ impl Wire {
         None
     }
 
-    /// Lets a message leave at this instant, or as much later as packets of it are lost by chance.
+    /// Transmits a message at `at`, or later if random packet loss forces retransmissions.
     fn depart(&mut self, at: Time, slot: u32, queue: &mut Queue) {
         let Some(flight) = &self.flights[slot as usize] else {
             return;
@@ -223,7 +220,7 @@ impl Wire {
         self.fly(at, slot, queue);
     }
 
-    /// A link was cut, one way or another.
+    /// Updates a session after its link is cut: a reset breaks it, and a silent drop stalls it.
     pub(super) fn cut_sessions(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         self.catch_up(now, from, to);
         if self.joint(from, to) != Joint::Open {
@@ -255,7 +252,7 @@ impl Wire {
         }
     }
 
-    /// A link was healed; gives when it passes messages on again.
+    /// Updates a session after its link is healed, and returns the time at which delivery resumes.
     pub(super) fn heal_sessions(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) -> Time {
         self.catch_up(now, from, to);
         if self.joint(from, to) != Joint::Open {
@@ -275,7 +272,7 @@ impl Wire {
         for (link, other) in [(here, back), (back, here)] {
             let answered = self.messenger.sides[other].resumes;
             let side = &mut self.messenger.sides[link];
-            // What comes from there acknowledges what has arrived there.
+            // The peer's retransmission also acknowledges the data that it has received.
             if side.deaf_until.is_some()
                 && let (Some(own), Some(answered)) = (side.resumes, answered)
             {
@@ -344,7 +341,7 @@ impl Wire {
                 let at = side.resumes.or_else(|| next(&mut side));
                 at.map_or(LinkState::Passes, |at| LinkState::Retries { at })
             }
-            // Nothing told it: it still sends its last packet again.
+            // A half-open endpoint is still retransmitting its last packet.
             Joint::Broken if side.unaware => next(&mut side).map_or(LinkState::Passes, |at| LinkState::Retries { at }),
             Joint::Broken => LinkState::Broken { at: side.call.map(|call| call.at.max(now)) },
         }

@@ -1,14 +1,14 @@
-//! Links, cuts, and the messages on their way, by what a session between two monitors promises.
+//! Links, cuts and messages in flight, under each session model.
 //!
-//! * Lossless sessions are ordered and lose nothing while both ends live. A cut holds what is on its way and what is
-//!   sent during it; the heal sends all of it on, in order. When an end dies, its sessions end with it, and what was on
-//!   their way is gone. One that closes its sessions in order has sent what it has sent.
-//! * `messenger`: sessions as real clusters have them, with retransmission, back-off and stale sessions. It says
-//!   *when* something leaves; the rest is as above.
-//! * `connect`: how connections of those come about.
-//! * `lossy`: no sessions; every message on its own.
-//! * `settings`: what a scenario can set.
-//! * `tamper`: what is done by hand to one message.
+//! Lossless sessions are ordered, and lose nothing while both ends are up. A cut holds messages, and healing it
+//! releases them in order. When a process dies, its messages in flight are lost; after a clean close, those that it has
+//! already sent still arrive.
+//!
+//! * `messenger`: adds the timing of real sessions: retransmission, backoff and stale sessions.
+//! * `connect`: connection setup for messenger sessions; `retries`: their retry schedules.
+//! * `lossy`: independent messages, without sessions.
+//! * `settings`: the network options of a scenario.
+//! * `tamper`: actions on a single message.
 
 mod connect;
 mod lossy;
@@ -29,30 +29,31 @@ pub use messenger::LinkState;
 pub use settings::{How, Network, Session, Share};
 pub use tamper::Order;
 
-/// The whole way, in the unit in which progress is counted.
+/// The [`Flight::progress`] of a message that has arrived.
 pub const WAY: u16 = 1_000;
 
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
     pub sent_by: EventId,
     pub to: MonId,
-    /// Which message of its kind it is on this link, counted from 1: with kind and ends, its address in documents.
+    /// The 1-based position among messages of this kind on this link. Scenarios use it to identify the message.
     pub ordinal: u32,
     pub message: Message,
     pub sent: Time,
-    /// When it left, or was sent on after a heal; still to come when something else has to happen first.
+    /// The departure time, reset when a held message is released. Can be in the future, pending a retransmission.
     pub left: Time,
-    /// How far it was when it left, in thousandths of the way: 0, unless a cut had held it.
+    /// The progress at departure, in thousandths. Zero unless a cut held the message.
     pub from_way: u16,
-    /// When it arrives; `None` while it is held.
+    /// The arrival time, or `None` while the message is held.
     pub due: Option<Time>,
-    /// How much longer it takes by somebody's hand, once it isn't held any more.
+    /// The extra delay from `delay` actions, applied when the held message is released.
     delay: Span,
     token: u32,
 }
 
 impl Flight {
-    /// How far it is at `now`, in thousandths of the way.
+    /// Returns the distance traveled at `now`, in thousandths of the link.
     pub fn progress(&self, now: Time) -> u16 {
         let Some(due) = self.due else {
             return self.from_way;
@@ -62,7 +63,7 @@ impl Flight {
             return WAY;
         }
         let rest = u64::from(WAY - self.from_way);
-        // The fraction is below 1, so the sum stays within the way.
+        // `elapsed < duration`, so the sum stays within `WAY`.
         self.from_way + (rest * gone / whole) as u16
     }
 
@@ -73,22 +74,23 @@ impl Flight {
     }
 }
 
-/// With more messages than this on their way, a link that holds some loses the one it has held longest for each new
-/// one: a cut may last for ever. Half an hour of the largest cluster's hold fewer.
+/// The number of messages in flight above which a link drops its oldest held message for each new one. This bounds
+/// memory during a permanent cut. The largest cluster stays below it for half an hour.
 pub const HELD_MAX: usize = 1 << 12;
 
-/// So many it keeps in any case.
+/// The number of held messages that a link keeps regardless of [`HELD_MAX`].
 const HELD_LEAST: usize = 16;
 
+/// The way in which a monitor's sessions end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// Its process dies: everything on its way from or to it is gone.
+    /// The process dies. All messages in flight from or to it are lost.
     Broken,
-    /// The same with its host, so that nobody can tell its peers.
+    /// The host dies. Like `Broken`, but peers are not notified.
     Silent,
-    /// It ends in order, and closes them itself: what it has sent still arrives, what was on its way to it does not.
+    /// The process exits cleanly. Outgoing messages still arrive, but incoming ones are lost.
     Closed,
-    /// It closes them, as before, and goes on.
+    /// Like `Closed`, but the process keeps running.
     Dropped,
 }
 
@@ -96,18 +98,18 @@ pub enum End {
 pub struct Link {
     pub cut_by: Option<EventId>,
     pub how: How,
-    /// The cut before, and when it was healed: when messages could pass again.
+    /// The previous cut, and the time at which delivery resumed after it.
     pub last_cut: Option<(EventId, Time)>,
-    /// How long a message takes, when this link differs from the others.
+    /// The latency range, if it overrides the network's default.
     pub latency: Option<(Span, Span)>,
     pub loss: Share,
-    /// The action that said so; `None`: the document did.
+    /// The action that set `loss`, or `None` for the scenario's initial setting.
     pub loss_by: Option<EventId>,
-    /// The kinds that are lost on it, a bit for each, and the action that said so.
+    /// A bit mask of the message kinds to drop, and the action that set it.
     pub filter: Option<(u32, EventId)>,
-    /// What the cut holds, in order: places in the table of flights.
+    /// The slots of the held messages, oldest first.
     held: VecDeque<u32>,
-    /// When the last message sent arrives: the next one comes after it.
+    /// The arrival time of the last message sent, used to keep messages in order.
     last_due: Time,
     sent: [u32; Kind::COUNT],
 }
@@ -118,38 +120,39 @@ impl Link {
     }
 }
 
+/// The state of all links and messages in flight.
 #[derive(Clone, Debug, Default)]
 pub struct Wire {
     monitors: usize,
     links: Vec<Link>,
-    /// By link: how long each of its messages takes.
+    /// The generator for each link's latencies.
     chances: Vec<Chance>,
     flights: Vec<Option<Flight>>,
     free: Vec<u32>,
-    /// The places of those that fly, in their order: a cut may hold thousands.
+    /// The sorted slots of messages that are not held. Avoids scanning the thousands that a cut can hold.
     flying: Vec<u32>,
     counts: [u32; Kind::COUNT],
     next_token: u32,
-    /// How long a message takes where a link says nothing else.
+    /// The default latency range.
     pub latency: (Span, Span),
     session: Session,
-    /// What those sessions need that are not lossless; empty where they are.
+    /// Empty unless the session model is lossy.
     lossy: Lossy,
     messenger: Messenger,
-    /// What is to be done to messages as soon as they are sent.
+    /// Actions on messages that have not been sent yet.
     awaited: Vec<Order>,
 }
 
-/// The two ends of a link, the sending one first.
+/// A link's sender and receiver.
 pub type Ends = (MonId, MonId);
 
-/// The two ends of every link, in the order in which links are kept.
+/// Returns the ends of every link, in storage order.
 pub fn all_links(monitors: usize) -> impl Iterator<Item = Ends> {
     let ids = move || (0..monitors).map(|i| MonId(i as u8));
     ids().flat_map(move |from| ids().map(move |to| (from, to)))
 }
 
-/// Why a message is lost as it is sent, and the event that explains it; `None`: it isn't lost.
+/// The reason why a message was lost on sending, and the event responsible. `None` if it was not lost.
 pub type LostAtOnce = Option<(Loss, Option<EventId>)>;
 
 impl Wire {
@@ -196,7 +199,7 @@ impl Wire {
         self.links.len() * size_of::<(Link, Chance)>() + self.flights.len() * size_of::<Flight>() + sides
     }
 
-    /// The messages on their way, in no order that means anything.
+    /// Returns all messages in flight, including held ones, in arbitrary order.
     pub fn flights(&self) -> impl Iterator<Item = &Flight> {
         self.flights.iter().flatten()
     }
@@ -205,7 +208,7 @@ impl Wire {
         self.flying.iter().filter_map(|slot| self.flights[*slot as usize].as_ref())
     }
 
-    /// Those that are held on their way from one monitor to another, from the oldest on.
+    /// Returns the messages held on a link, oldest first.
     pub fn held(&self, from: MonId, to: MonId) -> impl ExactSizeIterator<Item = Option<&Flight>> {
         self.link(from, to).held.iter().map(|slot| self.flights[*slot as usize].as_ref())
     }
@@ -214,13 +217,12 @@ impl Wire {
         &self.counts
     }
 
-    /// The message on its way that has this address: the `ordinal`th of its kind on the link. `None`: it isn't on its
-    /// way (yet, or any more).
+    /// Returns the `ordinal`th message of its kind on a link, if it is currently in flight.
     pub fn find(&self, kind: Kind, from: MonId, to: MonId, ordinal: u32) -> Option<&Flight> {
         self.flights().find(|flight| flight.is_at(Address { kind, from, to, ordinal }))
     }
 
-    /// Sends a message: it flies, or something holds it. Or it is lost at once; then it says why.
+    /// Schedules or holds a message. Returns the reason if it is lost immediately.
     pub fn send(&mut self, now: Time, sent_by: EventId, to: MonId, message: Message, queue: &mut Queue) -> LostAtOnce {
         let link = self.index(message.from, to);
         let kind = message.body.kind();
@@ -258,7 +260,7 @@ impl Wire {
         if self.awaited.is_empty() { lost } else { self.meet(now, slot, lost, queue) }
     }
 
-    /// Takes off the wire what a link has held longest, when it is too much ([`HELD_MAX`]).
+    /// Removes and returns a link's oldest held message if more than [`HELD_MAX`] messages are in flight.
     pub fn crowded_out(&mut self, from: MonId, to: MonId) -> Option<Flight> {
         if self.in_flight() <= HELD_MAX {
             return None;
@@ -281,7 +283,7 @@ impl Wire {
         slot
     }
 
-    /// Lets a message leave at this instant, now or later.
+    /// Samples a latency and schedules the arrival of a message that departs at `at`.
     fn fly(&mut self, at: Time, slot: u32, queue: &mut Queue) {
         let latency = self.latency;
         let Some(flight) = self.flights[slot as usize].as_mut() else {
@@ -292,7 +294,7 @@ impl Wire {
         let (shortest, longest) = link.latency.unwrap_or(latency);
         let mut due = at + self.chances[place].span(shortest, longest) + flight.delay;
         if self.session == Session::Lossy {
-            // Time goes on, however fast the network is.
+            // Time must advance, even with zero latency.
             due = due.max(at + Span(1));
         } else {
             due = due.max(link.last_due + Span(1));
@@ -323,7 +325,7 @@ impl Wire {
         }
     }
 
-    /// To whom an arrival goes; `None`: the message was lost or held since it was queued.
+    /// Returns the receiver of a queued arrival, or `None` if the message was since lost, held or rescheduled.
     pub fn receiver(&self, slot: u32, token: u32) -> Option<MonId> {
         let flight = self.flights.get(slot as usize)?.as_ref()?;
         (flight.due.is_some() && flight.token == token).then_some(flight.to)
@@ -336,7 +338,7 @@ impl Wire {
             self.rests(slot);
             self.counts[flight.message.body.kind() as usize] -= 1;
         }
-        // The room of a storm is not carried along for ever.
+        // Clear the table once it is empty, so that it does not stay large after a burst.
         if self.free.len() == self.flights.len() {
             self.flights.clear();
             self.free.clear();
@@ -344,8 +346,8 @@ impl Wire {
         flight
     }
 
-    /// Cuts one direction: what is on its way is held where it is. Gives what the cut loses instead, where there are no
-    /// sessions that keep anything, oldest first.
+    /// Cuts one direction of a link and holds its messages. In the lossy model, they are instead removed and returned,
+    /// oldest first.
     pub fn cut(&mut self, now: Time, (from, to): Ends, how: How, by: EventId, queue: &mut Queue) -> Vec<Flight> {
         let link = self.index(from, to);
         let before = self.links[link].cut_by;
@@ -362,7 +364,7 @@ impl Wire {
         Vec::new()
     }
 
-    /// Holds what is on its way and passes, behind nothing that was sent later.
+    /// Holds the messages on a link that match `predicate`, preserving the send order.
     fn hold(&mut self, now: Time, from: MonId, to: MonId, which: &dyn Fn(&Flight) -> bool) {
         let (mut held, mut last_due) = (VecDeque::new(), now);
         for slot in self.slots_between(from, to) {
@@ -370,7 +372,7 @@ impl Wire {
                 continue;
             };
             match flight.due {
-                // One that already stands before a paused receiver has arrived.
+                // A message that is only waiting for a paused receiver has already arrived.
                 Some(due) if due > now && which(flight) => {
                     flight.from_way = flight.progress(now);
                     flight.due = None;
@@ -386,12 +388,12 @@ impl Wire {
         link.last_due = last_due;
     }
 
-    /// From now on, loses all messages of these kinds in one direction.
+    /// Drops all future messages of the given kinds in one direction.
     pub fn filter(&mut self, from: MonId, to: MonId, kinds: &[Kind], by: EventId) {
         self.link_mut(from, to).filter = Some((kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u32), by));
     }
 
-    /// Heals one direction: nothing is filtered any more, and what was held is sent on, in order.
+    /// Heals one direction of a link: removes its filter, and releases held messages in order.
     pub fn heal(&mut self, now: Time, from: MonId, to: MonId, queue: &mut Queue) {
         let link = self.index(from, to);
         self.links[link].filter = None;
@@ -409,7 +411,7 @@ impl Wire {
         self.links[link].last_cut = Some((by, passes));
     }
 
-    /// Lets what is held leave at this instant, in order.
+    /// Transmits a link's held messages in order, departing at `at`.
     fn send_on(&mut self, at: Time, from: MonId, to: MonId, queue: &mut Queue) {
         for slot in std::mem::take(&mut self.link_mut(from, to).held) {
             self.fly(at, slot, queue);
@@ -420,7 +422,7 @@ impl Wire {
         self.link(from, to).latency.unwrap_or(self.latency)
     }
 
-    /// The links between two monitors, both ways, or all there are.
+    /// Returns both directions between two monitors, or all links if `ends` is `None`.
     fn links_of(&mut self, ends: Option<Ends>) -> impl Iterator<Item = &mut Link> {
         let meant = move |(from, to)| ends.is_none_or(|(a, b)| (from, to) == (a, b) || (from, to) == (b, a));
         all_links(self.monitors).zip(&mut self.links).filter(move |(ends, _)| meant(*ends)).map(|(_, link)| link)
@@ -440,11 +442,11 @@ impl Wire {
         }
     }
 
-    /// The sessions of a monitor end: what is gone with them is taken off the wire, oldest first. What stands before a
-    /// paused receiver has arrived, and outlives its sender.
+    /// Ends a monitor's sessions and returns the lost messages, oldest first. Outgoing messages that are waiting for a
+    /// paused receiver have already arrived, and are kept.
     pub fn end_sessions(&mut self, now: Time, mon: MonId, end: End) -> Vec<Flight> {
         if self.session == Session::Lossy {
-            // Nobody is there any more for what is on its way to it. What it has sent goes its way.
+            // Without sessions, only incoming messages are lost.
             return self.take_all(&|flight| flight.to == mon);
         }
         if self.session == Session::Messenger {
@@ -454,7 +456,7 @@ impl Wire {
             let (out, back) = (self.index(mon, other), self.index(other, mon));
             self.links[out].held.clear();
             self.links[back].held.clear();
-            // A new session has nothing to come after but what still arrives of the old one.
+            // A new session is ordered only after the old session's surviving messages.
             self.links[back].last_due = Time::ZERO;
             if matches!(end, End::Broken | End::Silent) {
                 self.links[out].last_due = Time::ZERO;

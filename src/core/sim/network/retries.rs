@@ -1,33 +1,31 @@
-//! How an end of a connection tries again and again: its kernel a packet that isn't acknowledged, its messenger a
-//! connection that doesn't come about.
+//! Retry schedules for TCP retransmission and messenger reconnection.
 
 use crate::mon::{Span, Time};
 use crate::sim::Chance;
 
-/// The messenger's first wait before it connects again (`ms_initial_backoff`), and its longest (`ms_max_backoff`).
+/// The messenger's initial and maximum reconnect delays (`ms_initial_backoff` and `ms_max_backoff`).
 const BACKOFF: (Span, Span) = (Span::from_ms(200), Span::from_secs(15));
 
-/// The longest wait of a messenger before it connects again.
 pub(super) const LONGEST_WAIT: Span = BACKOFF.1;
 
-/// The kernel's shortest wait for an acknowledgement, and its longest.
+/// The kernel's minimum and maximum retransmission timeouts.
 const RETRANSMISSION: (Span, Span) = (Span::from_ms(200), Span::from_secs(120));
 
-/// What an acknowledgement takes longer than the way there and back, on the average of a connection.
+/// The range of a connection's average acknowledgment delay, in addition to the round-trip time.
 const ACK_DELAY: (Span, Span) = (Span::from_ms(6), Span::from_ms(18));
 
-/// After so many tries the kernel gives the connection up, and it is the messenger's turn.
+/// The number of retransmissions after which the kernel closes the connection and the messenger reconnects.
 const RETRANSMISSIONS_MAX: u8 = 15;
 
-/// The kernel's shortest tick.
+/// The finest resolution of the kernel's timer wheel.
 const TICK: Span = Span::from_ms(4);
 
-/// How long a messenger waits before it connects again, when it waited this long before.
+/// Returns the reconnect delay that follows `previous`.
 pub(super) fn next_wait(last: Span) -> Span {
     Span(last.0 * 2).clamp(BACKOFF.0, BACKOFF.1)
 }
 
-/// Tries that come at ever longer intervals.
+/// A retry schedule with exponential backoff.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Tries {
     next: Time,
@@ -36,12 +34,12 @@ pub(super) struct Tries {
 }
 
 impl Tries {
-    /// A packet that left at `sent` is not acknowledged: the first try comes after the time-out of its connection.
+    /// Creates the schedule for an unacknowledged packet. The first retry is `timeout` after `sent_at`.
     pub(super) fn of_packet(sent: Time, timeout: Span) -> Self {
         Self { next: sent + timeout, wait: Span(timeout.0 * 2), packets_left: RETRANSMISSIONS_MAX }
     }
 
-    /// The first try at this instant or later; all before it were in vain.
+    /// Treats all retries before `now` as failed, and returns the time of the next one.
     pub(super) fn first_from(&mut self, now: Time) -> Time {
         while self.next < now {
             self.fail();
@@ -49,7 +47,7 @@ impl Tries {
         self.next
     }
 
-    /// The next try is in vain, too; gives the one after it.
+    /// Treats the next retry as failed, and returns the time of the one after it.
     pub(super) fn fail(&mut self) -> Time {
         self.next = fires(self.next + self.wait, self.wait);
         self.wait = Span(self.wait.0 * 2);
@@ -57,28 +55,26 @@ impl Tries {
             self.packets_left -= 1;
             self.wait = self.wait.min(RETRANSMISSION.1);
         } else {
-            // The kernel gives the connection up, and it is the messenger's turn.
+            // The kernel has closed the connection, so the messenger's backoff applies.
             self.wait = self.wait.min(BACKOFF.1);
         }
         self.next
     }
 }
 
-/// How long a connection waits for an acknowledgement, when a message takes this long.
+/// Samples the retransmission timeout of a link with the given message latency.
 pub(super) fn timeout(latency: (Span, Span), chance: &mut Chance) -> Span {
     let (there, back) = own_latency(latency);
     RETRANSMISSION.0 + there + back + chance.span(ACK_DELAY.0, ACK_DELAY.1)
 }
 
-/// What a packet takes at least and at most when a message takes this long: the threads of the monitors, which make
-/// messages slow at times, have no part in it.
+/// Estimates the packet latency range from the message latency range, which also includes delays in monitor threads.
 pub(super) fn own_latency((shortest, longest): (Span, Span)) -> (Span, Span) {
     (shortest, shortest + Span((longest - shortest).0 / 4))
 }
 
-/// When a kernel's timer fires that was set for `at` and runs for `wait`: its wheel turns the more coarsely the longer
-/// the timer runs, by up to an eighth. All hosts keep the same time here, so that what they retry falls together, as it
-/// does between real monitors on one host.
+/// Rounds a deadline up as the kernel's timer wheel does, by up to an eighth of `delay`. All hosts share one wheel, so
+/// their retries coincide, like those of real monitors on a single host.
 fn fires(at: Time, wait: Span) -> Time {
     const SLOTS: u64 = 63;
     let mut tick = TICK;

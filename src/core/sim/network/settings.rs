@@ -1,14 +1,14 @@
-//! How messages travel between monitors, as a scenario sets it.
+//! The network settings of a scenario.
 
 use crate::mon::{Span, named};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Network {
-    /// The shortest and the longest time a message takes, both included.
+    /// The minimum and maximum message latency, inclusive.
     pub latency: (Span, Span),
-    /// How much of what is sent is lost: messages of a lossy session, packets of a messenger's.
+    /// The loss rate, which applies to messages in lossy sessions and to packets in messenger sessions.
     pub loss: Share,
-    /// How many messages arrive twice, in lossy sessions.
+    /// The fraction of messages that are duplicated in lossy sessions.
     pub duplicate: Share,
     pub session: Session,
 }
@@ -24,7 +24,7 @@ impl Default for Network {
     }
 }
 
-/// A part of a whole, in millionths: from 0 to a million.
+/// A fraction from 0 to 1, in parts per million.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Share(pub u32);
 
@@ -34,22 +34,22 @@ impl Share {
 }
 
 named! {
-    /// What a session between two monitors promises.
+    /// The delivery guarantees between two monitors.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     pub enum Session by name {
-        /// Ordered; kept during a cut and delivered after the heal; gone when an end dies.
+        /// Messages are ordered, held until a cut is healed, and lost when either process dies.
         #[default]
         Lossless => "lossless",
-        /// As real clusters do it: what a cut or a lost packet holds up is tried again and again, at ever longer
-        /// intervals; one-way silence stops both ways; the peers of a restarted monitor may refuse it for a while.
+        /// Models real clusters: lost packets are retransmitted with backoff, a one-way cut stalls both directions, and
+        /// peers can refuse a restarted monitor for a while.
         Messenger => "messenger",
-        /// No session at all: every message on its own, lost, doubled or overtaken as the network has it.
+        /// No session: each message can be lost, duplicated or reordered.
         Lossy => "lossy",
     }
 }
 
 impl Session {
-    /// Can something be lost in it on the way?
+    /// Returns whether the model supports a loss rate.
     pub const fn may_lose(self) -> bool {
         !matches!(self, Self::Lossless)
     }

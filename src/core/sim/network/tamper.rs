@@ -1,10 +1,10 @@
-//! What is done by hand to one message: it is lost, comes later, comes twice, or comes now.
+//! Actions on a single message: drop, delay, duplicate or deliver immediately.
 
 use super::{Flight, LostAtOnce, Wire};
 use crate::mon::{Span, Time};
 use crate::sim::{Address, Deed, EventId, Loss, Queue, Session};
 
-/// What is to be done to a message, and the event that says so.
+/// A request to tamper with a message, and the event that made it.
 #[derive(Clone, Copy, Debug)]
 pub struct Order {
     pub message: Address,
@@ -13,21 +13,22 @@ pub struct Order {
 }
 
 impl Wire {
-    /// Does something to the message of that address; gives it when it is lost by that. One that is still to be sent is
-    /// waited for; one that isn't on its way any more is left alone.
+    /// Tampers with a message, and returns it if it is dropped. The order is deferred if the message has not been sent
+    /// yet, and ignored if it is no longer in flight.
     pub fn meddle(&mut self, now: Time, order: Order, queue: &mut Queue) -> Option<Flight> {
         let message = order.message;
         if message.ordinal > self.link(message.from, message.to).sent[message.kind as usize] {
             self.awaited.push(order);
             return None;
         }
-        // One that stands before a paused receiver has arrived.
+        // A message that is only waiting for a paused receiver has already arrived.
         let under_way = |flight: &Flight| flight.due.is_none_or(|due| due > now);
         let slots = self.slots_in_order(&|flight| flight.is_at(message) && under_way(flight));
         self.carry_out(now, *slots.first()?, order.deed, queue)
     }
 
-    /// A message was sent: does what was waiting for it. Says why it is lost, by this or before.
+    /// Applies the deferred orders for a message that was just sent. Returns the reason if it is lost, which can be the
+    /// earlier `loss`.
     pub(super) fn meet(&mut self, now: Time, slot: u32, lost: LostAtOnce, queue: &mut Queue) -> LostAtOnce {
         let mut waiting = Vec::new();
         let sent = |wire: &Self, one: &Address| wire.link(one.from, one.to).sent[one.kind as usize] >= one.ordinal;
@@ -92,7 +93,7 @@ impl Wire {
         }
     }
 
-    /// The messages on the same link, from the oldest on.
+    /// Returns the slots of all messages on the same link as `slot`, oldest first.
     fn companions(&self, slot: u32) -> Vec<u32> {
         let Some(flight) = &self.flights[slot as usize] else {
             return Vec::new();
@@ -101,7 +102,7 @@ impl Wire {
         self.slots_between(from, to)
     }
 
-    /// It arrives at this later time; where there is an order, what follows comes after it.
+    /// Postpones a message until `due`. In an ordered session, later messages stay behind it.
     fn put_off(&mut self, slot: u32, due: Time, queue: &mut Queue) {
         self.schedule(slot, due, queue);
         if self.session == Session::Lossy {
@@ -125,7 +126,7 @@ impl Wire {
         }
     }
 
-    /// It arrives now, through a cut too; where there is an order, so does what comes before it.
+    /// Delivers a message immediately, even across a cut. In an ordered session, earlier messages arrive first.
     fn bring(&mut self, now: Time, slot: u32, queue: &mut Queue) {
         let before = if self.session == Session::Lossy {
             Vec::new()

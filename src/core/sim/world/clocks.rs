@@ -89,7 +89,8 @@ impl World {
         }
     }
 
-    /// All checks so far would have been clean, so each leader is still on the schedule that its victory started.
+    /// Schedules each leader's next check. All earlier checks would have been clean, so the schedule that started at
+    /// its victory still applies.
     fn schedule_first_timechecks(&mut self) {
         for i in 0..self.monitors.len() {
             let m = &self.monitors[i];
@@ -111,7 +112,7 @@ impl World {
         self.monitor(mon).state == State::Leader && self.process(mon).timecheck.is_some_and(|it| it.token == token)
     }
 
-    /// A new leader checks the clocks at once.
+    /// Runs a new leader's first time check immediately.
     pub(super) fn start_timechecks(&mut self, mon: MonId, victory: EventId, trace: &mut Trace) {
         if self.has_set_clocks && self.monitor(mon).state == State::Leader {
             self.timecheck(mon, 0, Some(victory), trace);

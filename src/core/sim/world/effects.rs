@@ -1,4 +1,4 @@
-//! What a monitor asks for is carried out: messages, timers, writes, the end of its process.
+//! Applies a monitor's effects: messages, timers, writes and process exits.
 
 use super::Arming;
 use super::record::short_path;
@@ -20,14 +20,14 @@ impl World {
                 self.queue.push(self.now + length, Due::Timer { mon, timer, token: arming.token });
             }
             Effect::Cancel(timer) => self.processes[i].timers[timer as usize] = None,
-            // The store is the monitor's own and was written; it takes no time.
+            // The monitor has already updated its store, and the write takes no virtual time.
             Effect::Persist(_) => {}
             Effect::QueueWrite => {
                 let arming = self.arm(cause);
                 self.processes[i].write = Some(arming);
                 self.queue.push(self.now, Due::Write { mon, token: arming.token });
             }
-            // It is for the checker to see.
+            // Only the invariant checker uses this effect.
             Effect::Committed { .. } => {}
             Effect::SpeakAs(rank) => self.processes[i].rank = rank,
             Effect::DropSessions => self.drop_sessions(mon, End::Dropped, Loss::SessionDropped, cause, trace),
@@ -63,14 +63,14 @@ impl World {
     }
 
     fn send(&mut self, mon: MonId, to: Addr, body: Body, cause: EventId, trace: &mut Trace) {
-        // An address that is nobody's is nobody to send to.
+        // Ignore messages to an address on which no monitor listens.
         let Some(receiver) = self.owner(to) else {
             return;
         };
         let m = &self.monitors[mon.index()];
         let message = Message {
             from: mon,
-            // The monitor may have another rank by now, when it bootstrapped after this.
+            // Not `monitor.rank`, which differs if the monitor bootstrapped after producing this effect.
             source: self.processes[mon.index()].rank,
             addr: m.addr,
             con_features: m.supported.con,
@@ -95,7 +95,7 @@ impl World {
         }
     }
 
-    /// Records that a message is lost; `sent` is the event of its send, `send` its record.
+    /// Records the loss of a message, given its send event and that event's id.
     fn lose(&mut self, send: &Event, sent: EventId, loss: Loss, because: Option<EventId>, trace: &mut Trace) {
         let draft = Event {
             kind: EventKind::Drop,
@@ -125,13 +125,13 @@ impl World {
         }
     }
 
-    /// Records that a message is lost that was on its way.
+    /// Records the loss of a message in flight.
     pub(in crate::sim) fn lose_flight(&mut self, flight: &Flight, loss: Loss, because: EventId, trace: &mut Trace) {
         let send = self.draft_about(&flight.message.body, EventKind::Drop, flight.message.from, flight.to);
         self.lose(&send, flight.sent_by, loss, Some(because), trace);
     }
 
-    /// A process ends: memory and sessions are gone, the disk stays.
+    /// Ends a process, discarding its memory and sessions but keeping its store.
     pub(in crate::sim) fn end_process(&mut self, mon: MonId, end: End, because: EventId, trace: &mut Trace) {
         let i = mon.index();
         let before = self.draft(EventKind::State, Some(mon));

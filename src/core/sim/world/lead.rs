@@ -1,7 +1,7 @@
-//! Who leads, whether maps can be updated, and for how long not.
+//! Tracks the current leader, the startup period and outages.
 //!
-//! Maps can be updated while a leader has its whole quorum running, reachable both ways and following it, whether
-//! or not anybody has noticed that this is over.
+//! Maps can be updated while every member of a leader's quorum is running, reachable in both directions, and following
+//! it. An outage starts as soon as that stops being true, even before a monitor detects it.
 
 use super::start::FSID;
 use crate::mon::{Kind, MonId, Monitor, RankSet, Span, State, Time};
@@ -13,7 +13,7 @@ const ELECTION_RACE: Span = Span::from_secs(1);
 /// If the same quorum is elected again more often than this, that is an election storm and not startup.
 const MAX_STARTUP_REPEATS: u8 = 3;
 
-/// What it took to form the first quorum with a committed monmap. The elections that directly follow are included if no
+/// Statistics up to the first quorum with a committed monmap. The elections that directly follow are included if no
 /// action precedes them, and they only add monitors that missed the first one, or restore a quorum that a race undid.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Startup {
@@ -32,13 +32,13 @@ pub(crate) struct Startup {
 pub(crate) struct Outages {
     pub(super) since: Option<Time>,
     longest: Span,
-    /// The longest since the last [`Self::restart_count`], the running one left out.
+    /// The longest finished outage since the last [`Self::reset_recent`].
     longest_recent: Span,
-    /// All of them together, the running one left out.
+    /// The total duration of finished outages.
     before: Span,
 }
 
-/// One begins at 0 s.
+/// A run starts in an outage.
 impl Default for Outages {
     fn default() -> Self {
         Self { since: Some(Time::ZERO), longest: Span::ZERO, longest_recent: Span::ZERO, before: Span::ZERO }
@@ -78,7 +78,7 @@ impl Outages {
 }
 
 impl World {
-    /// A monitor's state or epoch has changed.
+    /// Recomputes the leader after a monitor's state or epoch changes.
     pub(super) fn find_leader(&mut self) {
         self.leader = self.monitors.iter().find(|m| self.leads(m)).map(|m| m.id);
         self.leaderless.note(self.leader.is_none(), self.now);
@@ -120,7 +120,7 @@ impl World {
         self.unwritable.restart_count();
     }
 
-    /// If a quorum has formed, nothing that happens from now on is part of the startup.
+    /// Ends the startup period, provided that a quorum has formed.
     pub(in crate::sim) const fn finish_startup(&mut self) {
         if let Some(startup) = &mut self.startup {
             startup.is_final = true;

@@ -1,4 +1,4 @@
-//! What can be seen of the world without touching it.
+//! Accessors and queries on a [`World`].
 
 use std::sync::Arc;
 
@@ -13,20 +13,20 @@ impl World {
         self.now
     }
 
-    /// When the next entry of the queue falls due; `None`: nothing will ever happen by itself.
+    /// Returns the time of the next queue entry, or `None` if the queue is empty.
     pub fn next_at(&self) -> Option<Time> {
         self.queue.peek().map(|(at, _)| at)
     }
 
-    /// The monitors, by identity.
+    /// Returns the monitors, indexed by [`MonId`].
     pub fn monitors(&self) -> &[Monitor] {
         &self.monitors
     }
 
-    /// Whose address that is; `None`: nobody's.
+    /// Returns the monitor that listens on `addr`, if any.
     pub fn owner(&self, addr: Addr) -> Option<MonId> {
         let usual = self.owners.get(addr.0 as usize).copied().filter(|id| self.monitor(*id).addr == addr);
-        // Somebody may listen elsewhere than everybody thinks.
+        // A monitor can listen on a different address from the one in its peers' monmaps.
         usual.or_else(|| self.monitors.iter().find(|m| m.addr == addr).map(|m| m.id))
     }
 
@@ -34,18 +34,18 @@ impl World {
         self.owners.iter().copied()
     }
 
-    /// The newest monmap of this cluster that anybody uses, down or not; who has not joined comes after those who have.
+    /// Returns this cluster's newest monmap on any monitor, up or down, preferring monitors that have joined a quorum.
     pub fn newest_map(&self) -> Option<&Arc<MonMap>> {
         let key = |m: &&Monitor| (m.monmap.fsid == FSID, m.has_ever_joined, m.monmap.epoch);
         self.monitors.iter().max_by_key(key).map(|m| &m.monmap)
     }
 
-    /// The starting rank of a monitor, which names it for good; those without a seat are numbered on.
+    /// Returns a monitor's starting rank, which never changes. Non-members are numbered after the members.
     pub fn starting_rank(&self, mon: MonId) -> Rank {
         self.starting_ranks[mon.index()]
     }
 
-    /// The rank of a monitor in the newest map; `None`: it has no seat there.
+    /// Returns a monitor's rank in the newest monmap, or `None` if it is not a member.
     pub fn seat_of(&self, mon: MonId) -> Option<Rank> {
         self.newest_map()?.rank_of_addr(self.monitor(mon).addr)
     }
@@ -58,17 +58,17 @@ impl World {
         &self.processes[mon.index()]
     }
 
-    /// Links and messages on their way.
+    /// Returns the links and the messages in flight.
     pub const fn wire(&self) -> &Wire {
         &self.wire
     }
 
-    /// About how many bytes a clone takes.
+    /// Returns the approximate size of a clone, in bytes.
     pub const fn weight(&self) -> usize {
         self.wire.weight() + self.monitors.len() * (size_of::<Monitor>() + size_of::<Process>())
     }
 
-    /// The groups of the partition in force: every link between them is still cut.
+    /// Returns the groups of the latest partition, or an empty slice if any link between them was healed.
     pub fn partition(&self) -> &[Vec<MonId>] {
         let cut = |a: MonId, b: MonId| self.wire.link(a, b).cut_by.is_some();
         let holds = self.groups.iter().enumerate().all(|(i, group)| {
@@ -78,7 +78,7 @@ impl World {
         if holds { &self.groups } else { &[] }
     }
 
-    /// The monitor in state leader whose whole quorum follows it in its epoch.
+    /// Returns the leader whose whole quorum is following it in its epoch.
     pub const fn leader(&self) -> Option<MonId> {
         self.leader
     }
@@ -87,12 +87,12 @@ impl World {
         self.leaderless.since
     }
 
-    /// The longest time without a leader, up to an instant between the latest event and the next one.
+    /// Returns the longest time without a leader as of `at`, which must be between the latest event and the next.
     pub fn longest_outage_by(&self, at: Time) -> Span {
         self.leaderless.longest(at)
     }
 
-    /// The leader under which maps can be updated: its whole quorum runs, hears it, is heard and follows it.
+    /// Returns the leader if it can update maps: its whole quorum is running, reachable and following it.
     pub const fn serving(&self) -> Option<MonId> {
         self.serving
     }
@@ -101,17 +101,18 @@ impl World {
         self.unwritable.since
     }
 
-    /// The longest time in which no map could be updated, up to an instant between the latest event and the next one.
+    /// Returns the longest time with map updates blocked as of `at`, which must be between the latest event and the
+    /// next.
     pub fn longest_unwritable_by(&self, at: Time) -> Span {
         self.unwritable.longest(at)
     }
 
-    /// All time so far in which no map could be updated.
+    /// Returns the total time with map updates blocked.
     pub fn unwritable(&self) -> Span {
         self.unwritable.all(self.now)
     }
 
-    /// `None` until the first quorum has formed.
+    /// Returns the startup statistics, or `None` until the first quorum has formed.
     pub(crate) const fn startup(&self) -> Option<Startup> {
         self.startup
     }
@@ -133,8 +134,7 @@ impl World {
         ranked.filter_map(|(rank, member)| Some((Rank(rank as u8), self.owner(member.addr)?)))
     }
 
-    /// The place of the last action in the run's list, a boot left out, and for how long no map could be updated
-    /// since then.
+    /// Returns the script index of the last action other than a boot, and the time with map updates blocked since then.
     pub fn last_deed(&self) -> Option<(u32, Span)> {
         self.last_deed.map(|(index, before)| (index, self.unwritable() - before))
     }
@@ -143,13 +143,13 @@ impl World {
         self.victories
     }
 
-    /// The properties that were broken, and the events that broke them.
+    /// Returns the violated properties, with the events that record the violations.
     pub fn violations(&self) -> &[(EventId, Property)] {
         &self.violations
     }
 
-    /// Does everybody in this monitor's map hear everybody else in time, and answer? A message on its way for half an
-    /// election timer does not: the answer may be as slow.
+    /// Returns whether all members of this monitor's monmap are running, participating and connected, and no message is
+    /// late.
     pub(in crate::sim) fn is_calm(&self, mon: MonId) -> bool {
         let map = &self.monitor(mon).monmap;
         let ids = || map.members.iter().filter_map(|member| self.owner(member.addr));
@@ -163,7 +163,8 @@ impl World {
             && !self.wire.flights().any(|flight| self.is_late(flight))
     }
 
-    /// Has this message been on its way for half an election timer?
+    /// Returns whether a message has been in flight for half the election timeout, so that an equally slow reply would
+    /// miss it.
     pub(super) fn is_late(&self, flight: &Flight) -> bool {
         self.now.since(flight.sent).0 * 2 >= self.monitor(flight.to).options.mon_election_timeout.0
     }
@@ -174,22 +175,22 @@ impl World {
         mon.map_or_else(|| self.processes.iter().any(took), |mon| self.processes.get(mon.index()).is_some_and(took))
     }
 
-    /// The rolling hash of every event so far: two runs with equal hashes are the same run.
+    /// Returns the rolling hash of all events so far, which identifies the run.
     pub const fn hash(&self) -> u64 {
         self.hash
     }
 
-    /// The id of the latest event; 0: none yet.
+    /// Returns the id of the latest event, or 0 if there is none.
     pub const fn last_event(&self) -> u32 {
         self.last_event
     }
 
-    /// Asks to look closely at an event when it comes; used on a clone that replays up to it.
+    /// Requests that the details of a future event be captured. Used on a clone that replays up to that event.
     pub fn watch(&mut self, event: EventId) {
         self.watch = Some(event);
     }
 
-    /// What was seen of the event asked for.
+    /// Returns the details requested with [`Self::watch`].
     pub fn watched(self) -> Option<Watched> {
         self.watched.map(|watched| *watched)
     }
@@ -198,8 +199,8 @@ impl World {
         self.processes[mon.index()].timers[timer as usize]
     }
 
-    /// What explains that `mon` heard nothing of `peer` since an instant: a death, a pause or a cut, even one that has
-    /// ended since; or that it left the quorum, or went back to probing itself.
+    /// Returns the event that explains why `mon` received nothing from `peer` after `since`: a crash, pause or cut,
+    /// even one that has ended, or the peer's exit from the quorum or return to probing.
     pub(in crate::sim) fn silence_of(&self, mon: MonId, peer: MonId, since: (EventId, Time)) -> Option<EventId> {
         let process = self.process(peer);
         let lately = |past: Option<(EventId, Time)>| past.filter(|(_, end)| *end > since.1).map(|(by, _)| by);

@@ -1,5 +1,4 @@
-//! The cluster and its network at an instant of virtual time, and the one way it goes on: one entry of the queue at a
-//! time.
+//! The state of the cluster and its network, and the event loop that advances it one queue entry at a time.
 
 mod clocks;
 mod effects;
@@ -28,34 +27,34 @@ use record::short_path;
 
 #[derive(Clone, Debug, Default)]
 pub struct Process {
-    /// Does it run (paused or not)?
+    /// Whether the process exists, even if it is paused.
     pub up: bool,
     pub paused_by: Option<EventId>,
     pub since: Time,
-    /// What ended it last, if something did; it runs again since `since` when it is up.
+    /// The event that last ended the process. Remains set after a restart.
     pub ended_by: Option<EventId>,
-    /// The pause before, and when it ended.
+    /// The previous pause, and the time at which it ended.
     pub last_pause: Option<(EventId, Time)>,
-    /// The command by which it left the quorum, while it takes no part.
+    /// The command that made the monitor exit the quorum, while it is not participating.
     pub exited_by: Option<EventId>,
-    /// The timer that sent it back to probing last.
+    /// The latest timeout that sent the monitor back to probing.
     pub gave_up_by: Option<EventId>,
     /// The latest clock jump that moved its timers.
     pub jump: Option<Jump>,
     pub starts: Starts,
-    /// Has it a seat in the first map? (One without takes no part in a `boot` of everybody.)
+    /// Whether the monitor starts as a monmap member. A `boot` without arguments skips non-members.
     pub seat: bool,
     pub capable: bool,
-    /// What fell or falls due while it is paused, as the queue came to it.
+    /// The queue entries deferred while the process is paused.
     pub(super) waiting: Vec<(Time, Due)>,
-    /// The rank that its messages carry.
+    /// The source rank of outgoing messages.
     rank: Option<Rank>,
-    /// The SIGTERM that a stopped process has not seen yet.
+    /// The SIGTERM that is pending while the process is paused.
     pub(super) terminated_by: Option<EventId>,
     timers: [Option<Arming>; Timer::ALL.len()],
     /// The commit that is queued for the disk.
     write: Option<Arming>,
-    /// Its next time check, if it is the leader.
+    /// The next time check, if the monitor is the leader.
     timecheck: Option<Timecheck>,
     taken: [u64; BRANCHES.len().div_ceil(64)],
 }
@@ -67,15 +66,15 @@ pub(super) struct Arming {
     pub(super) at: Time,
 }
 
-/// Everything that is true at an instant. A clone of it is a place to come back to.
+/// The complete simulation state at one instant. A clone serves as a snapshot.
 #[derive(Clone, Debug, Default)]
 pub struct World {
     pub(super) now: Time,
     pub(super) monitors: Vec<Monitor>,
     owners: Vec<MonId>,
-    /// The locations that sites stand for: those of the monitors, and others that came later.
+    /// The location name of each `Site`: one entry per monitor, followed by locations added during the run.
     sites: Vec<Option<String>>,
-    /// Everybody's starting rank, numbered on for those without a seat.
+    /// Each monitor's starting rank. Non-members are numbered after the members.
     starting_ranks: Vec<Rank>,
     pub(super) processes: Vec<Process>,
     pub(super) wire: Wire,
@@ -83,34 +82,34 @@ pub struct World {
     pub(super) losses: Losses,
     pub(super) checker: Checker,
     checked: bool,
-    /// How many must follow a leader, where somebody may lead by a map of its own; else 0.
+    /// The quorum size that a leader needs if monitors start with different monmaps, and otherwise 0.
     most: usize,
-    /// The groups of the latest partition; whether it still holds, the cuts say.
+    /// The groups of the latest partition, which may since have been partly healed.
     pub(super) groups: Vec<Vec<MonId>>,
     last_event: u32,
     next_token: u32,
-    /// The number of the next value that somebody wants committed.
+    /// The next value to use for a requested commit.
     pub(super) next_value: u32,
     hash: u64,
     victories: u32,
     startup: Option<Startup>,
     violations: Vec<(EventId, Property)>,
-    /// Room for what the checker finds, reused.
+    /// A reusable buffer for the checker's results.
     broken: Vec<Broken>,
     leader: Option<MonId>,
     pub(crate) leaderless: Outages,
     serving: Option<MonId>,
     unwritable: Outages,
-    /// The place of the last action in the run's list, and the time in which no map could be updated before it.
+    /// The script index of the last action, and the total time with map updates blocked before it.
     pub(super) last_deed: Option<(u32, Span)>,
-    /// How many events there were so far in each stretch that somebody asked for.
+    /// The number of matching events for each filter registered with [`Self::count`].
     counts: Vec<(Stretch, u32)>,
     /// Whether any clock has been set. Until then, time checks can find nothing and are not scheduled.
     has_set_clocks: bool,
     /// The result of the latest time check.
     skews: Vec<Skew>,
     outcome: Outcome,
-    /// The event somebody wants to look at, and what was seen of it.
+    /// The event whose details are to be captured.
     watch: Option<EventId>,
     watched: Option<Box<Watched>>,
 }
@@ -121,7 +120,7 @@ pub struct Watched {
     pub before: Monitor,
     pub after: Monitor,
     pub steps: Vec<Step>,
-    /// What a message said; `None`: it was no message.
+    /// The message body, if the input was a message.
     pub said: Option<Body>,
 }
 
@@ -144,15 +143,15 @@ impl World {
         self.most == 0
     }
 
-    /// Switches the checking of properties on or off; it is on from the start, and costs little.
+    /// Enables or disables invariant checking, which is cheap and normally enabled.
     pub const fn set_checked(&mut self, checked: bool) {
         self.checked = checked;
     }
 
-    // -- going on
+    // The event loop
 
-    /// Takes the next entry from the queue and handles it; gives its event. `None`: it was nothing that happens to a
-    /// monitor, or the queue is empty.
+    /// Handles the next queue entry and returns its event. Returns `None` if the queue is empty, or if the entry
+    /// records no event.
     pub fn step(&mut self, trace: &mut Trace) -> Option<EventId> {
         let (at, due) = self.queue.pop()?;
         self.now = at;
@@ -170,8 +169,8 @@ impl World {
         event
     }
 
-    /// Handles everything that falls due up to `until`, which is then the present. However much that is: who plays what
-    /// strangers wrote takes single steps, and counts them.
+    /// Handles all entries due up to `until`, and advances the time to it. The work is unbounded, so for untrusted
+    /// scenarios, call [`Self::step`] with a limit instead.
     pub fn run_until(&mut self, until: Time, trace: &mut Trace) {
         while self.next_at().is_some_and(|at| at <= until) {
             self.step(trace);
@@ -179,12 +178,12 @@ impl World {
         self.wait_until(until);
     }
 
-    /// Time goes on, and nothing is handled. What falls due until then is late.
+    /// Advances the time to `until` without handling any queue entries.
     pub fn wait_until(&mut self, until: Time) {
         self.now = self.now.max(until);
     }
 
-    /// Clears the head of the queue of what was overtaken, and sets aside what waits for a paused process.
+    /// Pops entries until the first one is runnable, discarding canceled ones and deferring those of paused processes.
     pub(super) fn settle(&mut self) {
         while let Some((at, due)) = self.queue.peek() {
             let live = match due {
@@ -202,7 +201,7 @@ impl World {
                 Due::Timecheck { mon, token } => self.awaits_timecheck(mon, token).then_some(mon),
                 Due::Write { mon, token } => {
                     let queued = self.processes[mon.index()].write;
-                    // Something that could not wait may have completed it (MON-WAITWRITE).
+                    // The monitor may already have completed the write synchronously (MON-WAITWRITE).
                     let writing = self.monitors[mon.index()].paxos.phase.is_writing();
                     queued.is_some_and(|write| writing && write.token == token).then_some(mon)
                 }
@@ -222,7 +221,7 @@ impl World {
         let message = &flight.message;
         let draft = Event {
             cause: Some(flight.sent_by),
-            // One that left the quorum throws election messages away: because of the command.
+            // After `quorum exit`, the monitor discards election messages. Link them to that command.
             missing: self.processes[flight.to.index()].exited_by.filter(|_| matches!(message.body, Body::Election(_))),
             ..self.draft_about(&message.body, EventKind::Deliver, flight.to, message.from)
         };
@@ -263,7 +262,7 @@ impl World {
         self.handle(mon, Input::Written, draft, trace)
     }
 
-    /// Lets a monitor handle an input, records it, and carries out what it asks for.
+    /// Passes an input to a monitor, records the event, and applies the resulting effects.
     pub(super) fn handle(&mut self, mon: MonId, input: Input<'_>, draft: Event, trace: &mut Trace) -> EventId {
         let i = mon.index();
         let mut outcome = std::mem::take(&mut self.outcome);
@@ -306,12 +305,12 @@ impl World {
     }
 }
 
-/// Does this branch throw a message away that its sender waits to have answered? As good as a loss on the way.
+/// Returns whether the branch discards a message without replying, which the sender experiences as a loss.
 const fn swallows(branch: Branch) -> bool {
     matches!(branch, Branch::Gate2 | Branch::Gate3 | Branch::Dispatch1)
 }
 
-/// Does this branch keep an election message from the elector, or its vote from counting?
+/// Returns whether the branch keeps an election message from the elector, or keeps its vote from counting.
 const fn refuses(branch: Branch) -> bool {
     use Branch as B;
     let unread = matches!(branch, B::Gate2 | B::Gate3 | B::Dispatch1 | B::Dispatch2 | B::Dispatch3 | B::Dispatch5);

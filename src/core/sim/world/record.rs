@@ -1,4 +1,4 @@
-//! Events as the world records them, and counts of some.
+//! Builds, records and counts events.
 
 use crate::mon::message::Body;
 use crate::mon::{Branch, Kind, MonId, RankSet, State, Time};
@@ -6,10 +6,11 @@ use crate::sim::invariants::Broken;
 use crate::sim::trace::PATH_MAX;
 use crate::sim::{Event, EventId, EventKind, Property, Trace, World};
 
-/// So many broken properties are remembered. What breaks again and again says the same.
+/// The maximum number of violations to keep. Further ones are usually repeats.
 const VIOLATIONS_MAX: usize = 1_000;
 
-/// Events of a kind in a stretch of time, both ends included. The trace of a long run forgets them; their count stays.
+/// A filter for events of one kind in an inclusive time range. The world counts matches, because the trace of a long
+/// run evicts old events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
     pub kind: EventKind,
@@ -70,7 +71,7 @@ impl World {
         }
     }
 
-    /// An event about a monitor as it is now, not recorded yet.
+    /// Returns an unrecorded event, filled in with the monitor's current state.
     pub(in crate::sim) fn draft(&self, kind: EventKind, mon: Option<MonId>) -> Event {
         let m = mon.map(|mon| &self.monitors[mon.index()]);
         let (state, epoch) = m.map_or((State::Down, 0), |m| (m.state, m.elector.epoch()));
@@ -97,7 +98,7 @@ impl World {
         }
     }
 
-    /// The same of one about a message between it and another one.
+    /// Returns an unrecorded event for a message between `mon` and `peer`.
     pub(super) fn draft_about(&self, body: &Body, kind: EventKind, mon: MonId, peer: MonId) -> Event {
         Event {
             peer: Some(peer),
@@ -107,7 +108,7 @@ impl World {
         }
     }
 
-    /// Gives the event its number, folds it into the hash and hands it to the trace.
+    /// Assigns the event's id, folds the event into the hash, and appends it to the trace.
     pub(in crate::sim) fn record(&mut self, draft: Event, trace: &mut Trace) -> EventId {
         self.last_event += 1;
         let id = EventId(std::num::NonZeroU32::new(self.last_event).unwrap_or(std::num::NonZeroU32::MAX));
@@ -121,7 +122,7 @@ impl World {
     }
 }
 
-/// A path as an event records it: what is taken again and again (requests that waited for a quorum) is said once.
+/// Converts a path to the form stored in events, omitting repeated branches, such as those of queued requests.
 pub(super) fn short_path(choices: impl Iterator<Item = Branch>) -> [Option<Branch>; PATH_MAX] {
     let mut path = [None; PATH_MAX];
     let mut length = 0;

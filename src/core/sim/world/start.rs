@@ -1,4 +1,4 @@
-//! The world at 0 s: what is on everybody's disk.
+//! Builds the initial [`World`], including each monitor's store.
 
 use std::borrow::Cow;
 use std::ops::Deref;
@@ -17,7 +17,7 @@ use crate::sim::{Cluster, MonSpec, World};
 /// The election epoch on the disks of an existing cluster, unless the scenario says otherwise.
 const STORED_EPOCH: u32 = 2;
 
-/// The cluster's id; those of others come after it.
+/// The simulated cluster's fsid. Other clusters get higher values.
 pub(super) const FSID: u32 = 1;
 
 /// The argument of [`World::new`]: a cluster, or a scenario as in release `432a30c`.
@@ -39,7 +39,7 @@ impl<T: Deref<Target: ToCluster>> ToCluster for T {
 }
 
 impl World {
-    /// This cluster at 0 s: nobody runs, nothing is on its way.
+    /// Creates a world at time zero, with all monitors down.
     pub fn new(cluster: &impl ToCluster) -> Self {
         Self::from_cluster(&cluster.to_cluster())
     }
@@ -49,7 +49,7 @@ impl World {
         let disks = Disks::of(cluster);
         let monitors: Vec<Monitor> = (0..n).map(|i| disks.monitor(MonId(i as u8))).collect();
         let version = |m: &Monitor| m.store.paxos.last_committed;
-        // What a majority of the seats has was committed.
+        // A version counts as committed if a majority of the members has it.
         let seats = disks.first_map.members.len();
         let is_common = |least: &u64| monitors.iter().filter(|m| version(m) >= *least).count() > seats / 2;
         let newest = monitors.iter().map(version).filter(is_common);
@@ -72,7 +72,7 @@ impl World {
             processes: cluster.monitors.iter().map(process).collect(),
             wire: Wire::new(n, &cluster.network, cluster.seed),
             checker,
-            // What is promised is promised to monitors of one map.
+            // The invariants assume that all monitors start with the same monmap.
             checked: !apart,
             most: if apart { seats / 2 + 1 } else { 0 },
             owners: cluster.by_addr.clone(),
@@ -89,7 +89,7 @@ struct Disks<'a> {
     cluster: &'a Cluster,
     seats: Vec<MonId>,
     first_map: Arc<MonMap>,
-    /// The map that the others were made with, unless they have their own.
+    /// The default monmap of monitors that have never joined.
     seed_map: Arc<MonMap>,
 }
 
@@ -121,7 +121,7 @@ impl<'a> Disks<'a> {
         monitor.with(settings)
     }
 
-    /// A monitor that never joined has an empty store and a seed map.
+    /// Builds a monitor's initial store. If the monitor never joined, the store has only a seed monmap.
     fn store(&self, id: MonId, spec: &MonSpec) -> Store {
         let own = self.own_map(id, spec);
         let usual = match &own {
@@ -132,7 +132,7 @@ impl<'a> Disks<'a> {
         let (epoch, version) = if joined { (STORED_EPOCH, 1) } else { (0, 0) };
         let committed = own.clone().filter(|_| spec.is_apart());
         let monmap = own.unwrap_or_else(|| Arc::clone(if joined { &self.first_map } else { &self.seed_map }));
-        // Whoever missed a change of the map missed a version.
+        // A monitor that missed a monmap change also missed a Paxos version.
         let missed = monmap.fsid == FSID && (1..self.first_map.epoch).contains(&monmap.epoch);
         Store {
             election_epoch: spec.epoch.unwrap_or(epoch),
@@ -146,7 +146,7 @@ impl<'a> Disks<'a> {
         }
     }
 
-    /// The map of a monitor that has another one than everybody.
+    /// Returns the monitor's monmap if it differs from the cluster's.
     fn own_map(&self, id: MonId, spec: &MonSpec) -> Option<Arc<MonMap>> {
         let (members, epoch) = match &spec.own_map[..] {
             [] if !spec.is_apart() => return None,
@@ -166,7 +166,7 @@ impl<'a> Disks<'a> {
         Some(Arc::new(map))
     }
 
-    /// Somebody's other address comes after everybody's usual one.
+    /// Returns the address that a monitor listens on. `public_addr` overrides are numbered after all regular addresses.
     fn listens_at(&self, id: MonId) -> Addr {
         match self.cluster.monitors[id.index()].public_addr {
             Some(_) => Addr(MONITORS_MAX as u8 + id.0),
@@ -174,7 +174,7 @@ impl<'a> Disks<'a> {
         }
     }
 
-    /// Versions up to `last`: the first is the map, the oldest have been trimmed as a leader would have done it.
+    /// Builds a Paxos store with `map` as version 1, and with old versions trimmed as a leader would trim them.
     fn versions(&self, last: u64, map: &Arc<MonMap>) -> PaxosStore {
         if last == 0 {
             return PaxosStore::default();
@@ -200,7 +200,7 @@ fn addr_of(cluster: &Cluster, id: MonId) -> Addr {
     Addr(cluster.by_addr.iter().position(|owner| *owner == id).unwrap_or(id.index()) as u8)
 }
 
-/// Where a monitor stands: the place of the first one that stands there, too.
+/// Returns a monitor's site, which is the index of the first monitor with the same location.
 fn site_of(cluster: &Cluster, id: MonId) -> Option<Site> {
     let mine = cluster.monitors.get(id.index())?.location.as_deref()?;
     let first = cluster.monitors.iter().position(|spec| spec.location.as_deref() == Some(mine))?;

@@ -1,4 +1,4 @@
-//! SAFE-8 to 11.
+//! Tests that violations of SAFE-8 to SAFE-11 are detected.
 
 use super::*;
 
@@ -71,7 +71,7 @@ fn safe_10_two_quorums_apart() {
     assert!(run.reported().contains(&Broken { property: Property::QuorumsMeet, against: cause }));
 }
 
-/// The tracker with one report put in place of another.
+/// Returns a copy of the tracker with `change` applied to the report for `rank`.
 fn with_report(tracker: &ConnectionTracker, rank: u8, change: impl Fn(&mut ConnectionReport)) -> ConnectionTracker {
     let mut held: Held = (**tracker).clone();
     let mut report = ConnectionReport::clone(held.peer_reports.get(Rank(rank)).expect("it is known"));
@@ -86,7 +86,7 @@ fn safe_11_reports_that_get_older_or_are_overwritten() {
     let changes: [(u8, Change); 4] = [
         (1, |report| report.version -= 1),
         (1, |report| report.epoch -= 1),
-        // mon.a's own, which nobody else makes newer or older.
+        // mon.a's own report, which peers must not change.
         (0, |report| report.version += 1),
         (1, |report| {
             report.version += 1;

@@ -1,5 +1,5 @@
-//! Every property is broken on purpose once: what the checker has seen is a real run, and then a monitor comes up with
-//! something that no monitor does. Each time exactly that is reported, against the event that it contradicts.
+//! Tests that the checker detects a violation of each property. Each test runs a normal simulation, corrupts one
+//! monitor, and checks the reported property and the event that it contradicts.
 
 mod kept;
 mod votes;
@@ -26,19 +26,19 @@ const A: MonId = MonId(0);
 const B: MonId = MonId(1);
 const C: MonId = MonId(2);
 
-/// A cluster whose messages take 20 ms, and what is done to it.
+/// A test cluster with a fixed latency of 20 ms, and its script.
 #[derive(Clone, Copy)]
 struct Setup<'a> {
     monitors: usize,
-    /// Who boots at 0 s; empty: everybody.
+    /// The monitors to boot at time zero, or empty for all of them.
     boot: &'a [u8],
-    /// Modern rules; `None`: luminous.
+    /// The rules for the modern elector, or `None` for Luminous.
     rules: Option<Rules>,
-    /// What is done later, with the second.
+    /// Later actions, with their times in seconds.
     then: &'a [(u64, Action)],
 }
 
-/// Three that have settled: mon.a leads all of them.
+/// A stable quorum of three, led by mon.a.
 const SETTLED: Setup<'_> = booted(3, &[]);
 /// mon.a has three of five votes and waits for its timer.
 const CANDIDATE: Setup<'_> = booted(5, &[0, 1, 2]);
@@ -133,7 +133,7 @@ impl Run {
         self.effect(Effect::Send { to: self.monitor.addr, body: Body::Election(election) });
     }
 
-    /// The event of this run that `which` describes: the latest.
+    /// Returns the latest event that matches `predicate`. Panics if there is none.
     fn latest(&self, which: impl Fn(&Event) -> bool) -> Option<EventId> {
         let found = self.trace.events().iter().rev().find(|event| which(event));
         assert!(found.is_some(), "there is such an event");
@@ -194,7 +194,6 @@ fn an_assertion_that_fails() {
     run.finds_nothing();
 }
 
-/// What the world makes of it: an event that names both, and a line of the log that says what is wrong.
 #[test]
 fn a_violation_is_recorded_with_the_events_that_it_is_about() {
     let (mut world, mut trace) = played(SETTLED, 9_000);

@@ -1,4 +1,4 @@
-//! SAFE-1 to 7.
+//! Tests that violations of SAFE-1 to SAFE-7 are detected.
 
 use super::*;
 
@@ -47,7 +47,7 @@ fn victory() -> ElectionOp {
     ElectionOp::Victory { quorum: RankSet::below(3), quorum_features: 1, commands: true }
 }
 
-/// mon.a's timer fires while three of five have acked it, and it claims this.
+/// Makes mon.a, which has three of five acks, declare victory with `quorum` when its timer fires.
 fn candidate_wins(further: u32, quorum: &[u8]) -> Run {
     let mut run = run(CANDIDATE, 2_000, A);
     assert_eq!(run.elector().voters(), RankSet::below(3));
@@ -66,7 +66,7 @@ fn candidate_wins(further: u32, quorum: &[u8]) -> Run {
 #[test]
 fn safe_3_a_victory_without_those_who_acked() {
     candidate_wins(0, &[0, 1, 2]).finds_nothing();
-    // Too few; not the declarer; one who acked is left out.
+    // Each quorum is too small and omits a voter; the last two also omit the winner.
     for quorum in [&[0, 1][..], &[1, 2], &[1]] {
         let mut run = candidate_wins(0, quorum);
         run.reports(Property::Majority, run.reached_by(A));
@@ -75,7 +75,7 @@ fn safe_3_a_victory_without_those_who_acked() {
     let reached = early.reached_by(A);
     early.event.timer = None;
     early.reports(Property::Majority, reached);
-    // One who never acked is against SAFE-4 as well.
+    // Including a monitor that never acked also violates SAFE-4.
     let stranger = candidate_wins(0, &[0, 1, 2, 3]).reported();
     let properties: Vec<_> = stranger.iter().map(|each| each.property).collect();
     assert_eq!(properties, [Property::AcksOfTheRound, Property::Majority]);
@@ -101,7 +101,7 @@ fn safe_5_a_candidate_that_has_acked() {
     torn.elector().electing_me = true;
     torn.elector().acked_me.push((Rank(2), features));
     torn.reports(Property::OneVote, vote);
-    // It may not become a candidate again without starting, either.
+    // A monitor may only become a candidate again by starting an election.
     torn.elector().leader_acked = None;
     torn.reports(Property::OneVote, vote);
     torn.outcome.path.take(Branch::Start5);
@@ -132,7 +132,7 @@ fn safe_5_a_vote_that_gets_worse() {
     disallow.reports(Property::OneVote, given);
 }
 
-/// mon.d voted for mon.b in a round that goes by scores; mon.b's own decide who may take the vote over.
+/// Under the connectivity strategy, mon.d voted for mon.b, so mon.b's scores decide where the vote may move.
 #[test]
 fn safe_5_a_vote_that_moves_against_its_choice() {
     let mut run = run(booted(4, &[1, 2, 3]).by(Strategy::Connectivity), 2_000, MonId(3));
@@ -140,7 +140,7 @@ fn safe_5_a_vote_that_moves_against_its_choice() {
     let given = run.latest(|e| {
         e.kind == EventKind::Deliver && e.branches().any(|b| b == Branch::AConn7a) && e.mon == Some(MonId(3))
     });
-    // As good and a lower rank: mon.b would follow it.
+    // mon.a has an equal score and a lower rank, so mon.b would defer to it.
     run.logic().leader_acked = Some(Rank(0));
     run.finds_nothing();
     run.logic().leader_acked = Some(Rank(2));
@@ -175,7 +175,7 @@ fn safe_6c_two_victories_among_those_who_hear_each_other() {
     run.victory(epoch, &[1, 2]);
     let second = Broken { property: Property::OneVictory, against: first };
     assert!(run.reported().contains(&second));
-    // Where something was lost it may happen: FAIL-2.
+    // Two victories are possible after a message loss.
     let mut disturbed = run.world.checker.clone();
     disturbed.disturbed(run.event.id);
     let mut broken = Vec::new();
@@ -183,7 +183,6 @@ fn safe_6c_two_victories_among_those_who_hear_each_other() {
     assert!(!broken.contains(&second));
 }
 
-/// What SAFE-6c asks for besides: nothing is in the way at that very moment.
 #[test]
 fn safe_6c_only_in_a_calm_world() {
     let calm = |then: &[_]| played(SETTLED.then(then), 9_000).0.is_calm(A);
