@@ -1,4 +1,4 @@
-//! Break points: playing stops when something becomes so that could stand in an `expect`.
+//! Breakpoints, which stop playback when a condition in `expect` syntax becomes true.
 
 use super::Player;
 use super::expectations::holds;
@@ -12,9 +12,9 @@ pub const STOPS_MAX: usize = 20;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Breakpoint {
-    /// As it was written: `branch PROPOSE-5a mon 2`.
+    /// The source text, such as `branch PROPOSE-5a mon 2`.
     pub words: String,
-    /// Whatever branch it names, any decision in an election counts.
+    /// Whether this is `branch any`, which matches every election decision.
     any: bool,
     never: bool,
     what: Vec<Condition>,
@@ -28,14 +28,14 @@ pub(crate) fn as_upper_bound(text: &str) -> Option<String> {
 }
 
 impl Breakpoint {
-    /// Reads a break point for a scenario: what stands in an `expect` line after its time, with `outage >= 10s` and
-    /// `unwritable >= 10s` the other way round: it stops once that is so. `branch any mon 2`: when it decides anything.
+    /// Parses a breakpoint, written like the conditions of an `expect` line. Durations take a lower bound instead, as
+    /// in `outage >= 10s`, and `branch any mon 2` matches every election decision of that monitor.
     ///
     /// # Errors
-    /// When it isn't something that can be expected.
+    /// Fails if the text is not a valid condition.
     pub fn read(text: &str, scenario: &Scenario) -> Result<Self, DocError> {
         let text = text.trim();
-        // A reader that knows what is expected knows the most; here the least counts.
+        // The expectation parser accepts only upper bounds, so flip the operator.
         let longer = as_upper_bound(text);
         let any = text.strip_prefix("branch any ").map(|rest| ["branch ", Branch::Propose4.id(), " ", rest].concat());
         let plain = longer.as_ref().or(any.as_ref());
@@ -61,7 +61,7 @@ impl Breakpoint {
                     let wanted = property.is_some_and(|p| id.as_ref().is_none_or(|id| p.id() == id));
                     event.kind == EventKind::Violation && wanted
                 };
-                // `violation none` is so while nothing breaks.
+                // `violation none` holds if this step has no violation.
                 step.iter().any(broken) == id.is_some()
             }
             other => match reached(other, world) {
@@ -81,7 +81,8 @@ const fn lasts(condition: &Condition) -> Option<&'static str> {
     }
 }
 
-/// When what goes on has lasted as long as such a condition says, if it goes on. `None`: it is another condition.
+/// Returns the time at which the current outage reaches the condition's duration. Returns `Some(None)` if there is no
+/// outage, and `None` for other kinds of condition.
 fn reached(condition: &Condition, world: &World) -> Option<Option<Time>> {
     let (since, span) = match condition {
         Condition::Outage(span) => (world.leaderless_since(), span),
@@ -95,14 +96,14 @@ fn reached(condition: &Condition, world: &World) -> Option<Option<Time>> {
 pub(super) struct Stops {
     pub(super) list: Vec<Breakpoint>,
     hit: Option<usize>,
-    /// The note or question that playing waits at.
+    /// The time of the note or question at which playback pauses.
     pub(super) note: Option<Time>,
-    /// The question that nothing happens after.
+    /// The time of the unanswered question that the run cannot pass.
     pub(super) question: Option<Time>,
 }
 
 impl Stops {
-    /// Somebody came to this moment by another way: what is so already stops nothing.
+    /// Re-evaluates the breakpoints without triggering them, so that conditions that already hold do not stop playback.
     pub(super) fn settle(&mut self, world: &World, trace: &Trace) {
         self.hit = None;
         for stop in &mut self.list {
@@ -110,7 +111,7 @@ impl Stops {
         }
     }
 
-    /// A step was taken: these are its events.
+    /// Checks the breakpoints against the events of one step.
     pub(super) fn look(&mut self, step: &[Event], world: &World, trace: &Trace) {
         self.hit = None;
         for (place, stop) in self.list.iter_mut().enumerate() {
@@ -118,12 +119,12 @@ impl Stops {
             if is && !stop.was {
                 self.hit.get_or_insert(place);
             }
-            // What a step does is over with it.
+            // A transient condition can trigger again on the next step.
             stop.was = is && !stop.what.iter().any(passes);
         }
     }
 
-    /// When the outage that goes on will be as long as a break point waits for; not before something else happens.
+    /// Returns the next time at which the current outage would trigger a breakpoint, if it lasts.
     pub(super) fn next_at(&self, world: &World) -> Option<Time> {
         let conditions = self.list.iter().flat_map(|stop| &stop.what);
         let ends = conditions.filter_map(|condition| reached(condition, world).flatten());
@@ -131,17 +132,17 @@ impl Stops {
     }
 }
 
-/// Is it about a step, and not about a state that lasts?
+/// Returns whether the condition describes a single step rather than a lasting state.
 const fn passes(condition: &Condition) -> bool {
     matches!(condition, Condition::BranchTaken(..) | Condition::Violation(_))
 }
 
 #[doc(hidden)]
 impl Player {
-    /// Stops the run whenever this becomes so.
+    /// Adds a breakpoint.
     ///
     /// # Errors
-    /// When the text isn't a break point; see [`Breakpoint::read`].
+    /// Fails if the text is invalid; see [`Breakpoint::read`].
     pub fn stop_when(&mut self, text: &str) -> Result<(), DocError> {
         let stop = Breakpoint::read(text, &self.scenario)?;
         let stops = &mut self.stops;
@@ -163,13 +164,13 @@ impl Player {
         &self.stops.list
     }
 
-    /// The break point that was reached with the latest step; who plays stops then.
+    /// Returns the breakpoint that the latest step triggered, if any. The caller should then stop playback.
     pub fn stopped(&self) -> Option<&Breakpoint> {
         self.stops.list.get(self.stops.hit?)
     }
 
-    /// Goes to the instant at which an outage is as long as a break point waits for, if it comes before anything
-    /// happens and not after `until`.
+    /// Advances to a note or an outage breakpoint that is due by `until` and before the next event. Returns whether
+    /// playback should stop.
     pub(crate) fn stop_by(&mut self, until: Time) -> bool {
         if self.reaches_note(until) {
             return true;
@@ -186,7 +187,7 @@ impl Player {
         self.stops.hit.is_some()
     }
 
-    /// Whoever came here did not play: nothing that is so already stops them.
+    /// Restores the trace around the new position after a seek, and resets the breakpoints.
     pub(super) fn settle(&mut self) {
         self.recall();
         self.version += 1;

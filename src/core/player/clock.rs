@@ -1,41 +1,40 @@
-//! How virtual time follows the time of the person who watches: faster or slower, and stretched while messages fly.
+//! Maps real time to virtual time, with adjustable speed and slow motion while messages are in flight.
 
 use super::Player;
 use crate::mon::{Kind, Span, Time};
 
-/// What a message's flight should take for the one who watches at speed 1, in microseconds.
+/// The real time that a message's flight should take at normal speed.
 const FLIGHT_SHOWN_US: u64 = 2_000_000;
 
-/// The shortest flight that gets so long: without it a latency of 0 would stretch time two million times.
+/// The minimum latency used to compute the slowdown. Without it, zero latency would give a factor of two million.
 const FLIGHT_SHORTEST_US: u64 = 100;
 
-/// How long the return to full speed takes, in microseconds of the one who watches.
+/// The real time taken to ease back to full speed.
 const EASE_US: u64 = 200_000;
 
-/// Time is stretched for so long in a row, in microseconds of the one who watches at speed 1: an election fits in. What
-/// goes on for longer has been seen by then.
+/// The real time, at normal speed, after which continuous slow motion fades out. Long enough for one election.
 const SLOWED_MOST_US: u64 = 20_000_000;
 
-/// From then on it is stretched half as much every so many of them, until it isn't any more.
+/// After [`MAX_SLOW_MOTION_US`], the slowdown halves at this interval.
 const SLOWED_HALVES_US: u64 = 250_000;
 
-/// When nothing to see has flown for so long, the next flight is slow again.
+/// The virtual time without notable messages after which the slow motion budget resets.
 const QUIET: Span = Span::from_secs(1);
 
-/// The most entries handled in one call: a page that can't keep up slows down instead of freezing.
+/// The maximum steps per call, so that a page that cannot keep up slows down instead of freezing.
 const STEPS_MAX: usize = 20_000;
 
-/// How long a picture stands at speed 1 where time goes in steps, in microseconds of the one who watches.
+/// How long each frame is shown in stepped playback, at normal speed.
 const STANDS_US: u64 = 1_000_000;
 
-/// No speed makes it stand shorter, or longer: what changes more than three times a second flickers.
+/// The minimum frame duration at any speed. More than three changes per second would flicker.
 const STANDS_LEAST_US: u64 = 400_000;
 const STANDS_MOST_US: u64 = 8_000_000;
 
-/// So much faster passes the time in which nothing is to be seen, for who hurries.
+/// The speedup of idle periods when [`Clock::hurries`] is set.
 const HASTE: u64 = 5;
 
-/// Speeds, in thousandths of real time.
+/// The minimum speed, in thousandths of real time.
 pub const SPEED_MIN: u32 = 10;
 pub const SPEED_MAX: u32 = 100_000;
 
@@ -43,21 +42,20 @@ pub const SPEED_MAX: u32 = 100_000;
 pub struct Clock {
     /// Virtual time per real time, in thousandths: 1000 is real time.
     speed_milli: u32,
-    /// Is time stretched while messages of an election fly?
+    /// Whether to use slow motion while election messages are in flight.
     pub slow_down: bool,
-    /// Does time pass faster while none do? For somebody who waits for the next note of a story.
+    /// Whether to fast-forward idle periods, such as the wait for a story's next note.
     pub hurries: bool,
     stretch: u64,
     full: u64,
-    /// How far the return to full speed is, in microseconds of [`EASE_US`].
+    /// The progress of easing back to full speed, up to [`EASE_DURATION_US`].
     eased_us: u64,
-    /// How long it has been stretched in a row, in microseconds of the one who watches at speed 1.
+    /// The real time spent in continuous slow motion, scaled to normal speed.
     slowed_us: u64,
     flown: Time,
-    /// What of the time that passed was no whole microsecond of virtual time yet: a thousandth of a microsecond,
-    /// divided by the stretch, is its unit.
+    /// The virtual time carried over between calls, in units of `1 / (1000 * slowdown)` microseconds.
     rest: u64,
-    /// How long the present picture has stood, where time goes in steps, in microseconds.
+    /// How long the current frame has been shown in stepped playback.
     stood_us: u64,
 }
 
@@ -88,12 +86,12 @@ impl Clock {
         self.speed_milli = speed.clamp(SPEED_MIN, SPEED_MAX);
     }
 
-    /// By how much time is stretched at present: the chip says "slowed 1 : 50". 1: not at all.
+    /// Returns the current slow motion factor, or 1 at full speed.
     pub const fn stretch(&self) -> u64 {
         self.stretch
     }
 
-    /// How many times faster time passes at present, as there is nothing to see.
+    /// Returns the current fast-forward factor, or 1 if the clock is not fast-forwarding.
     pub const fn haste(&self) -> u64 {
         if self.hurries && self.stretch == 1 { HASTE } else { 1 }
     }
@@ -102,7 +100,7 @@ impl Clock {
         u64::from(self.speed_milli) * self.haste()
     }
 
-    /// Lets `real_us` microseconds pass for the one who watches, and the player go on accordingly.
+    /// Advances the player by `real_us` microseconds of real time.
     pub fn play(&mut self, real_us: u64, player: &mut Player) {
         self.play_beside(real_us, player, None);
     }
@@ -119,7 +117,7 @@ impl Clock {
         let mut left_us = real_us;
         for _ in 0..STEPS_MAX {
             let stretch = self.stretch_for(player, second.as_deref());
-            // The rest keeps its length when its unit changes.
+            // Convert the remainder to the new unit.
             self.rest = self.rest * stretch / self.stretch;
             self.stretch = stretch;
             let target = player.now() + self.virtual_span(left_us);
@@ -131,7 +129,7 @@ impl Clock {
             let Some(at) = next else {
                 return self.pass(left_us, target, player);
             };
-            // When messages start to fly midway, the rest of this call's time is stretched.
+            // Consume time only up to this event, because it may change the slowdown.
             let used = self.use_up(at.since(player.now())).min(left_us);
             left_us -= used;
             self.ease(used);
@@ -154,10 +152,10 @@ impl Clock {
         }
     }
 
-    /// The same for somebody who prefers less motion: the player goes from event to event of an election, and by a
-    /// second where there is none, and each picture stands long enough to be read. True: there is another picture.
+    /// Plays for reduced motion: jumps to the next election event or whole second, and holds each frame long enough to
+    /// read. Returns whether there is a new frame.
     ///
-    /// When no time has passed, somebody has just begun to play: they see at once that it goes.
+    /// A `real_us` of zero means that playback has just started, and takes a step immediately.
     pub fn play_in_steps(&mut self, real_us: u64, player: &mut Player) -> bool {
         let steps = self.steps_due(real_us);
         for _ in 0..steps {
@@ -169,7 +167,7 @@ impl Clock {
         steps > 0
     }
 
-    /// How many steps to take after `real_us` more microseconds, when playing in steps.
+    /// Returns the number of steps due after another `real_us` of stepped playback.
     pub(crate) fn steps_due(&mut self, real_us: u64) -> u64 {
         self.stretch = 1;
         self.stood_us += real_us;
@@ -179,7 +177,7 @@ impl Clock {
             return 0;
         }
         self.stood_us = 0;
-        // At a high speed, one picture stands for several steps.
+        // At high speeds, one frame covers several steps.
         (shown / stands).max(1)
     }
 
@@ -194,7 +192,7 @@ impl Clock {
         Span((real_us * self.speed() + self.rest) / (1_000 * self.stretch))
     }
 
-    /// How much real time this span takes; what of that isn't needed goes to the rest.
+    /// Returns the real microseconds needed to play `span`, rounded up, and carries the excess over.
     fn use_up(&mut self, span: Span) -> u64 {
         let (needed, speed) = (span.0.saturating_mul(1_000 * self.stretch), self.speed());
         let used = needed.saturating_sub(self.rest).div_ceil(speed);
@@ -209,7 +207,8 @@ impl Clock {
         }
     }
 
-    /// Slowing down is immediate (a flight lasts milliseconds and would be over); the way back is eased.
+    /// Computes the slow motion factor. Slowing down is immediate, because a flight lasts only milliseconds; speeding
+    /// up is eased.
     fn stretch_for(&mut self, player: &Player, second: Option<&Player>) -> u64 {
         if !self.slow_down {
             return 1;
@@ -231,8 +230,7 @@ impl Clock {
     }
 }
 
-/// How long the flights take that people want to see, the quickest of those under way; `None`: there is none. Leases
-/// and pings come and go all the time and never slow it.
+/// Returns the shortest latency among messages in flight. Leases and pings are ignored, because they never stop.
 fn shortest_watched(player: &Player) -> Option<u64> {
     let now = player.now();
     let wire = player.world().wire();
@@ -241,7 +239,7 @@ fn shortest_watched(player: &Player) -> Option<u64> {
         if matches!(flight.message.body.kind(), Kind::Lease | Kind::LeaseAck | Kind::Ping) {
             return None;
         }
-        // Middling for its link, so that time doesn't jump from flight to flight; its own if it takes longer than any.
+        // Use the link's mean latency to keep the speed steady, unless this message exceeds the link's maximum.
         let (shortest, longest) = wire.latency_of(flight.message.from, flight.to);
         let own = due.since(flight.left);
         Some(if own > longest { own.0 } else { u64::midpoint(shortest.0, longest.0) })

@@ -1,20 +1,22 @@
-//! Which of the author's expectations were met.
+//! Evaluates a scenario's `expect` lines during a run.
 
 use crate::mon::{MonId, RankSet, Time};
 use crate::scenario::{Condition, Expect, When};
 use crate::sim::world::Stretch;
 use crate::sim::{EventKind, Trace, World};
 
+/// The status of an expectation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Met {
-    /// It has not fallen due, and is not decided.
+    /// Not yet due or decided.
     Open,
     Yes,
     No,
-    /// Somebody stepped in before it fell due: what the author expected of the undisturbed run is no question any more.
+    /// No longer applicable, because the user acted before the expectation was due.
     Void,
 }
 
+/// A scenario's expectations, each with its status.
 #[derive(Clone, Debug, Default)]
 pub struct Score {
     rows: Vec<(Expect, Met)>,
@@ -30,7 +32,7 @@ impl Score {
         &self.rows
     }
 
-    /// Somebody does something by hand at `at`: what falls due from then on is void, unless it came true before.
+    /// Voids the expectations due at or after a user action at `at`, except those already decided early.
     pub(super) fn void_from(&mut self, at: Time) {
         for (expect, met) in &mut self.rows {
             let early = if expect.never { Met::No } else { Met::Yes };
@@ -42,7 +44,7 @@ impl Score {
         self.open = self.rows.iter().filter(|(_, met)| *met == Met::Open).count();
     }
 
-    /// Decides what is due by the world as it is.
+    /// Resolves the expectations that are due, using the world's current state.
     pub(super) fn decide(&mut self, is_due: impl Fn(Time) -> bool, world: &World, trace: &Trace) {
         if self.open == 0 {
             return;
@@ -75,7 +77,7 @@ impl Score {
         }
     }
 
-    /// Something happened: `by …` may have become true.
+    /// Resolves the `by` expectations that the latest step made true.
     pub(super) fn look(&mut self, world: &World, trace: &Trace) {
         if self.open == 0 {
             return;
@@ -91,7 +93,8 @@ impl Score {
     }
 }
 
-/// Conditions about a whole stretch of time are decided at its end only: early on they hold of nothing.
+/// Returns whether any condition covers a whole period. Such conditions hold trivially at first, so they are only
+/// evaluated at the deadline.
 pub(crate) fn waits_for_the_end(what: &[Condition]) -> bool {
     what.iter().any(|condition| {
         matches!(
@@ -109,7 +112,7 @@ fn holds_all(what: &[Condition], at: Time, world: &World, trace: &Trace) -> bool
     what.iter().all(|condition| holds(condition, at, world, trace))
 }
 
-/// Is this so at `at`, an instant between the world's latest event and its next one?
+/// Returns whether the condition holds at `at`, which must be between the world's latest event and its next one.
 pub fn holds(condition: &Condition, at: Time, world: &World, trace: &Trace) -> bool {
     match condition {
         Condition::Leader(wanted) => world.leader() == *wanted,
@@ -156,7 +159,8 @@ pub(crate) fn stretch(condition: &Condition) -> Option<Stretch> {
     Some(Stretch { kind, message, from, to })
 }
 
-/// How much of it there was. For a break point, which came later than the run began, only what is still kept counts.
+/// Counts the events that the condition refers to. Breakpoints have no counter in the world, so for them only retained
+/// events count.
 fn counted(condition: &Condition, world: &World, trace: &Trace) -> u32 {
     let Some(stretch) = stretch(condition) else {
         return 0;
@@ -170,7 +174,7 @@ fn leaders(world: &World) -> impl Iterator<Item = MonId> + '_ {
     world.monitors().iter().filter(|m| m.state == crate::mon::State::Leader).map(|m| m.id)
 }
 
-/// The quorum of the leader that has all of it behind it, as starting ranks; empty when there is none.
+/// Returns the starting ranks of the leader's quorum, or an empty set if there is no leader.
 pub(super) fn quorum(world: &World) -> RankSet {
     let Some(leader) = world.leader().map(|leader| world.monitor(leader)) else {
         return RankSet::EMPTY;
@@ -186,7 +190,7 @@ mod tests {
     use crate::player::Player;
     use crate::scenario::read;
 
-    /// The cluster's leader dies at 12 s; these lines are expected.
+    /// Returns the status of each `expect` line in a run whose leader dies at 12 s.
     fn met(expected: &str) -> Vec<Met> {
         let document = format!("monitors 5\nat 12s kill 0\n{expected}");
         let mut player = Player::new(read(&document).expect("a document without mistakes"));

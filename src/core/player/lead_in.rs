@@ -1,4 +1,4 @@
-//! Where a story opens if it is not about starting up.
+//! Chooses a story's starting time so as to skip the election at startup.
 
 use super::Player;
 use super::phases::{PhaseKind, Phases};
@@ -20,7 +20,7 @@ pub struct LeadIn {
 }
 
 impl LeadIn {
-    /// `None` if the story is about starting up: it acts, or goes on to a second note, before the cluster has settled.
+    /// Returns `None` if the story is about startup: it has an action or a second note before the cluster has settled.
     pub fn of(scenario: &Scenario) -> Option<Self> {
         let phases = Phases::of(&Player::new(scenario.clone()));
         let quorum = phases.all().iter().find(|phase| phase.kind == PhaseKind::Quorum)?;

@@ -1,32 +1,32 @@
-//! Under whom maps could be updated when, and what ended it. Known of the future too, once it was passed.
+//! The history of serving leaders and outages, with the action that caused each change. It survives backward seeks.
 
 use super::Player;
 use crate::mon::{MonId, Span, Time, Timer};
 use crate::scenario::Scripted;
 use crate::sim::{EventId, EventKind, Trace, World};
 
-/// From an instant on, maps can be updated under this monitor.
+/// A period with one serving leader, or with none, that starts at `at`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reign {
     pub at: Time,
-    /// Who leads, with its whole quorum in reach; `None`: no map can be updated.
+    /// The serving leader, or `None` if map updates are blocked.
     pub leader: Option<MonId>,
     event: u32,
     before: Span,
-    /// The place in the script of what led to it, if somebody's doing did.
+    /// The script index of the action that caused this change, if any.
     deed: Option<u32>,
 }
 
-/// The most changes that are kept; when there are as many, the oldest quarter goes. It takes days of flapping.
+/// The maximum number of changes kept, enough for days of flapping. At the limit, the oldest quarter is evicted.
 const REIGNS_MAX: usize = 1 << 15;
 
-/// What lies further back than so many events is no cause that anybody would name.
+/// The maximum number of causal links to follow. More distant causes are not useful explanations.
 const CAUSES_MAX: usize = 200;
 
 #[derive(Clone, Debug)]
 pub(super) struct Reigns {
     pub(super) list: Vec<Reign>,
-    /// The latest event that was looked at; what is replayed up to it is known.
+    /// The latest event processed. Replayed events up to this one are ignored.
     seen: u32,
 }
 
@@ -73,16 +73,16 @@ impl Reigns {
     }
 }
 
-/// What somebody did that led to an event, by way of messages and timers, and of what was missing. `None`: nobody's
-/// doing, but chance, or the ordinary course of things.
+/// Follows an event's causes back to an action, and returns its script index. Returns `None` if the event was routine
+/// or due to random loss.
 fn deed_behind(event: EventId, trace: &Trace) -> Option<u32> {
     let mut event = trace.get(event)?;
     for _ in 0..CAUSES_MAX {
         let behind = match (event.kind, event.timer) {
             (EventKind::User, _) => return Some(event.index),
-            // Why it was sent doesn't tell why it was lost.
+            // Follow the cause of the loss, not the cause of the send.
             (EventKind::Drop, _) => event.missing,
-            // They come again and again, whatever was done once.
+            // Periodic timers fire regardless of earlier actions.
             (EventKind::Timer, Some(Timer::LeaseRenew | Timer::Ping)) => None,
             _ => event.missing.or(event.cause),
         };
@@ -93,8 +93,8 @@ fn deed_behind(event: EventId, trace: &Trace) -> Option<u32> {
 
 #[doc(hidden)]
 impl Player {
-    /// Why no map can be updated now, if that is somebody's doing: what was done, and for how long nothing could be
-    /// written since then.
+    /// Returns the action that caused the current outage, if any, and the time with map updates blocked since that
+    /// action.
     pub fn unwritable_because(&self) -> Option<(&Scripted, Span)> {
         let begun = self.reigns.list.partition_point(|reign| reign.event <= self.world.last_event());
         let reign = &self.reigns.list[begun.checked_sub(1)?];

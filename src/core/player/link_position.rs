@@ -1,4 +1,4 @@
-//! This very moment of a run, as links name it.
+//! The playback position and the scenario that a shared link stores.
 
 use std::num::NonZeroU32;
 
@@ -10,18 +10,18 @@ use crate::sim::EventId;
 
 #[doc(hidden)]
 impl Player {
-    /// The instant; and how many events have happened, where more are to come in that same instant.
+    /// Returns the current time and, if more events are due at that time, the number of events so far.
     pub fn moment(&self) -> (Time, Option<u32>) {
         let more = self.next_at().is_some_and(|next| next <= self.now());
         (self.now(), more.then(|| self.world.last_event()))
     }
 
-    /// The scenario that replays this run, as it was given where nobody did anything.
+    /// Returns a scenario that replays this run: the original, unless the user has acted.
     pub fn as_made(&self) -> Scenario {
         if self.by_hand() == 0 { self.scenario.clone() } else { self.document() }
     }
 
-    /// Goes to what [`Self::moment`] said.
+    /// Moves to a position returned by [`Self::moment`].
     pub fn go_to_moment(&mut self, at: Time, events: Option<u32>) {
         self.seek(at);
         let Some(events) = events.filter(|events| *events < self.world.last_event()) else {
@@ -35,7 +35,7 @@ impl Player {
         }
     }
 
-    /// The built-in scenario that this is, whatever its seed, as long as nobody did anything in it.
+    /// Returns the matching built-in scenario, ignoring the seed and overlays, or `None` if the user has acted.
     pub fn built_in(&self) -> Option<&'static Entry> {
         let same = |entry: &&Entry| {
             let Scenario { seed, overlays, .. } = self.scenario;

@@ -1,13 +1,15 @@
-//! A headless player of a scenario: it plays, steps, goes back, takes what people do, and keeps score of what the
-//! author expected.
+//! A headless scenario player: it steps, seeks, applies user actions, and checks the author's expectations.
 //!
-//! * [`script`]: the author's script and what people did, in one order.
-//! * [`history`]: going to any instant, and the keyframes that make it quick; `rerun`: the same with other settings.
-//! * [`clock`]: how virtual time follows the viewer's.
-//! * `phases`: the run divided into the phases of its elections.
-//! * [`expectations`] are met or not; [`leadership`] is who led when; [`breakpoints`] stop the clock.
-//! * [`api`]: what programs call; `link_position`: how a link names an instant.
-//! * `story`: the notes as steps, at which time waits for its reader.
+//! * [`script`]: the author's and the user's actions, merged in order.
+//! * [`history`]: seeking and keyframes.
+//! * `rerun`: restarts a run with different settings.
+//! * [`clock`]: maps real time to virtual time.
+//! * `phases`: divides a run into election phases.
+//! * [`expectations`] and [`breakpoints`]: evaluate conditions during a run.
+//! * [`leadership`]: the history of leaders and outages.
+//! * [`api`]: the programmatic interface.
+//! * `link_position`: playback positions in shared links.
+//! * `story`: pauses playback at notes and questions.
 
 pub mod api;
 pub mod breakpoints;
@@ -40,13 +42,13 @@ pub use leadership::Reign;
 use leadership::Reigns;
 use script::Timeline;
 
-/// With so many messages on their way a run is at its end: they get more by themselves, and no machine holds them all.
+/// The number of messages in flight at which a run stops, so that a message storm cannot exhaust memory.
 pub const FLIGHTS_MAX: usize = 1 << 15;
 
-/// So is one with so many events: years of a large cluster.
+/// The number of events at which a run stops, to keep event ids from overflowing.
 const EVENTS_MAX: u32 = u32::MAX - (1 << 20);
 
-/// So long the last of several notes is said: the next one ends each of the others.
+/// How long the last of several notes is shown. Every other note lasts until the next one.
 const LAST_NOTE: crate::mon::Span = crate::mon::Span(30_000_000);
 
 /// Runs a [`Scenario`] in virtual time. Clone it to try different faults from the same state.
@@ -60,7 +62,7 @@ pub struct Player {
     reigns: Reigns,
     stops: Stops,
     left: Option<Left>,
-    /// The latest instant that was come to before going back.
+    /// The latest time reached before seeking backward.
     reached: Time,
     score: Score,
     version: u64,
@@ -134,13 +136,13 @@ impl Player {
 
 #[doc(hidden)]
 impl Player {
-    // -- looking
+    // Accessors
 
     pub const fn world(&self) -> &World {
         &self.world
     }
 
-    /// The scenario as it was given; what people did since is in [`Self::document`].
+    /// Returns the original scenario. [`Self::document`] also includes the user's actions.
     pub const fn scenario(&self) -> &Scenario {
         &self.scenario
     }
@@ -166,7 +168,7 @@ impl Player {
         self.world.starting_rank(mon)
     }
 
-    /// Everything that is done in this run, in order: the author's script and what people did.
+    /// Returns all actions of the run in order, both the author's and the user's.
     pub fn script(&self) -> &[Scripted] {
         &self.timeline.entries
     }
@@ -176,25 +178,24 @@ impl Player {
         self.timeline.done
     }
 
-    /// The events up to the present, without gaps: all of them, or in a long run the latest; never less than an hour of
-    /// five monitors that elect again and again.
+    /// Returns the retained events up to the current position, without gaps. A long run keeps only the latest ones,
+    /// which cover at least an hour of repeated elections among five monitors.
     pub fn events(&self) -> &[Event] {
         self.trace.between(0, self.world.last_event())
     }
 
-    /// The events that are known, those after the present included: what was passed once stays known until somebody
-    /// acts before it. A long run is known only around the present; elsewhere [`Self::known_marks`] are.
+    /// Returns all retained events, including later ones that were played before a backward seek. A long run retains
+    /// only those around the current position; [`Self::known_marks`] covers the rest.
     pub fn known(&self) -> &[Event] {
         self.trace.events()
     }
 
-    /// Those of them after an event (0: from the first one on), up to another one.
+    /// Returns the retained events with ids greater than `after`, up to and including `until`.
     pub fn known_between(&self, after: u32, until: u32) -> &[Event] {
         self.trace.between(after, until)
     }
 
-    /// What people did, what each monitor was when, who won, what broke and what ended in the whole run, as far as it
-    /// is known.
+    /// Returns the marks of the whole known run: actions, state changes, victories, violations and exits.
     pub fn known_marks(&self) -> &[Event] {
         &self.trace.marks
     }
@@ -207,13 +208,13 @@ impl Player {
         self.now().max(self.reached)
     }
 
-    /// Counts the times that known events were dropped, because somebody acted before them: what was made of
-    /// [`Self::known`] is to be made anew.
+    /// Returns how often known events were discarded because the run diverged before them. When the count changes, data
+    /// derived from [`Self::known`] is stale.
     pub const fn forks(&self) -> u32 {
         self.forks
     }
 
-    /// Who led when, as far as the run is known, beginning with nobody at 0 s.
+    /// Returns the known history of serving leaders, which starts with no leader at time zero.
     pub fn reigns(&self) -> &[Reign] {
         &self.reigns.list
     }
@@ -226,7 +227,7 @@ impl Player {
         (event.kind == EventKind::User).then(|| self.timeline.entries.get(event.index as usize))?
     }
 
-    /// The last thing done, a boot left out, and the time without a leader since then.
+    /// Returns the last action other than a boot, and the time with map updates blocked since then.
     pub fn last_deed(&self) -> Option<(&Scripted, crate::mon::Span)> {
         let (index, leaderless) = self.world.last_deed()?;
         Some((self.timeline.entries.get(index as usize)?, leaderless))
@@ -236,12 +237,12 @@ impl Player {
         &self.score
     }
 
-    /// Changes with every event, every action and every jump in time: equal versions, equal picture at rest.
+    /// Returns a counter that changes with every event, action and seek, for invalidating cached views.
     pub const fn version(&self) -> u64 {
         self.version
     }
 
-    /// When something happens next by itself or by the script; `None`: never.
+    /// Returns the time of the next event or scripted action, or `None` if the run cannot advance.
     pub fn next_at(&self) -> Option<Time> {
         if self.is_full() {
             return None;
@@ -250,10 +251,9 @@ impl Player {
         next.filter(|at| self.stops.question.is_none_or(|asked| *at <= asked))
     }
 
-    // -- going on
+    // Stepping
 
-    /// Takes the next thing that happens, whatever it is; gives its event. `None`: nothing will happen, at least not
-    /// within ten minutes.
+    /// Advances to the next event and returns its id, or `None` if there is none within ten minutes.
     pub fn step(&mut self) -> Option<EventId> {
         let limit = self.now() + history::seek::SEARCH_SPAN;
         loop {
@@ -265,12 +265,12 @@ impl Player {
         }
     }
 
-    /// The same, but no more than one entry of the queue: one that is between messengers has no event, and gives
-    /// `Some(None)`. `None`: nothing will ever happen.
+    /// Handles one queue entry or scripted action. Returns `Some(None)` if that records no event, as with a connection
+    /// attempt, and `None` if the run cannot advance.
     pub fn go_on(&mut self) -> Option<Option<EventId>> {
         let at = self.next_at()?;
         let before = self.world.last_event();
-        // What has to hold before this instant is judged by the world as it is.
+        // Resolve the expectations due before this step, while the world is still unchanged.
         self.score.decide(|due| due < at, &self.world, &self.trace);
         self.score.look_before(at, &self.world, &self.trace);
         let event = if self.world.next_at().is_some_and(|next| next <= at) {
@@ -288,7 +288,7 @@ impl Player {
         Some(event)
     }
 
-    /// Performs the script's next action, which falls due at `at`.
+    /// Applies the script's next action, which is due at `at`.
     fn perform(&mut self, at: Time) -> Option<EventId> {
         self.world.wait_until(at);
         let index = self.timeline.done as u32;
@@ -296,11 +296,11 @@ impl Player {
         if scripted.by == By::User {
             self.score.void_from(at);
         }
-        // Every action was checked when it was written down, so that none is refused here.
+        // Actions are validated before they enter the script, so this cannot fail.
         self.world.act(&scripted.action, index, &mut self.trace).ok()
     }
 
-    /// Nothing falls due until then: time goes on.
+    /// Advances the time to `until`, or to an earlier open question. No event may be due before then.
     fn pass_time(&mut self, until: Time) {
         let until = self.stops.question.map_or(until, |asked| until.min(asked));
         if until > self.world.now() {
@@ -309,16 +309,14 @@ impl Player {
         }
     }
 
-    // -- acting
+    // Undo
 
-    /// The last thing a person did, that [`Self::undo`] would take back.
+    /// Returns the user's latest action, which [`Self::undo`] would revert.
     pub fn last_by_user(&self) -> Option<&Scripted> {
         self.timeline.entries[..self.timeline.done].iter().rev().find(|entry| entry.by == By::User)
     }
 
-    /// Takes back the last thing a person did: the run is again at the instant before it.
-    ///
-    /// False: there is nothing to take back.
+    /// Reverts the user's latest action, and moves to just before it. Returns `false` if there is none.
     pub fn undo(&mut self) -> bool {
         let Some(place) = self.timeline.entries[..self.timeline.done].iter().rposition(|entry| entry.by == By::User)
         else {
@@ -333,16 +331,16 @@ impl Player {
             self.go_on();
         }
         self.pass_time(at);
-        // It lies in the future now, and goes with it.
+        // The action is now pending, so forking removes it.
         self.fork();
         self.settle();
         true
     }
 
-    // -- looking closely
+    // Replay and lookahead
 
-    /// Looks at an event that a monitor handled: before, after, and every step with its values. Computed again from the
-    /// nearest keyframe. `None`: there is no such event, or no monitor handled anything there.
+    /// Replays an event from the nearest keyframe to capture the monitor's steps, and its state before and after.
+    /// Returns `None` if the event is unknown or is not a monitor input.
     pub fn look(&self, id: EventId) -> Option<Watched> {
         if !self.trace.get(id)?.kind.is_handled() {
             return None;
@@ -355,12 +353,12 @@ impl Player {
         past.world.watched()
     }
 
-    /// What will happen up to an instant, if nobody interferes.
+    /// Returns the events that will occur up to `until` without further user actions.
     pub fn foresee(&self, until: Time) -> Vec<Event> {
         self.ahead(until).trace.events().to_vec()
     }
 
-    /// The run as it will be at an instant, if nobody interferes; it knows no names, and nothing of what came before.
+    /// Returns a copy of the run advanced through the events up to `until`, without its scenario or history.
     pub fn ahead(&self, until: Time) -> Self {
         let mut future = Self::bare(Scenario::of(0), self.world.clone(), self.timeline.clone());
         future.trace = Trace::default();
@@ -380,7 +378,7 @@ impl Player {
         self.stops.question
     }
 
-    /// The run as it was at a keyframe, to go on from there; it knows no names.
+    /// Creates a player that resumes from a keyframe. Its scenario is empty, so it has no monitor names.
     fn replay(&self, from: &Keyframe, trace: Trace) -> Self {
         let mut past = Self::bare(Scenario::of(0), from.world.clone(), self.timeline.clone());
         past.timeline.done = from.done;

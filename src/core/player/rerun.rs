@@ -1,10 +1,10 @@
-//! A run begun anew with other settings: the same story, as far as it still holds.
+//! Restarts a run with different settings, keeping its story if that is still accurate.
 
 use super::{Met, Player};
 use crate::scenario::settings::{Left, Settings};
 use crate::scenario::{Action, By, Scenario, Scripted};
 
-/// How many events are played to see whether the story still holds; the longest of the gallery has a tenth of them.
+/// The maximum events simulated to validate a story. The longest built-in scenario needs a tenth of this.
 const EVENTS_MOST: u32 = 200_000;
 
 #[doc(hidden)]
@@ -13,9 +13,8 @@ impl Player {
         self.script().iter().filter(is_by_hand).count()
     }
 
-    /// The scenario that begins this run anew with these settings, with what people did in it or without, and what had
-    /// to be left out. What the author tells stays as long as all that the author expects still comes true. `None`:
-    /// something is wrong with the settings.
+    /// Returns a scenario that restarts this run with new settings, and a summary of the parts that had to be removed.
+    /// The story is kept only if its expectations still hold. Returns `None` if the settings are invalid.
     pub fn again(&self, settings: &Settings, with_deeds: bool) -> Option<(Scenario, Left)> {
         let (mut scenario, mut left) = settings.apply(&self.begun_anew(with_deeds))?;
         if !story_holds(&scenario) {
@@ -24,11 +23,11 @@ impl Player {
         Some((scenario, left))
     }
 
-    /// The scenario of this run, with what people did in it or without.
+    /// Returns this run's scenario, with or without the user's actions.
     pub fn begun_anew(&self, with_deeds: bool) -> Scenario {
         let boots = |deed: &&Scripted| is_by_hand(deed) && matches!(deed.action, Action::Boot(_));
         if with_deeds && self.script().iter().any(|deed| boots(&deed)) {
-            // Everybody boots where the script boots nobody: it has to say so now.
+            // A `boot` action disables the implicit boot of all monitors, so write out the full script.
             return self.document();
         }
         let mut scenario = self.scenario.clone();
@@ -45,8 +44,7 @@ fn is_by_hand(one: &&Scripted) -> bool {
     one.by == By::User
 }
 
-/// Does all that the author expects come true? What is expected of a run in which nobody steps in is no question where
-/// somebody does.
+/// Returns whether no expectation of the story fails. Those that user actions void do not count.
 fn story_holds(scenario: &Scenario) -> bool {
     if scenario.notes.is_empty() && scenario.asks.is_empty() {
         return true;

@@ -1,13 +1,13 @@
-//! The author's script and what people did, in one order, and how far it has been carried out.
+//! The merged list of the author's and the user's actions, and the current position in it.
 
 use crate::mon::Time;
 use crate::scenario::{By, Scenario, Scripted};
 
-/// Every action of a run, in the order carried out.
+/// All actions of a run, in execution order.
 #[derive(Clone, Debug)]
 pub struct Timeline {
     pub(crate) entries: Vec<Scripted>,
-    /// How many of them have been carried out.
+    /// The number of entries applied so far.
     pub(crate) done: usize,
     /// Changes whenever the entries do.
     pub(super) revision: u32,
@@ -28,7 +28,7 @@ impl Timeline {
         Some(entry)
     }
 
-    /// Puts an entry in as the latest one carried out; gives its place.
+    /// Inserts an entry at the current position, marks it as applied, and returns its index.
     pub(super) fn insert(&mut self, entry: Scripted) -> usize {
         self.revision += 1;
         self.entries.insert(self.done, entry);
@@ -36,7 +36,7 @@ impl Timeline {
         self.done - 1
     }
 
-    /// Replaces entries that have not been carried out yet.
+    /// Replaces entries that have not been applied yet.
     pub(super) fn replace_pending(&mut self, old: &[Scripted], new: Vec<Scripted>) {
         self.revision += 1;
         let mut pending = self.entries.split_off(self.done);
@@ -50,7 +50,7 @@ impl Timeline {
         self.entries.extend(pending);
     }
 
-    /// Drops what people did after the present; the author's entries stay.
+    /// Removes the user's pending actions, and keeps the author's.
     pub(super) fn drop_later_by_users(&mut self) {
         self.revision += 1;
         let mut place = 0;

@@ -1,4 +1,4 @@
-//! A run told as a story: each note is a step, and playing stops there until its reader goes on.
+//! Story playback: each note is a step at which playback pauses until the reader continues.
 
 use super::Player;
 use crate::mon::Time;
@@ -6,18 +6,18 @@ use crate::text::Lang;
 
 #[doc(hidden)]
 impl Player {
-    /// The instants of the notes, which are the steps of the story.
+    /// Returns the times of the notes, which are the steps of the story.
     pub fn steps(&self) -> impl ExactSizeIterator<Item = Time> + '_ {
         self.scenario.notes.iter().map(|note| note.at)
     }
 
-    /// The step that is told now; `None`: the first one is still to come.
+    /// Returns the index of the current step, or `None` before the first note.
     pub fn step_told(&self) -> Option<usize> {
         self.scenario.notes.iter().rposition(|note| note.at <= self.now())
     }
 
-    /// Playing stops at the next note or question after `after`, whose instant it gives; to be called before each
-    /// stretch.
+    /// Makes playback pause at the first note or question later than `after`, and returns its time. Call it before each
+    /// advance of the clock.
     pub fn wait_at_next_note(&mut self, after: Time) -> Option<Time> {
         let now = self.now().max(after);
         let asked = self.scenario.asks.iter().map(|ask| ask.at);
@@ -25,7 +25,7 @@ impl Player {
         self.stops.note
     }
 
-    /// Nothing happens after the first question from that instant on: what comes then isn't known to anybody.
+    /// Blocks the run at the first question at or after `from`, so that the answer cannot be revealed.
     pub fn ask_from(&mut self, from: Time) {
         self.stops.question = self.scenario.asks.iter().map(|ask| ask.at).find(|at| *at >= from);
     }
@@ -35,7 +35,7 @@ impl Player {
         self.note().and(self.step_told()).map(|note| self.scenario.note_in(note, lang))
     }
 
-    /// Makes the clock stop at `at`, or nowhere.
+    /// Sets or clears the time at which playback pauses.
     pub(crate) const fn pause_at(&mut self, at: Option<Time>) {
         self.stops.note = at;
     }
@@ -51,7 +51,7 @@ impl Player {
         }
     }
 
-    /// Goes to the note that is waited for, if it comes before anything else happens and not after `until`.
+    /// Advances to the pending note if it is due by `until` and before the next event. Returns whether it did.
     pub(super) fn reaches_note(&mut self, until: Time) -> bool {
         let Some(at) = self.stops.note.filter(|at| *at <= until) else {
             return false;
@@ -72,7 +72,7 @@ mod tests {
     use crate::player::Clock;
     use crate::scenario::{gallery, read};
 
-    /// Plays until it stops by itself, for ten minutes at most.
+    /// Plays until the next note or question, for at most ten minutes.
     fn play(player: &mut Player) -> Time {
         let mut clock = Clock::default();
         for _ in 0..60_000 {

@@ -1,5 +1,4 @@
-//! What programs ask of a run: the calls of the JavaScript API, and what the element tells its page. Only plain values
-//! cross the border.
+//! The calls of the JavaScript API, and the DOM events that the element dispatches. Both use only plain data.
 
 use serde::Serialize;
 
@@ -11,17 +10,16 @@ use crate::scenario::{Action, DocError, Place, Scenario, limits, read_action, re
 use crate::sim::{Event, EventKind, Property, Trace};
 use crate::text::{Lang, Phrase};
 
-/// What a program can ask. Reading it changes nothing, and nothing that was read can fail.
+/// A parsed and validated API call.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Call {
-    /// The next event, with all that comes of it at once; `null` when nothing is left to happen.
+    /// Advances by one event and its immediate effects. Returns the event, or `null` if there is none.
     Step,
-    /// Everything that happens up to an instant: the events, and whether there are more. Of very many it gives some,
-    /// and goes on when it is asked again.
+    /// Runs up to a time. Returns a batch of events, and whether the call must be repeated to get more.
     RunUntil(Time),
-    /// Does something now; the event that records it.
+    /// Applies an action now, and returns the event that records it.
     Apply(Action),
-    /// Goes to an instant, back or forth; `null`.
+    /// Seeks backward or forward, and returns `null`.
     Seek(Time),
     Events(EventRange),
     Snapshot,
@@ -32,23 +30,23 @@ pub enum Call {
 pub struct EventRange {
     pub from: Time,
     pub to: Time,
-    /// and after the event of this number; 0: from the first one on.
+    /// Only events with a greater id are included.
     pub after: u32,
 }
 
-/// Events that follow each other: those after the first of these numbers, up to the second.
+/// A range of event ids, excluding the first and including the second.
 pub type Stretch = (u32, u32);
 
-/// The most events that are given at once.
+/// The batch size at which a call stops returning further events.
 const GIVEN: usize = 10_000;
 
 const CALLS: &[&str] = &["step", "runUntil", "apply", "seek", "events", "snapshot", "scenario"];
 
 impl Call {
-    /// Reads a call; `argument` is an object.
+    /// Parses a call from its name and its argument object.
     ///
     /// # Errors
-    /// When there is no such call, or its argument can't be; with the path to what is wrong.
+    /// Fails if the name is unknown or the argument is invalid. The error includes the path of the invalid field.
     pub fn read(name: &str, argument: &Value, scenario: &Scenario) -> Result<Self, DocError> {
         let node = Node::root(argument);
         let instant = |name| -> Result<Time, DocError> {
@@ -76,7 +74,7 @@ impl Call {
         Ok(call)
     }
 
-    /// Does it travel, so that what happens on the way is no news?
+    /// Returns whether the call is a seek. Events that a seek skips are not announced.
     pub const fn travels(&self) -> bool {
         matches!(self, Self::Seek(_))
     }
@@ -86,19 +84,19 @@ impl Call {
     }
 }
 
-/// Reads the document that a program made.
+/// Parses a scenario that was passed as an object.
 ///
 /// # Errors
-/// The same as [`read_value`]; without lines and columns, as the program has none.
+/// Fails like [`read_value`], but without a line or column, because there is no source text.
 pub fn read_object(object: &Value) -> Result<Scenario, DocError> {
     read_value(object).map_err(|error| error.at(Place::NOWHERE))
 }
 
-/// An error as a program is told it.
+/// An error in the form returned to API callers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Problem {
     pub message: String,
-    /// The field that is wrong, as `script[0].do`; empty when it is none.
+    /// The path of the invalid field, such as `script[0].do`, or empty if no field is at fault.
     pub path: String,
     pub line: Option<u32>,
     pub column: Option<u32>,
@@ -119,7 +117,7 @@ impl Problem {
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
 pub enum Answer {
-    /// `null`.
+    /// Serializes as `null`.
     Nothing,
     Event(Option<EventView>),
     Events(Vec<EventView>, bool),
@@ -127,7 +125,7 @@ pub enum Answer {
     Scenario(Value),
 }
 
-/// Something that the element tells its page.
+/// The payload of a DOM event that the element dispatches.
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
 pub enum News {
@@ -137,7 +135,7 @@ pub enum News {
 }
 
 impl News {
-    /// The name of the element's event.
+    /// Returns the name of the DOM event.
     pub const fn name(&self) -> &'static str {
         match self {
             Self::Events { .. } => "monscope-events",
@@ -149,10 +147,10 @@ impl News {
 
 #[doc(hidden)]
 impl Player {
-    /// Answers a call.
+    /// Executes a call.
     ///
     /// # Errors
-    /// When an action can't be meant; then everything is as it was.
+    /// Fails without changing the run if an action is invalid.
     pub fn answer(&mut self, call: Call) -> Result<Answer, DocError> {
         Ok(match call {
             Call::Step => {
@@ -176,7 +174,7 @@ impl Player {
                 Answer::Event(self.event(id).map(|event| self.event_view(event)))
             }
             Call::Seek(at) => {
-                // It is come to in stages, as somebody may wait; a program does.
+                // Seek until the position stops changing, so that the call returns only at the target.
                 let mut last = u32::MAX;
                 while last != self.world().last_event() {
                     last = self.world().last_event();
@@ -193,7 +191,7 @@ impl Player {
         })
     }
 
-    /// What has happened; of a long run, what isn't kept any more happens once more.
+    /// Returns a batch of past events in `range`, and whether there are more. Evicted events are recovered by replay.
     pub(in crate::player) fn log(&self, wanted: EventRange) -> (Vec<Event>, bool) {
         let now = self.world().last_event();
         let too_early = |event: &Event| event.at < wanted.from || event.id.get() <= wanted.after;
@@ -233,8 +231,8 @@ impl Player {
         events.iter().map(|event| self.event_view(event)).collect()
     }
 
-    /// What the element tells of these events, as far as they are known: all of them together, and by itself each
-    /// victory and each property that was broken.
+    /// Returns the DOM events for a range of retained events: one for the whole batch, then one per victory or
+    /// violation.
     pub fn news(&self, events: Stretch) -> Vec<News> {
         let events = self.known_between(events.0, events.1);
         if events.is_empty() {
@@ -381,7 +379,7 @@ mod tests {
     fn a_broken_property_is_news() {
         let mut player = Player::new(gallery::first());
         player.advance_to(Time::from_ms(11_000));
-        // No scenario breaks one: it is written into the trace by hand.
+        // No scenario causes a violation, so insert one into the trace.
         let last = *player.events().last().expect("something has happened");
         let id = EventId(last.id.0.saturating_add(1));
         player.trace.record(Event { id, kind: EventKind::Violation, index: 0, ..last });

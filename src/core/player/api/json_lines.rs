@@ -1,15 +1,14 @@
-//! A run as JSON lines, as the headless example prints it and the page saves it.
+//! Exports a run's events as JSON Lines.
 
 use serde::Serialize;
 
 use crate::player::Player;
 use crate::sim::Trace;
 
-/// So many events, or a few more, are a piece.
+/// The target number of events per chunk. The last step of a chunk can add a few more.
 const PIECE: u32 = 1_000;
 
-/// A run as text, in pieces. It is played once more for that, so that whoever takes them may take their time: the
-/// player goes its own way meanwhile.
+/// An iterator over chunks of JSON Lines. It replays its own copy of the run, so the player can continue independently.
 #[derive(Debug)]
 pub struct Lines {
     past: Player,
@@ -18,7 +17,7 @@ pub struct Lines {
 
 #[doc(hidden)]
 impl Player {
-    /// Every event up to the present, a line each, in pieces: a long run is longer than anybody wants to hold at once.
+    /// Returns all events up to the current position, one per line, in chunks to limit memory use.
     pub fn lines(&self) -> Lines {
         let begins = self.history.latest(|frame| frame.world.last_event() == 0);
         let past = Self { scenario: self.scenario.clone(), ..self.replay(begins, Trace::default()) };
@@ -50,9 +49,9 @@ impl Iterator for Lines {
     }
 }
 
-/// A value of [`super::snapshot`] as a line of JSON, with its end.
+/// Serializes a value from [`super::snapshot`] as one line of JSON, including the newline.
 pub fn line(value: &impl Serialize) -> String {
-    // Only maps with strange keys can't be printed, and plain values have none.
+    // Serialization fails only for maps with non-string keys, which these values do not contain.
     let mut line = serde_json::to_string(value).unwrap_or_default();
     line.push('\n');
     line
@@ -81,7 +80,6 @@ mod tests {
         }
     }
 
-    /// Where the run has been, and what lies in its future, is no matter.
     #[test]
     fn a_long_run_is_told_from_its_beginning_to_the_present() {
         let scenario = "monitors 5\nevery 10s from 1s to 30000s kill 0 then restart 0 after 4s";

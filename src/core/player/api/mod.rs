@@ -1,4 +1,4 @@
-//! What programs ask of a run, and what they get: plain values, as JSON.
+//! The programmatic interface to a run, with JSON-serializable results.
 
 pub mod calls;
 pub mod json_lines;

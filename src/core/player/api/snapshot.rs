@@ -1,5 +1,5 @@
-//! A run in plain values, for programs: the snapshot of an instant, and events, as the JavaScript API and the headless
-//! example give them. Times are milliseconds; monitors are named by their starting rank.
+//! Serializable views of the cluster state and of events, as returned by the JavaScript API. Times are in milliseconds,
+//! and monitors are identified by their starting rank.
 
 use serde::Serialize;
 
@@ -19,13 +19,13 @@ pub struct Snapshot {
     pub at_ms: f64,
     /// The current rank of the leader, if its whole quorum follows it in the same epoch.
     pub leader: Option<u8>,
-    /// The starting rank of that leader.
+    /// The leader's starting rank.
     pub leader_mon: Option<u8>,
     /// The current ranks of all monitors in state `leader`, including any that lost their quorum.
     pub leaders: Vec<u8>,
     /// The current ranks in the leader's quorum; empty if there is no leader.
     pub quorum: Vec<u8>,
-    /// The starting ranks of the same monitors.
+    /// The starting ranks of the quorum's members.
     pub quorum_mons: Vec<u8>,
     /// The highest election epoch among running monitors.
     pub epoch: u32,
@@ -42,69 +42,69 @@ pub struct Snapshot {
 /// A monitor in a [`Snapshot`].
 #[derive(Clone, Debug, Serialize)]
 pub struct MonitorView {
-    /// Its starting rank.
+    /// The monitor's starting rank.
     pub mon: u8,
-    /// Its current rank; `None` if it is not in the monmap.
+    /// The current rank, or `None` if the monitor is not in the monmap.
     pub rank: Option<u8>,
-    /// Its name, without `mon.`.
+    /// The name, without `mon.`.
     pub name: String,
     /// `down`, `probing`, `synchronizing`, `electing`, `leader` or `peon`.
     pub state: &'static str,
-    /// Its election epoch.
+    /// The election epoch.
     pub epoch: u32,
-    /// The rank that it considers the leader.
+    /// The leader's rank, according to this monitor.
     pub leader: Option<u8>,
-    /// The ranks that it considers the quorum.
+    /// The ranks in the quorum, according to this monitor.
     pub quorum: Vec<u8>,
-    /// Whether it is a candidate in an election.
+    /// Whether the monitor is a candidate in an election.
     pub electing_me: bool,
-    /// The rank that it voted for.
+    /// The rank that this monitor voted for.
     pub leader_acked: Option<u8>,
-    /// The ranks that voted for it.
+    /// The ranks that voted for this monitor.
     pub acked_me: Vec<u8>,
     /// False after `quorum exit`.
     pub participating: bool,
-    /// Whether it has ever been in a quorum with a committed monmap.
+    /// Whether the monitor has ever been in a quorum with a committed monmap.
     pub has_ever_joined: bool,
-    /// The epoch of its monmap.
+    /// The epoch of the monitor's monmap.
     pub monmap_epoch: u32,
-    /// Its last committed Paxos version.
+    /// The last committed Paxos version.
     pub last_committed: u64,
-    /// The names of the monitors that it knows to be running and out of quorum.
+    /// The names of the monitors that this one knows to be running and out of quorum.
     pub outside_quorum: Vec<String>,
-    /// Its pending timers.
+    /// The pending timers.
     pub timers: Vec<TimerView>,
-    /// Whether its process exists.
+    /// Whether the process exists.
     pub up: bool,
-    /// Whether its process is paused.
+    /// Whether the process is paused.
     pub paused: bool,
 }
 
 /// A pending timer of a monitor.
 #[derive(Clone, Debug, Serialize)]
 pub struct TimerView {
-    /// Its name.
+    /// The timer's name.
     pub timer: &'static str,
-    /// When it fires, in milliseconds of virtual time.
+    /// The deadline, in milliseconds of virtual time.
     pub at_ms: f64,
 }
 
 /// A message in flight.
 #[derive(Clone, Debug, Serialize)]
 pub struct MessageView {
-    /// The id of the event that sent it.
+    /// The id of the send event.
     pub id: u32,
-    /// Its type, such as `propose`.
+    /// The message type, such as `propose`.
     pub kind: &'static str,
     /// The sender's starting rank.
     pub from: u8,
     /// The receiver's starting rank.
     pub to: u8,
-    /// Which message of its kind it is on this link, counted from 1.
+    /// The 1-based position among messages of this kind on this link.
     pub ordinal: u32,
-    /// The election epoch that it carries, if any.
+    /// The election epoch in the message, if any.
     pub epoch: Option<u32>,
-    /// When it arrives; `None` while it is held.
+    /// The arrival time, or `None` while the message is held.
     pub due_ms: Option<f64>,
 }
 
@@ -115,9 +115,9 @@ pub struct LinkView {
     pub from: u8,
     /// The receiver's starting rank.
     pub to: u8,
-    /// Whether it is cut.
+    /// Whether the link is cut.
     pub cut: bool,
-    /// `drop` or `reset` while it is cut.
+    /// `drop` or `reset` while the link is cut.
     pub how: Option<&'static str>,
     /// `passes`, `retries` (retransmitting), `connects` (reconnecting) or `closed` (no connection attempts).
     pub state: &'static str,
@@ -128,7 +128,7 @@ pub struct LinkView {
 /// A violated protocol invariant.
 #[derive(Clone, Debug, Serialize)]
 pub struct ViolationView {
-    /// Its id, such as `SAFE-3`.
+    /// The invariant's id, such as `SAFE-3`.
     pub property: &'static str,
     /// The id of the event that records the violation.
     pub event: u32,
@@ -137,7 +137,7 @@ pub struct ViolationView {
     /// The starting rank of the monitor involved, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mon: Option<u8>,
-    /// The ids of the events that caused it, in order.
+    /// The ids of the events that caused the violation, in order.
     pub events: Vec<u32>,
 }
 
@@ -154,8 +154,8 @@ impl ViolationView {
 pub struct EventView {
     pub id: u32,
     pub at_ms: f64,
-    /// What it is: `send deliver drop timer state epoch victory violation user boot command exit abort write`,
-    /// or `timecheck`.
+    /// The event type: `send`, `deliver`, `drop`, `timer`, `state`, `epoch`, `victory`, `violation`, `user`, `boot`,
+    /// `command`, `exit`, `abort`, `write` or `timecheck`.
     pub kind: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mon: Option<u8>,
@@ -171,15 +171,15 @@ pub struct EventView {
     pub reason: Option<&'static str>,
     #[serde(rename = "do", skip_serializing_if = "Option::is_none")]
     pub deed: Option<&'static str>,
-    /// The whole action, in the words of the text form: `partition 0 1 | 2 3 4`.
+    /// The full action in scenario syntax, such as `partition 0 1 | 2 3 4`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub action: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub property: Option<&'static str>,
-    /// The monitor's state after.
+    /// The monitor's state after the event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<&'static str>,
-    /// The monitor's epoch after.
+    /// The monitor's epoch after the event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub epoch: Option<u32>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -190,7 +190,7 @@ pub struct EventView {
     pub branch: Option<&'static str>,
     pub path: Vec<&'static str>,
     pub cause: Option<u32>,
-    /// What a timer waited for in vain, or what explains a loss.
+    /// The id of the event that explains a timeout or a loss.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub missing: Option<u32>,
 }
@@ -227,7 +227,7 @@ impl Player {
         }
     }
 
-    /// What is to be known of a broken property, by the event that records it.
+    /// Describes the violation that event `id` records.
     pub(in crate::player) fn violation_view(&self, id: EventId, property: Property) -> ViolationView {
         let event = self.event(id);
         let both = event.map(|event| [event.missing, event.cause]);
@@ -240,7 +240,7 @@ impl Player {
         }
     }
 
-    /// How programs name a monitor: by its starting rank.
+    /// Returns the id that the API uses for a monitor, which is its starting rank.
     fn number(&self, mon: MonId) -> u8 {
         self.starting_rank(mon).0
     }
@@ -252,7 +252,7 @@ impl Player {
         let outside = m.outside_quorum.iter().filter_map(|name| names.get(usize::from(name.0)));
         MonitorView {
             mon: self.number(mon),
-            // The dead keep their seat in the map they know.
+            // A monitor that is down has no rank of its own, so use the newest monmap's.
             rank: plain(if process.up { m.rank } else { self.world().seat_of(mon) }),
             name: names[mon.index()].name.clone(),
             state: m.state.name(),

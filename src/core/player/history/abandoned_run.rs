@@ -1,4 +1,4 @@
-//! The run that somebody left: they went back in time, and did something else.
+//! Saves the run that is abandoned when the user seeks back and acts, so that it can be restored.
 
 use crate::mon::Time;
 use crate::player::Player;
@@ -13,7 +13,7 @@ pub(in crate::player) struct Left {
 
 #[doc(hidden)]
 impl Player {
-    /// Forgets the future that was known, and what people did in it; it can be had back.
+    /// Discards the known future and the user's actions in it, saving them as the abandoned run.
     pub(in crate::player) fn fork(&mut self) {
         let last = self.world.last_event();
         let by_user = |entry: &Scripted| entry.by == By::User;
@@ -24,7 +24,7 @@ impl Player {
         self.timeline.drop_later_by_users();
     }
 
-    /// Forgets all that is known of what came after an event.
+    /// Discards the events, leader changes and keyframes after `last_event`.
     fn forget_after(&mut self, last: u32) {
         if self.trace.last > last {
             self.trace.truncate(last);
@@ -43,13 +43,14 @@ impl Player {
         self.left.is_some()
     }
 
-    /// Goes to the run that was left, as far as it was known; the present one is left now. False: there is none.
+    /// Swaps the current run with the abandoned one, and seeks to its furthest known time. Returns `false` if there is
+    /// no abandoned run.
     pub fn back_to_left(&mut self) -> bool {
         let until = self.turn_to_left();
         until.inspect(|until| self.seek(*until)).is_some()
     }
 
-    /// The same, but only to where the two runs part; gives the instant up to which the other one was known.
+    /// Like [`Self::back_to_left`], but stops at a keyframe before the runs diverge, and returns the time to seek to.
     pub fn turn_to_left(&mut self) -> Option<Time> {
         let left = self.left.take()?;
         let leaving = self.leaving(left.common);

@@ -1,28 +1,28 @@
-//! Keyframes: clones of the world, close together near the present, further apart but evenly elsewhere. Any instant is
-//! reached by going on from the nearest one before it.
+//! Keyframes are snapshots of the world, dense near the current position and evenly spaced elsewhere. A seek replays
+//! from the nearest earlier one.
 
 use crate::player::expectations::Score;
 use crate::sim::World;
 
-/// A keyframe is kept every so many events, and the less often the heavier it is.
+/// The minimum number of events between keyframes. Larger worlds use longer intervals.
 const EVERY_EVENTS: u32 = 400;
 
-/// To copy so many bytes of a world takes about as long as to take an event.
+/// Cloning this many bytes of a world costs about as much as simulating one event.
 const BYTES_AN_EVENT: usize = 256;
 
-/// When there are more than this, the least missed goes of those that are further from the present.
+/// The number of keyframes above which distant ones are evicted.
 const FRAMES_MAX: usize = 192;
 
-/// The same when they weigh more than this, in bytes.
+/// The total size of keyframes above which distant ones are evicted.
 const WEIGHT_MAX: usize = 10 << 20;
 
-/// One in so many stays, whatever is missed least: those nearest to the present.
+/// The `len / PROTECTED_DIVISOR` keyframes just before the current position are never evicted.
 const CLOSE: usize = 3;
 
 #[derive(Clone, Debug)]
 pub(in crate::player) struct Keyframe {
     pub(in crate::player) world: World,
-    /// How many entries of the timeline had been carried out.
+    /// The number of timeline entries applied so far.
     pub(in crate::player) done: usize,
     pub(in crate::player) score: Score,
 }
@@ -33,7 +33,7 @@ impl Keyframe {
     }
 }
 
-/// The keyframes of a run, ascending; the first is the beginning and is never dropped.
+/// The keyframes of a run, in order. The first holds the initial state and is never evicted.
 #[derive(Clone, Debug, Default)]
 pub(in crate::player) struct History {
     frames: Vec<Keyframe>,
@@ -50,13 +50,13 @@ impl History {
         }
     }
 
-    /// Keeps this moment, if the last one before it that is kept is long enough ago.
+    /// Adds a keyframe if enough events have occurred since the previous one.
     pub(in crate::player) fn keep(&mut self, world: &World, done: usize, score: &Score) {
         if !self.on {
             return;
         }
         let now = world.last_event();
-        // Nearly always the present is the latest moment there ever was.
+        // Skip the search in the common case, where the position is past the last keyframe.
         let next = match self.frames.last() {
             Some(last) if last.event() > now => self.frames.partition_point(|frame| frame.event() <= now),
             _ => self.frames.len(),
@@ -78,8 +78,7 @@ impl History {
         }
     }
 
-    /// Drops the keyframe without which the longest way to go on grows least, of those that are not among the nearest
-    /// before the present. False: there is none.
+    /// Evicts the unprotected keyframe whose removal leaves the smallest gap. Returns `false` if there is none.
     fn thin(&mut self, now: u32) -> bool {
         let frames = &self.frames;
         let event = |place: usize| frames[place.min(frames.len() - 1)].event();
@@ -98,7 +97,7 @@ impl History {
         self.weight = self.frames.iter().map(|frame| frame.world.weight()).sum();
     }
 
-    /// The latest keyframe that fits; the first one when none does.
+    /// Returns the latest keyframe that matches `predicate`, or else the first keyframe.
     pub(in crate::player) fn latest(&self, fits: impl Fn(&Keyframe) -> bool) -> &Keyframe {
         self.frames.iter().rev().find(|frame| fits(frame)).unwrap_or(&self.frames[0])
     }
@@ -142,7 +141,6 @@ mod tests {
         assert!(widest < Some(400_000 / 40), "{widest:?} events between two keyframes");
     }
 
-    /// Somebody who looks around long ago finds keyframes close together there, and the others stay.
     #[test]
     fn they_come_close_where_somebody_is() {
         let (mut world, mut history) = boots(3);
@@ -158,7 +156,7 @@ mod tests {
         assert!(widest < Some(400_000 / 30), "{widest:?}");
     }
 
-    /// Large clusters have fewer of them, not more memory.
+    /// Large clusters get fewer keyframes instead of using more memory.
     #[test]
     fn they_weigh_no_more_than_they_may() {
         for monitors in [5, 31] {

@@ -1,4 +1,4 @@
-//! Going back and forth in time, and what is kept for it.
+//! Seeking within a run, and the keyframes that make it fast.
 
 pub(crate) mod abandoned_run;
 pub mod keyframes;

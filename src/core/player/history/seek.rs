@@ -1,19 +1,18 @@
-//! Travel in time: to an instant, to an event, one step back, to the next of a kind.
+//! Seeks to a time or an event, steps back, and searches for the next or previous notable event.
 
 use crate::mon::{Kind, Span, Time, Timer};
 use crate::player::Player;
 use crate::sim::{Event, EventId, EventKind, World};
 
-/// How far "the next event of interest" is looked for, in events and in virtual time: a cluster at rest has none.
+/// Bounds the search for a notable event, because an idle cluster has none.
 const SEARCH_EVENTS: usize = 50_000;
 pub(in crate::player) const SEARCH_SPAN: Span = Span::from_secs(600);
 
-/// So many events are known at least before the present, when somebody comes to a stretch that is not kept any more;
-/// and so many after it, if it had come as far.
+/// The number of earlier events to restore after seeking to an evicted part of the run.
 const RECALL_BEFORE: u32 = 20_000;
 const RECALL_AFTER: u32 = 10_000;
 
-/// With fewer events than this before the present, or after it, what is kept ends too near.
+/// The trace is restored if the position is within this many events of an evicted part.
 const TOO_NEAR: u32 = 1_000;
 
 impl Player {
@@ -25,8 +24,8 @@ impl Player {
 
 #[doc(hidden)]
 impl Player {
-    /// The same, but no more than so many steps of the way: where somebody waits, the page has to stay alive. False: it
-    /// isn't there yet, and the next call goes on.
+    /// Seeks by at most `max_steps` steps, to keep the page responsive. Returns whether `at` was reached; if not, call
+    /// it again.
     pub fn seek_on(&mut self, at: Time, steps: usize) -> bool {
         self.approach(|world| world.now() <= at);
         for _ in 0..steps {
@@ -40,8 +39,7 @@ impl Player {
         false
     }
 
-    /// Goes to the moment right after an event that is known of, and what happened with it. False: there is no such
-    /// event.
+    /// Moves to just after a known event and its immediate effects. Returns `false` if the event is unknown.
     pub fn go_to_event(&mut self, id: EventId) -> bool {
         if id.get() > self.trace.last {
             return false;
@@ -52,15 +50,17 @@ impl Player {
         true
     }
 
-    /// Goes to the latest moment that `fits` and is known, as far as keyframes are; later ones don't fit either.
+    /// Restores the latest keyframe that matches `predicate`, unless the current state matches and is closer. Once
+    /// false, the predicate must stay false for the rest of the run.
     fn approach(&mut self, fits: impl Fn(&World) -> bool) {
         let nearest = &self.history.latest(|frame| fits(&frame.world)).world;
-        // Forwards too: what was passed once has its keyframes.
+        // Keyframes also speed up forward seeks over parts that were already played.
         if !fits(&self.world) || nearest.last_event() > self.world.last_event() {
             self.travel(|world, _| fits(world));
         }
     }
 
+    /// Replays the events around the current position into the trace, if they were evicted.
     pub(in crate::player) fn recall(&mut self) {
         let (now, last) = (self.world.last_event(), self.trace.last);
         let first = self.trace.before;
@@ -76,8 +76,7 @@ impl Player {
         self.trace = past.trace;
     }
 
-    /// Takes back the latest event, and what happened with it: the next [`Self::step`] takes it again. False: nothing
-    /// has happened.
+    /// Moves to before the latest step, so that [`Self::step`] repeats it. Returns `false` at the start of the run.
     pub fn step_back(&mut self) -> bool {
         let Some(before) = self.before_step(self.world.last_event()) else {
             return false;
@@ -88,7 +87,7 @@ impl Player {
         true
     }
 
-    /// The latest event before the step that ended with the event `last`; taking that step again is how it is found.
+    /// Returns the last event before the step that produced `last_event`, found by replaying that step.
     fn before_step(&mut self, last: u32) -> Option<u32> {
         if last == 0 {
             return None;
@@ -102,11 +101,10 @@ impl Player {
         Some(event)
     }
 
-    /// Goes back to the moment after the latest event of that kind before the present one; to 0 s, when there was
-    /// none.
+    /// Moves back to just after the previous matching event. If there is none, moves to time zero and returns `false`.
     pub fn previous_of(&mut self, wanted: Target) -> bool {
         let before = self.before_step(self.world.last_event()).unwrap_or_default();
-        // Of what is not kept any more, the marks are.
+        // Only marks remain for the evicted part of the run.
         let kept = before.min(self.trace.before);
         let older = self.trace.marks.iter().rev().skip_while(|mark| mark.id.get() > kept);
         let found = self.trace.between(0, before).iter().rev().chain(older).find(|event| wanted.is(event));
@@ -119,8 +117,7 @@ impl Player {
         }
     }
 
-    /// The latest event that changed something in an election, up to the present. In a run that has been at rest for
-    /// very long, it is the latest of the marks.
+    /// Returns the latest election event up to the current position. After a long idle period, only marks are searched.
     pub fn latest_of_interest(&self) -> Option<&Event> {
         let mut latest = self.events().iter().rev().take(SEARCH_EVENTS);
         let last = self.world.last_event();
@@ -130,13 +127,13 @@ impl Player {
             .or_else(|| marks.skip_while(|mark| mark.id.get() > last).find(|mark| is_of_interest(mark)))
     }
 
-    /// Back to 0 s, as if nothing had happened; what people did stays in the script.
+    /// Moves back to time zero. The user's actions stay in the script.
     pub fn restart(&mut self) {
         self.travel(|world, _| world.last_event() == 0);
         self.settle();
     }
 
-    /// Goes to the latest keyframe that `fits`; the first one always does.
+    /// Restores the latest keyframe that matches `predicate`, or else the first keyframe.
     pub(in crate::player) fn travel(&mut self, fits: impl Fn(&World, usize) -> bool) {
         self.reached = self.reached.max(self.now());
         let frame = self.history.latest(|frame| fits(&frame.world, frame.done));
@@ -146,8 +143,8 @@ impl Player {
         self.version += 1;
     }
 
-    /// Goes on to the next event of that kind. Gives it; `None`: nothing of the kind within ten minutes, and time
-    /// stands still.
+    /// Advances to the next matching event and returns its id. If there is none within ten minutes, returns `None` and
+    /// leaves the time unchanged.
     pub fn next_of(&mut self, wanted: Target) -> Option<EventId> {
         let now = self.now();
         let found = self.search_on(now + SEARCH_SPAN, wanted);
@@ -157,8 +154,7 @@ impl Player {
         found
     }
 
-    /// Goes on to the next whole second, or to the next event of an election if that comes first and `to_events`; a
-    /// break point stops it.
+    /// Advances to the next whole second, stopping early at a breakpoint, a note, or optionally an election event.
     pub(in crate::player) fn leap(&mut self, to_events: bool) {
         const SECOND: u64 = Span::from_secs(1).0;
         let target = Time((self.now().0 / SECOND + 1) * SECOND);
@@ -166,7 +162,7 @@ impl Player {
             let next = self.next_at().filter(|at| *at <= target);
             let note = self.stops.note;
             if self.stop_by(next.unwrap_or(target)) {
-                // Further leaps in the same frame must not pass the note either.
+                // Further steps in the same frame must not pass the note either.
                 self.stops.note = note;
                 return;
             }
@@ -201,10 +197,9 @@ impl Player {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// What changes something in an election: a message or timer of an election, a change of state, a victory, an
-    /// action.
+    /// An election message or timer, a state change, a victory or an action.
     Election,
-    /// What the strip marks: an action, a victory, an end, a broken property.
+    /// An event marked on the timeline: an action, a victory, a process exit or a violation.
     Mark,
 }
 
@@ -219,14 +214,14 @@ impl Target {
 
 pub fn is_mark(event: &Event) -> bool {
     match event.kind {
-        // That everybody boots at the beginning is no news.
+        // The initial boot is not marked.
         EventKind::User => event.at > Time::ZERO || event.mon.is_some(),
         EventKind::Victory | EventKind::Violation | EventKind::Abort | EventKind::Exit => true,
         _ => false,
     }
 }
 
-/// Does this event change something in an election, or is it somebody's doing?
+/// Returns whether the event affects an election or records an action.
 fn is_of_interest(event: &Event) -> bool {
     match event.kind {
         EventKind::Deliver => matches!(event.message, Some(Kind::Propose | Kind::Ack | Kind::Victory | Kind::Nak)),

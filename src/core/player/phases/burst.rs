@@ -18,7 +18,7 @@ impl Step {
     }
 }
 
-/// Whether a message of this kind keeps a burst going. Leases and pings never stop, so they do not.
+/// Returns whether this kind of message extends a burst. Leases and pings do not, because they never stop.
 pub(crate) const fn is_notable(kind: Kind) -> bool {
     !matches!(kind, Kind::Lease | Kind::LeaseAck | Kind::Ping)
 }
@@ -43,7 +43,7 @@ pub(super) struct Victory {
     pub announced: Option<Step>,
 }
 
-/// What a burst contains, up to and including its victory.
+/// The milestones of a burst, up to and including its victory.
 #[derive(Clone, Debug)]
 pub(super) struct Burst {
     pub start: Step,
@@ -66,7 +66,7 @@ impl Burst {
         }
     }
 
-    /// Records that a message of this kind is on its way.
+    /// Records that a message of this kind is in flight.
     pub fn note_message(&mut self, kind: Kind, step: Step) {
         let first = match kind {
             Kind::Probe | Kind::ProbeReply | Kind::Sync => &mut self.first_probe,
@@ -91,7 +91,8 @@ impl Burst {
         }
     }
 
-    /// The winner if it was acked here. Otherwise, the candidate with the most acks in the highest acked epoch.
+    /// Returns the winner if it was acked in this burst, or else the candidate with the most acks in the highest acked
+    /// epoch.
     fn top_candidate(&self) -> Option<&Candidacy> {
         self.candidacies.iter().max_by_key(|it| {
             let is_acked = it.first_ack.is_some();

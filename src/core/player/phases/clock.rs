@@ -5,13 +5,13 @@ use crate::mon::{Span, Time};
 use crate::player::Player;
 use crate::sim::EventId;
 
-/// The most steps in one call, so that a page that cannot keep up slows down instead of freezing.
+/// The maximum steps per call, so that a page that cannot keep up slows down instead of freezing.
 const MAX_STEPS: usize = 20_000;
 
-/// A short wait is not stretched to the full time of its phase, but it must still be visible.
+/// The minimum screen time of a wait. Short waits get less than the default time, but must stay visible.
 const SHORTEST_WAIT_US: u64 = 400_000;
 
-/// After this many rounds without a new action, the rounds are repetitions, and play this many times faster.
+/// After this many rounds without a new action, further rounds play [`STORM_SPEEDUP`] times faster.
 const STORM_ROUNDS: usize = 3;
 const STORM_SPEEDUP: u64 = 4;
 
@@ -21,7 +21,7 @@ const SERIES_GAP: Span = Span::from_secs(1);
 /// How much faster steady phases pass while the reader of a story waits for its next note.
 const HURRY: u64 = 5;
 
-/// With reduced motion, the picture changes this often.
+/// The interval between frames with reduced motion.
 const STEP_US: u64 = 1_000_000;
 
 impl PhaseKind {
@@ -105,7 +105,7 @@ impl Phases {
                 if !player.go_to_event(EventId(event)) {
                     while player.world.last_event() < phase.first_event && player.go_on().is_some() {}
                     if player.now() < phase.start {
-                        // A question is in the way, and this stops there.
+                        // An unanswered question blocks the run, so this stops at the question.
                         player.advance_to(phase.start);
                     }
                     player.settle();
@@ -137,7 +137,7 @@ pub struct PhaseClock {
     pub hurries: bool,
     /// Screen time that has not yet moved the simulation, and the first event of the phase that it belongs to.
     unspent: (u64, u32),
-    /// How long the current picture has been shown, with reduced motion.
+    /// How long the current frame has been shown, with reduced motion.
     shown_us: u64,
 }
 
@@ -148,10 +148,10 @@ impl PhaseClock {
         self.play_phases(real_us * u64::from(speed_milli) / 1_000, usize::MAX, first, second);
     }
 
-    /// Plays for reduced motion: the picture changes once a second, and at the usual pace no phase is skipped.
+    /// Plays for reduced motion: one frame per second, skipping no phase at normal speed.
     ///
-    /// A `real_us` of zero means that playback has just started, and takes a step at once. Returns whether there is a
-    /// new picture.
+    /// A `real_us` of zero means that playback has just started, and takes a step immediately. Returns whether there is
+    /// a new frame.
     pub fn play_in_steps(
         &mut self,
         real_us: u64,

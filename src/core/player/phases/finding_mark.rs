@@ -8,7 +8,7 @@ pub struct FindingMark {
     pub label: String,
     pub symbol: MarkSymbol,
     pub is_possible: bool,
-    /// A scene also has the marks of other instants, so that the layout stays still during playback.
+    /// Whether the finding applies now. Inactive marks are included to keep the layout stable during playback.
     pub is_active: bool,
 }
 
@@ -19,6 +19,6 @@ pub enum MarkSymbol {
     /// The link to this monitor is broken.
     Link(u8),
     Fault,
-    /// It is not a fault.
+    /// An informational finding that is not a fault.
     Note,
 }

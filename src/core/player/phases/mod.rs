@@ -16,7 +16,7 @@ use crate::sim::{Trace, World};
 pub(crate) use burst::is_notable;
 use reader::Reader;
 
-/// How far the copy runs ahead of the player. The first limit that is reached applies.
+/// How far the lookahead simulation runs ahead of the player, unless it reaches its event or phase limit first.
 const LOOKAHEAD: Span = Span::from_secs(120);
 const LOOKAHEAD_EVENTS: u32 = 60_000;
 const LOOKAHEAD_PHASES: usize = 24;
@@ -24,7 +24,7 @@ const LOOKAHEAD_PHASES: usize = 24;
 /// After a long seek or an action, phases are derived from at least this many earlier events.
 const HISTORY_EVENTS: u32 = 40_000;
 
-/// The kinds of an election are in the order in which they occur within a round.
+/// The kind of a phase. Election phases are ordered as they occur within a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PhaseKind {
     /// A leader is serving, and there is no election.
@@ -49,26 +49,26 @@ impl PhaseKind {
     }
 }
 
-/// A part of a run.
+/// A period of a run with one [`PhaseKind`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Phase {
     pub kind: PhaseKind,
     pub start: Time,
     /// The start of the next phase, if that is known.
     pub end: Option<Time>,
-    /// The phase is current once this event has happened. Events tell apart phases that start at the same time.
+    /// The event that starts the phase. Distinguishes phases that start at the same time.
     pub first_event: u32,
-    /// Equal for the phases of one round. A steady phase is a round of its own.
+    /// The round number. A steady phase is a round of its own.
     pub round: u32,
     /// The leading candidate or, from the victory on, the winner.
     pub candidate: Option<MonId>,
-    /// The epoch of that candidate's proposal or victory.
+    /// The epoch of the candidate's proposal or victory.
     pub epoch: u32,
     /// The timeout that ends a Detect phase.
     pub timeout: Option<(MonId, Timer)>,
 }
 
-/// What deserves attention at one instant. The default singles out nothing.
+/// The elements to highlight at one instant. The default highlights nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
     pub phase: Option<PhaseKind>,
@@ -83,11 +83,11 @@ pub struct Focus {
 /// The phases of a run around the player's position, including those that are still to come.
 #[derive(Clone, Debug)]
 pub struct Phases {
-    /// The copy that runs ahead.
+    /// A copy of the simulation that runs ahead of the player.
     scout: Player,
     reader: Reader,
     phases: Vec<Phase>,
-    /// Before this event, the player is too close to the start of what was read.
+    /// The phases must be rebuilt if the player moves before this event.
     valid_from: u32,
     followed: Option<MonId>,
 }
@@ -117,7 +117,7 @@ impl Phases {
     /// Keeps up with `player`, which must play the same scenario as before. Returns whether the phases have changed.
     pub fn update(&mut self, player: &Player) -> bool {
         if player.world.partition().is_empty() {
-            // The choice of a side ends with its partition.
+            // Reset the selected side when the partition ends.
             self.follow(None);
         }
         let now = player.world.last_event();
@@ -144,7 +144,7 @@ impl Phases {
         }
     }
 
-    /// Returns whether the copy has moved.
+    /// Advances the lookahead simulation, and returns whether it took any step.
     fn read_ahead(&mut self, player: &Player) -> bool {
         let (now, horizon) = (player.world.last_event(), player.now() + LOOKAHEAD);
         let mut has_moved = false;
@@ -202,6 +202,6 @@ fn followed_side(world: &World, followed: Option<MonId>) -> &[MonId] {
     if world.monitors().iter().any(|it| world.process(it.id).up && !is_placed(it.id)) {
         return &[];
     }
-    // Of equal sides, `max_by_key` picks the last.
+    // Reversed so that the first side wins ties: `max_by_key` returns the last maximum.
     sides.iter().rev().max_by_key(|side| (is_followed(side), running(side))).map_or(&[], Vec::as_slice)
 }

@@ -6,7 +6,7 @@ use crate::mon::{Kind, MonId, Span, State, Timer};
 use crate::sim::network::Flight;
 use crate::sim::{Event, EventKind, World};
 
-/// A burst that goes on for longer is split, so that it cannot grow without limit.
+/// Longer bursts are split, so that they cannot grow without limit.
 const LONGEST_BURST: Span = Span::from_secs(30);
 
 /// An action that did not block map updates is not blamed for a timeout that fires later than this.
@@ -31,13 +31,13 @@ impl<'a> Side<'a> {
         self.members.is_empty() || self.members.contains(&monitor)
     }
 
-    /// Messages that are queued behind a cut link are not in flight.
+    /// Returns the notable messages that this side has in flight, excluding those held by a cut.
     fn flights(self) -> impl Iterator<Item = &'a Flight> {
         let counts = move |flight: &&Flight| is_notable(flight.message.body.kind()) && self.has(flight.message.from);
         self.world.wire().flying().filter(|flight| flight.due.is_some()).filter(counts)
     }
 
-    /// No message is in flight while the leader writes an update to disk, but the update is not over.
+    /// Returns whether notable messages are in flight, or the leader is writing an update to disk.
     fn is_busy(self) -> bool {
         let leader = self.world.serving().filter(|leader| self.has(*leader));
         self.flights().next().is_some() || leader.is_some_and(|it| self.world.monitor(it).paxos.phase.is_writing())
@@ -90,7 +90,7 @@ impl Reader {
         self.phases.len().checked_sub(count).is_some_and(|index| self.phases[index].first_event > event)
     }
 
-    /// Returns an event before which too little is now known, if phases were dropped.
+    /// Drops the older half of the phases at the limit, and returns the first event that still has enough history.
     pub fn forget_old_phases(&mut self) -> Option<u32> {
         (self.phases.len() >= MAX_PHASES).then(|| {
             self.phases.drain(..MAX_PHASES / 2);
@@ -167,7 +167,7 @@ impl Reader {
         side.flights().for_each(|flight| burst.note_message(flight.message.body.kind(), step));
     }
 
-    /// A timeout has fired, so the time since the fault was spent on detecting it.
+    /// Records the time between a fault and its timeout as a Detect phase.
     fn mark_detection(&mut self, monitor: MonId, timer: Timer, timeout: Step) {
         let fault = match self.phases.last() {
             Some(last) if last.kind == PhaseKind::Blocked => Some(Step { event: last.first_event, at: last.start }),
@@ -187,7 +187,7 @@ impl Reader {
         phases.into_iter().flatten().for_each(|phase| append(&mut self.phases, phase));
     }
 
-    /// A step without notable messages.
+    /// Handles a step without notable messages.
     fn read_calm(&mut self, trigger: &Event, step: Step, side: Side<'_>) {
         if trigger.kind == EventKind::User {
             self.last_action = Some(step);
@@ -195,7 +195,7 @@ impl Reader {
         self.rest(step, side);
     }
 
-    /// Starts the phase that fits a cluster without notable messages in flight, unless that phase is current.
+    /// Starts a Wait or steady phase, unless it is already current.
     fn rest(&mut self, step: Step, side: Side<'_>) {
         let Some(&last) = self.phases.last() else { return };
         let is_contested = matches!(last.kind, PhaseKind::Propose | PhaseKind::Vote | PhaseKind::Wait);
