@@ -5,7 +5,7 @@ use super::simulation::Simulation;
 use crate::mon::{MonId, Span, Time};
 use crate::scenario::{Action, By, Led, Origin, Scenario, Scripted};
 
-/// Monitors that cannot elect a leader have probed each other several times by then.
+/// The baseline time for a cluster that cannot elect a leader. It allows for several rounds of probes.
 pub const NO_LEADER_AT: Time = Time::from_ms(10_000);
 
 /// A cluster in the state that it reaches without faults.
@@ -45,7 +45,7 @@ impl Baseline {
         self.leader
     }
 
-    /// The time from which the delays of actions count.
+    /// Returns the time that action delays are relative to.
     pub const fn at(&self) -> Time {
         self.run.now()
     }

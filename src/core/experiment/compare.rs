@@ -11,7 +11,7 @@ use crate::text::{Phrase, Said, Strings};
 /// Shorter differences are ignored. Random latencies alone make two elections end at slightly different times.
 const MIN_DIFFERENCE: Span = Span::from_secs(1);
 
-/// The page looks for the first difference on its own thread, so the work is bounded.
+/// Bounds the search for the first difference, which runs on the page's main thread.
 const MAX_EVENTS: u32 = 300_000;
 
 /// The second run of a player's comparison, and what is known about the pair.
@@ -20,7 +20,7 @@ pub struct Comparison {
     /// The player's scenario, with all its actions so far.
     first: Scenario,
     second: Scenario,
-    /// The recording that takes the place of `second`. It is empty if it cannot be read.
+    /// The recording that replaces `second`. Empty if it cannot be parsed.
     real: Option<RealRun>,
     /// The time after which the runs are no longer compared.
     until: Option<Time>,
@@ -70,7 +70,7 @@ impl Comparison {
         self.end
     }
 
-    /// Doubles that period until it includes `at`, so that the timelines rarely change their scale.
+    /// Doubles the compared period until it includes `at`, so that the timelines rarely change their scale.
     pub fn extend_to(&mut self, at: Time) {
         if at <= self.end || self.until.is_some() {
             return;
@@ -85,7 +85,8 @@ impl Comparison {
         self.first_difference
     }
 
-    /// Returns the action for the first run that applies `action` to both. `of_second` says whose monitors it names.
+    /// Returns the action for the first run that applies `action` to both runs. If `uses_second_ids` is set, `action`
+    /// refers to the second run's monitors.
     ///
     /// # Errors
     /// Fails if only one of the runs can perform the action.

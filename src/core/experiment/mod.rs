@@ -1,4 +1,4 @@
-//! Questions that take more than one run to answer.
+//! Experiments that simulate several runs of a scenario.
 //!
 //! * [`Comparison`] pairs two runs that differ in one thing.
 //! * [`Sweep`] measures many runs of each variant of a scenario.

@@ -1,4 +1,4 @@
-//! Where playback starts in a run that is derived from another run, or from logs.
+//! Chooses the playback start time of a run that is derived from another run, or from logs.
 
 use super::Baseline;
 use crate::mon::{Span, Time};

@@ -1,4 +1,4 @@
-//! What experiments measure in a run.
+//! The metrics that experiments collect from a run.
 
 use crate::mon::{MonId, Span};
 use crate::sim::World;
@@ -12,7 +12,7 @@ pub struct Outcome {
     pub elections: u32,
     /// The total time with map updates blocked.
     pub blocked: Span,
-    /// The longest uninterrupted part of that time.
+    /// The longest uninterrupted time with map updates blocked.
     pub longest_blocked: Span,
 }
 

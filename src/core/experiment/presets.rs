@@ -1,4 +1,4 @@
-//! The experiments that the page offers ready-made. They state only the question; the answer is always computed.
+//! The page's preset experiments. They define only the inputs; results are always computed.
 
 use super::{FaultKind, SearchSpec, SweepSpec};
 use crate::mon::{Time, named};

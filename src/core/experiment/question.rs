@@ -26,7 +26,7 @@ pub struct FaultQuestion {
 }
 
 impl FaultQuestion {
-    /// Empty if the scenario has its own fault, or does not reach a stable quorum.
+    /// Returns the questions to offer: none if the scenario already has a fault, or does not reach a stable quorum.
     pub fn offered_for(scenario: &Scenario) -> Vec<Self> {
         let last_action = scenario.timeline().last().map_or(Time::ZERO, |it| it.at);
         if own_fault(scenario).is_some() || last_action > Time::ZERO + STARTUP_TIMEOUT {

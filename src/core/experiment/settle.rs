@@ -64,7 +64,7 @@ impl Settling {
         self
     }
 
-    /// An election storm has quorums too, but none that lasts.
+    /// Returns the quorum if it has lasted long enough to rule out an election storm.
     pub fn stable_quorum(&self) -> Option<Quorum> {
         self.quorum.filter(|quorum| {
             let is_full = live_monitors(&self.run.world).count() == quorum.members.len();

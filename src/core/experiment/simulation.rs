@@ -9,7 +9,7 @@ use crate::sim::{Cluster, Trace, World};
 #[derive(Clone, Debug)]
 pub struct Simulation {
     pub world: World,
-    /// The actions that are still to be performed, the next one last.
+    /// The remaining actions, in reverse order.
     pending: Vec<Scripted>,
     /// The run is stopped once it has reached this event.
     event_limit: u32,

@@ -5,7 +5,8 @@ use crate::mon::release::options::OPTIONS;
 use crate::scenario::{Action, Change, Scenario};
 use crate::text::{Said, Strings};
 
-/// Warnings about the `variants` that `changes` make of `base`. Those about one setting name it in the value `option`.
+/// Returns warnings about the `variants` produced by applying `changes` to `base`. A warning about one setting names it
+/// in the `option` argument.
 pub(super) fn about_changes(base: &Scenario, changes: &[Change], variants: &[&Scenario]) -> Vec<Said> {
     // Remarks that do not depend on the changes were shown when the scenario was loaded.
     let mut unchanged = base.clone();

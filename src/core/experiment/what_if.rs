@@ -1,4 +1,4 @@
-//! The loss of each monitor and each pair: whether a quorum survives, who leads, and how long map updates are blocked.
+//! Simulates the loss of each monitor and each pair, to find the resulting quorum, leader and outage.
 //!
 //! The cluster settles, loses the monitors, and runs until it has settled again. Each case takes several runs, because
 //! the result depends on the age of the lease. The work is done in slices, so that the page stays responsive.

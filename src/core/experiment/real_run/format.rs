@@ -1,6 +1,6 @@
-//! The text of a `compare real` line. `docs/lab.md` describes it.
+//! Parses and formats the text of a `compare real` line, as described in `docs/lab.md`.
 //!
-//! The scenario parser does not look inside it, which keeps this code out of the figure's wasm.
+//! The scenario parser treats the text as opaque, which keeps this code out of the figure's wasm.
 
 use std::fmt;
 

@@ -16,20 +16,20 @@ pub struct RealRun {
     /// The [`fingerprint`](Self::fingerprint) of the scenario that was run.
     pub scenario: u32,
     pub end: Time,
-    /// In order of time.
+    /// The events, in chronological order.
     pub events: Vec<(Time, MonId, RealEvent)>,
 }
 
-/// `Role` and `Victory` come from the monitor's log. The others were done to it.
+/// An event of a real monitor. `Role` and `Victory` come from its log; the others are actions applied to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RealEvent {
-    /// `epoch` is 0 if it is unknown. `supports` is the monitor that it votes for or follows.
+    /// A state change. `epoch` is 0 if unknown, and `leader` is the monitor that this one votes for or follows.
     Role {
         state: State,
         epoch: u32,
         supports: Option<MonId>,
     },
-    /// The quorum is in order of rank.
+    /// An election victory, with the quorum in rank order.
     Victory {
         epoch: u32,
         quorum: Vec<MonId>,
@@ -78,7 +78,8 @@ impl RealRun {
         periods
     }
 
-    /// Measures what [`Outcome::of`] does. Startup lasts until a fault follows the first quorum, or a quorum shrinks.
+    /// Computes the same metrics as [`Outcome::of`]. Startup lasts until a fault follows the first quorum, or a quorum
+    /// shrinks.
     pub fn outcome(&self, now: Time) -> Outcome {
         let (mut startup, mut is_final) = (None::<(Time, u32, Vec<MonId>)>, false);
         let state = self.replay(now, |at, event, state| {

@@ -85,7 +85,7 @@ impl RealState {
         })
     }
 
-    /// That leader, if its whole quorum is running and reachable, so that maps can be updated.
+    /// Returns the leader if its whole quorum is running and reachable, so that maps can be updated.
     pub fn serving(&self) -> Option<MonId> {
         self.leader().filter(|leader| {
             self.quorum_of(*leader).iter().all(|mon| self.is_running(*mon) && !self.cuts.contains(&(*leader, *mon)))

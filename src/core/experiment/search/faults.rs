@@ -28,7 +28,7 @@ named! {
     }
 }
 
-/// From just above the skew that Ceph warns of to well above the lease timeout.
+/// Clock offsets, from just above Ceph's warning threshold to well above the lease timeout.
 const CLOCK_OFFSETS_MS: [i32; 6] = [100, 1_000, 3_000, 6_000, 12_000, 60_000];
 
 #[derive(Clone, Debug)]

@@ -16,7 +16,7 @@ pub(super) struct Goal {
     /// The goal is checked from this time on.
     from: Time,
     until: Time,
-    /// Whether it can change between two events.
+    /// Whether the goal can become true or false between two events.
     depends_on_time: bool,
 }
 

@@ -60,7 +60,7 @@ impl SearchSpec {
 pub struct Scan {
     /// The number of runs, up to and including the hit.
     pub runs: u32,
-    /// How many of them were stopped because they had too many events or messages in flight.
+    /// The number of runs that were stopped for having too many events or messages in flight.
     pub incomplete: u32,
     /// The index of the first run in which the goal holds.
     pub hit: Option<u32>,
@@ -80,7 +80,7 @@ impl Scan {
 /// A run in which the goal holds, and from which no fault can be removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// It has the faults, and an expectation for the goal.
+    /// A scenario with the faults, and an expectation for the goal.
     pub scenario: Scenario,
     pub faults: Vec<Scripted>,
     /// A time at which the goal holds.
@@ -101,6 +101,8 @@ pub struct Search {
 }
 
 impl Search {
+    /// Validates a search, and simulates the cluster's startup.
+    ///
     /// # Errors
     /// Fails if the goal is invalid, the cluster forms no quorum, or the search exceeds a limit.
     pub fn new(scenario: &Scenario, spec: &SearchSpec) -> Result<Self, Said> {
@@ -185,7 +187,7 @@ impl Search {
     }
 }
 
-/// When a quorum first includes all running monitors or, if that never happens, when the first quorum forms.
+/// Returns the time of the first quorum of all running monitors, or else of the first quorum of any size.
 fn first_full_quorum(scenario: &Scenario, until: Time) -> Option<Time> {
     /// A late message from the initial election can undo a quorum within this time.
     const RACE: Span = Span::from_secs(1);

@@ -15,7 +15,7 @@ pub(super) fn shrink(
     remove_faults(&mut faults, reaches_goal);
     loop {
         (0..faults.len()).for_each(|index| round_fault(&mut faults, index, start, reaches_goal));
-        // Other times can make another fault unnecessary.
+        // Rounding the times can make another fault unnecessary.
         if !remove_faults(&mut faults, reaches_goal) {
             return faults;
         }

@@ -10,12 +10,12 @@ use crate::text::{Phrase, Said};
 /// The settings that are not Ceph options.
 const SETTINGS: [&str; 5] = ["monitors", "strategy", "edition", "latency", "loss"];
 
-/// A Chinese keyboard types the last two.
+/// Value separators, including the commas that Chinese input methods produce.
 const SEPARATORS: [char; 3] = [',', '，', '、'];
 
 pub(super) struct Axis {
     name: String,
-    /// Each value as it was written, and its meaning.
+    /// Each value's source text, and the parsed change.
     pub values: Vec<(String, Change)>,
 }
 

@@ -1,4 +1,4 @@
-//! What the user must know to read the results of a sweep. The page and the CLI show the same sentences.
+//! Warnings that affect the interpretation of a sweep, shared by the page and the CLI.
 
 use super::{Sweep, Tally, Variant, lower_bounds};
 use crate::text::{Arg, Said, Strings};

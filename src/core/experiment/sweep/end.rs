@@ -4,7 +4,7 @@ use crate::experiment::MAX_UNTIL;
 use crate::mon::{Span, Time};
 use crate::scenario::{Action, Scenario};
 
-/// What [`Scenario::default_end`] allows for recovery. It is enough for Ceph's default timers.
+/// The recovery time that [`Scenario::default_end`] allows, which is enough for Ceph's default timers.
 const DEFAULT_MARGIN: Span = Span::from_secs(30);
 
 /// Extends the scenario's default end until the slowest variant has time for a failover. All variants get the same end,
@@ -23,7 +23,7 @@ pub(super) fn lease_renewal(scenario: &Scenario) -> Span {
 
 /// An estimate of the longest time from a scripted fault to the next quorum, if that takes two elections.
 fn failover_time(scenario: &Scenario) -> Span {
-    /// Probes, proposals, victories and Paxos recovery, for both elections.
+    /// The number of message delays in two elections, including probing and Paxos recovery.
     const MESSAGE_DELAYS: u64 = 16;
     let options = &scenario.options;
     let actions = || scenario.script.iter().map(|scripted| &scripted.action);

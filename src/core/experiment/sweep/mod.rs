@@ -30,7 +30,7 @@ pub struct SweepSpec {
     pub vary: Vec<String>,
     /// The number of runs of each variant.
     pub runs: u32,
-    /// `None`: [`Scenario::default_end`], or later if a variant's timers need more time.
+    /// The end of each run. Defaults to [`Scenario::default_end`], or later if a variant's timers need more time.
     pub until: Option<Time>,
 }
 
@@ -44,7 +44,7 @@ pub struct Variant {
 }
 
 impl Variant {
-    /// `mon_lease=2s monitors=3`. Empty if nothing is varied.
+    /// Returns a label such as `mon_lease=2s monitors=3`, which is empty if nothing is varied.
     pub fn label(&self) -> String {
         self.values.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
     }
@@ -53,8 +53,8 @@ impl Variant {
         self.scenario.seed.wrapping_add(run.into())
     }
 
-    /// Returns how this run shifts the time of an action: by part of the lease renewal interval. Actions at 0 s set
-    /// the cluster up, and are not shifted.
+    /// Returns a function that delays an action by this run's fraction of the lease renewal interval. Setup actions at
+    /// time zero are not delayed.
     fn shift(&self, run: u32) -> impl Fn(&mut Time) + use<> {
         let renewal = end::lease_renewal(&self.scenario);
         let millionths = Chance::of_run(self.scenario.seed, run).below(1_000_000);
@@ -94,6 +94,8 @@ pub struct Sweep {
 }
 
 impl Sweep {
+    /// Validates a sweep and builds its variants.
+    ///
     /// # Errors
     /// Fails if a setting or value is invalid, a variant cannot play the script, or the sweep exceeds a limit.
     pub fn new(scenario: &Scenario, spec: &SweepSpec) -> Result<Self, Said> {
@@ -111,7 +113,7 @@ impl Sweep {
 
         let all_changes: Vec<Change> = axes.iter().flat_map(|axis| &axis.values).map(|it| it.1.clone()).collect();
         let mut base = scenario.plain().prepared_for(&all_changes)?;
-        // With repeated actions written out, each one is shifted by its own time.
+        // Expand repeated actions, so that each occurrence is shifted separately.
         (base.script, base.every) = (base.timeline(), Vec::new());
         let variant = |(values, changes): (Vec<(String, String)>, Vec<Change>)| {
             let scenario = base.variant(&changes)?;
@@ -128,7 +130,7 @@ impl Sweep {
         Ok(Self { variants, runs: spec.runs, until, warnings, omits_second_run })
     }
 
-    /// In order of the values. The last setting varies fastest.
+    /// Returns the variants in the order of their values, with the last setting varying fastest.
     pub fn variants(&self) -> &[Variant] {
         &self.variants
     }

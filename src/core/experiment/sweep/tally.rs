@@ -12,7 +12,7 @@ use crate::mon::MonId;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
     pub runs: u32,
-    /// The longest stretch with map updates blocked in each run, in milliseconds.
+    /// The longest period with map updates blocked in each run, in milliseconds.
     pub unwritable_ms: Distribution,
     pub elections: Distribution,
     /// The number of runs that each monitor leads at the end, by id.
@@ -22,7 +22,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// `is_cut_off`: the run ended too soon to show how long its longest outage is.
+    /// Adds one run's outcome. `is_cut_off` means that the run ended too soon to measure its longest outage.
     pub(super) fn add(&mut self, run: u32, outcome: Outcome, is_cut_off: bool) {
         let entry = Entry { count: 1, cut_off: 0, first_run: run };
         self.runs += 1;
@@ -56,7 +56,7 @@ impl Tally {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Entry {
     count: u32,
-    /// In how many of these runs the value is only a lower bound.
+    /// The number of runs in which the value is only a lower bound.
     cut_off: u32,
     first_run: u32,
 }
