@@ -40,7 +40,7 @@ pub struct ClipSegment {
 }
 
 impl ClipSegment {
-    /// Its relative width in the scrubber.
+    /// Returns the segment's relative width in the scrubber.
     pub fn weight(&self) -> u64 {
         self.kind.and_then(PhaseKind::screen_us).unwrap_or(0).clamp(MIN_WEIGHT, MAX_WEIGHT)
     }
@@ -65,7 +65,7 @@ impl Clip {
         Self::read(player, start, self.end().max(at), false)
     }
 
-    /// Reads the phases from `start` to `until` and, with `settles`, on to the next lasting steady phase.
+    /// Builds a clip from `start` to `until`. With `until_settled`, continues to the next lasting steady phase.
     fn read(player: &Player, start: Time, until: Time, settles: bool) -> Self {
         let next_action = player.script().iter().map(|entry| entry.at).find(|at| *at > until);
         let mut player = player.clone();
@@ -150,8 +150,8 @@ impl Clip {
         self.0.iter().filter(|segment| segment.kind == Some(kind)).min_by_key(|it| !is_won(it.round)).copied()
     }
 
-    /// Where to stop after playing one phase. Usually that is just before its end, while its messages are still
-    /// visible. A timeout and a full count of votes appear only at the very end.
+    /// Returns the time at which to stop after playing one phase: usually just before its end, while its messages are
+    /// still visible. A timeout and a full count of votes appear only at the very end.
     pub fn final_frame(&self, segment: ClipSegment) -> Time {
         match (segment.kind, self.0[self.index_at(segment.end)].kind) {
             (Some(PhaseKind::Detect | PhaseKind::Commit), _) | (Some(PhaseKind::Vote), Some(PhaseKind::Wait)) => {

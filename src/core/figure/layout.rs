@@ -3,8 +3,8 @@
 use crate::text::Lang;
 use crate::view::{Layout, Rect, Room, Scene};
 
-/// Keeps clear of the clock and the link in the upper corners. In a wide, short area, a small ring becomes an
-/// ellipse, which gives its messages more space.
+/// Lays out the cluster, avoiding the clock and the link in the upper corners. In a wide, short area, a small ring
+/// becomes an ellipse, which gives its messages more space.
 pub fn figure_layout(room: &Room, scene: &Scene, lang: Lang) -> Layout {
     let corner = |left, right| Rect { left, right, top: 0.0, bottom: 22.0 };
     let room = Room { clear: vec![corner(0.0, 96.0), corner(room.width - 28.0, room.width)], ..*room };

@@ -29,7 +29,7 @@ pub enum PlayTarget {
     Time(Time),
 }
 
-/// The attributes of one link. It may have several: its actions are applied first.
+/// The parsed attributes of one link. If there are several, the actions are applied first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProseLink {
     pub actions: Vec<Action>,
@@ -96,7 +96,7 @@ fn rehearse(links: &[ProseLink], spec: &FigureSpec) -> Player {
     let mut player = spec.player();
     for link in links.iter().filter(|link| !link.actions.is_empty()) {
         for action in &link.actions {
-            // The parser has validated it.
+            // The parser has already validated the action.
             let _ = player.apply(action.clone());
         }
         player.seek(Clip::new(spec, &player).end());

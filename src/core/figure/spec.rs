@@ -23,7 +23,7 @@ pub enum FigureView {
     Sequence,
 }
 
-/// What the author of a figure has asked for.
+/// A figure's scenario and validated attributes.
 #[derive(Clone, Debug)]
 pub struct FigureSpec {
     pub scenario: Scenario,
@@ -36,7 +36,8 @@ pub struct FigureSpec {
 }
 
 impl FigureSpec {
-    /// `text` is the element's content or the file at its `src`. `attribute` looks up an attribute by name.
+    /// Parses a figure. `text` is the element's content or the file at its `src`, and `attribute` looks up an attribute
+    /// by name.
     pub fn parse(text: &str, attribute: &dyn Fn(&str) -> Option<String>) -> Result<Self, DocError> {
         let mut options = PageOptions::default();
         for name in ["scenario", "seed", "autoplay", "theme"] {
@@ -93,7 +94,7 @@ fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError
         return Err(DocError::new(place_of("compare", text), Strings::FigureComparison));
     }
     scenario.seed = options.seed.unwrap_or(scenario.seed);
-    // The actions in a shared run are now the author's. Notes from then on were written for another run.
+    // Treat a shared run's user actions as the author's, and drop the later notes, which no longer apply.
     if let Some(at) = scenario.script.iter().find(|entry| entry.by == By::User).map(|entry| entry.at) {
         scenario.notes.retain(|note| note.at < at);
         scenario.expects.retain(|expect| expect.when.time() < at);
@@ -102,7 +103,7 @@ fn load_scenario(text: &str, options: &PageOptions) -> Result<Scenario, DocError
     Ok(scenario)
 }
 
-/// Only chooses an error message. The parsers for Ceph's output are too large to include in a figure.
+/// Guesses whether the text is Ceph output, to choose an error message. The real parsers are too large for a figure.
 fn is_ceph_output(text: &str) -> bool {
     const MARKERS: [&str; 9] =
         ["\"mons\"", "\"quorum", "HEALTH_", " mons at ", "daemons, quorum", ":6789", ":3300", "log_channel", "[INF]"];
@@ -110,7 +111,7 @@ fn is_ceph_output(text: &str) -> bool {
     !is_scenario && MARKERS.iter().any(|marker| text.contains(marker))
 }
 
-/// The first line that starts with `keyword`.
+/// Returns the position of the first `keyword` that starts a line.
 fn place_of(keyword: &str, text: &str) -> Place {
     let found = (1..).zip(text.lines()).find(|(_, line)| line.split_whitespace().next() == Some(keyword));
     found.map_or(Place::NOWHERE, |(line, text)| Place { line, column: text.find(keyword).unwrap_or(0) as u32 + 1 })
@@ -121,7 +122,7 @@ pub(super) fn last_change(player: &Player) -> Time {
     player.script().iter().map(|entry| entry.at).chain(player.steps()).max().unwrap_or_default()
 }
 
-/// A time after the election at startup, unless that election is the subject.
+/// Returns a start time that skips the election at startup, or `None` if the scenario is about that election.
 fn default_start(scenario: &Scenario) -> Option<Time> {
     if !scenario.notes.is_empty() {
         return LeadIn::of(scenario).map(|lead_in| lead_in.start);

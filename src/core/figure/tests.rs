@@ -1,3 +1,5 @@
+//! Tests of figure attributes, clips and prose links.
+
 use super::actions::{action_label, is_redundant};
 use super::clip::Clip;
 use super::links::ProseLink;
