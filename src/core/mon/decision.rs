@@ -1,20 +1,21 @@
-//! The decision a monitor took, as data: which branches, and the values compared there.
+//! The record of a monitor's decision: the branches that it took, and the values that it compared.
 
 use super::branches::Level;
 use crate::mon::{Branch, Rank, RankSet};
 
 pub const VALUES_MAX: usize = 3;
 
-/// A branch or step that was taken, with the values compared or chosen there; [`Branch::values`] says what they are.
+/// A branch that was taken, with the values that it compared or chose. [`Branch::values`] describes them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
     pub branch: Branch,
-    /// Its values, in the table's order; those beyond the table's are 0.
+    /// The values, in the order of [`Branch::values`]. Unused entries are 0.
     pub values: [i64; VALUES_MAX],
 }
 
+/// A type that can be recorded in a [`Step`].
 pub trait Value {
-    /// As the number a step carries: itself, -1 for "none", or one bit for each member of a set.
+    /// Encodes the value as an integer. `None` becomes -1, and a set becomes a bit mask.
     fn value(self) -> i64;
 }
 
@@ -40,7 +41,7 @@ values! {
     RankSet: ranks => ranks.0.value();
 }
 
-/// The steps taken while one input was handled, in order. Reused from input to input.
+/// The steps taken while handling one input, in order. The buffer is reused between inputs.
 #[derive(Clone, Debug, Default)]
 pub struct Path {
     steps: Vec<Step>,
@@ -51,6 +52,7 @@ impl Path {
         self.steps.clear();
     }
 
+    /// Records that `branch` was taken. `take1` to `take3` also record that many values.
     pub fn take(&mut self, branch: Branch) {
         self.take3(branch, 0_u32, 0_u32, 0_u32);
     }
@@ -71,7 +73,7 @@ impl Path {
         &self.steps
     }
 
-    /// The choices among them, in the order taken: what an event's path lists.
+    /// Returns the branches of [`Level::Choice`], in the order taken.
     pub fn choices(&self) -> impl Iterator<Item = Branch> {
         self.steps.iter().map(|step| step.branch).filter(|branch| branch.level() == Level::Choice)
     }

@@ -1,4 +1,4 @@
-//! What a monitor asks of the world around it.
+//! The side effects that a monitor requests from the simulator.
 
 use super::decision::Path;
 use super::message::Body;
@@ -6,46 +6,48 @@ use super::monmap::AddrSet;
 use super::paxos::Value;
 use crate::mon::{Addr, Branch, Rank, RankSet, Span, Timer};
 
-/// One thing a monitor asks for. The world carries them out in order.
+/// A side effect of handling an input. The simulator applies effects in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
     Send {
         to: Addr,
         body: Body,
     },
-    /// Arm a timer, or arm it anew; it fires after this long.
+    /// Starts or restarts a timer with the given duration.
     Arm(Timer, Span),
     Cancel(Timer),
-    /// Something was written to the monitor's own store; it takes no time and is done before the next effect.
+    /// Reports a synchronous write to the monitor's store, which takes no simulated time.
     Persist(Write),
-    /// A commit is queued for the disk. It takes no time, but is a step of its own: it comes back as
+    /// Queues a commit's disk write. The write takes no simulated time, but completes in a separate step,
     /// [`Input::Written`](super::Input).
     QueueWrite,
     Committed {
         version: u64,
         value: Value,
-        /// The leader's quorum: all of them accepted it, this monitor included.
+        /// The monitors that accepted the value: the whole quorum, including the leader.
         by: AddrSet,
     },
+    /// Sets the source rank of outgoing messages.
     SpeakAs(Option<Rank>),
-    /// Every session with other monitors ends (the rank changed: peers must not think I am someone else).
+    /// Closes all sessions with other monitors, which would otherwise still know this monitor by its old rank.
     DropSessions,
     Victory {
         epoch: u32,
         quorum: RankSet,
     },
-    /// The process ends in order, exit status 0.
+    /// Exits the process with status 0.
     Exit,
-    /// The process starts anew in its own place, as the map says its address has changed.
+    /// Respawns the process, because its address in the monmap has changed.
     StartAgain,
-    /// An assertion of Ceph's failed: the process aborts.
+    /// Aborts the process, because a Ceph assertion failed.
     Abort(Branch),
 }
 
+/// An entry that was written to the monitor's store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write {
     ElectionEpoch(u32),
-    /// `election_writeable_test`: proves that the disk can be written; never read.
+    /// `election_writeable_test`, which is written only to check that the disk is writable.
     WriteableTest,
     Joined,
     Monmap(u32),
@@ -53,11 +55,11 @@ pub enum Write {
     AcceptedPn(u64),
     LastCommitted(u64),
     Accepted(u64),
-    /// `in_sync` and `last_committed_floor`.
+    /// The sync markers `in_sync` and `last_committed_floor`.
     InSync,
 }
 
-/// What handling one input gave: effects and the path taken. Reused from input to input.
+/// The effects and branches that result from one input. The buffers are reused between inputs.
 #[derive(Clone, Debug, Default)]
 pub struct Outcome {
     pub effects: Vec<Effect>,

@@ -1,14 +1,14 @@
-//! The monitor map: who belongs to the cluster, and in which order.
+//! The monitor map: the cluster's members, their ranks and the election settings.
 
 use super::rank::bit_set;
 use crate::mon::{Edition, Rank, RankSet, Release, Strategy};
 
-/// A monitor's name, as a number into the cluster's table of names.
+/// A monitor's name, as an index into the cluster's name table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name(pub u8);
 
 impl Name {
-    /// Names from here on stand for "noname-…": members of a seed map of which only the address is known.
+    /// The first index of the `noname-…` placeholders, for seed map members that are known only by address.
     pub const PLACEHOLDERS: u8 = 32;
 
     pub const fn is_placeholder(self) -> bool {
@@ -16,12 +16,12 @@ impl Name {
     }
 }
 
-/// A monitor's address, as its place among all addresses of the document in their order.
+/// A monitor's address, as an index into the scenario's sorted addresses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Addr(pub u8);
 
 impl Addr {
-    /// No address: a member of a seed map of which only the name is known.
+    /// The placeholder address of a seed map member that is known only by name.
     pub const BLANK: Self = Self(63);
 }
 
@@ -35,18 +35,18 @@ impl NameSet {
 }
 
 impl AddrSet {
+    /// Returns whether the two sets intersect.
     pub const fn meets(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
 }
 
-/// Where a monitor stands (its `crush_location`, as far as stretch mode divides by it): a place in the cluster's list
-/// of sites.
+/// A monitor's site in stretch mode (from its `crush_location`), as an index into the cluster's list of sites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Site(pub u8);
 
-/// By which of the messenger's protocols a monitor is reached at its address. Two entries that differ in this alone are
-/// of the same monitor, but a daemon must listen as the map says.
+/// The messenger protocols on which a monitor listens. They do not affect its identity, but the daemon must listen on
+/// those that the monmap lists.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Protocols {
     #[default]
@@ -69,7 +69,7 @@ impl Member {
     }
 }
 
-/// Sites of which no monitor is in the quorum, and those monitors. (C5)
+/// The sites that have no monitor in the quorum, and the monitors at those sites.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct DeadSites {
     sites: u64,
@@ -86,7 +86,7 @@ impl DeadSites {
     }
 }
 
-/// A monitor map. A member's place is its rank.
+/// A monitor map. A member's index is its rank.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MonMap {
     /// The map's version; not an election epoch. 0 before the cluster exists.
@@ -96,24 +96,24 @@ pub struct MonMap {
     pub rules: Rules,
 }
 
-/// What a map says of elections. In a luminous map everything is as by default.
+/// A monmap's election settings. A luminous monmap always has the defaults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Rules {
     pub strategy: Strategy,
-    /// Who may not lead. (`disallowed_leaders`)
+    /// The monitors that may not lead. (`disallowed_leaders`)
     pub disallowed: NameSet,
-    /// The tiebreaker of a stretch cluster, which may not lead, either; `None`: no stretch cluster.
+    /// The tiebreaker, which may not lead. `None` unless stretch mode is enabled.
     pub tiebreaker: Option<Name>,
-    /// The monitors of a site that stretch mode gave up: nor may they. (`stretch_marked_down_mons`)
+    /// The monitors at a site that stretch mode has marked down, which may not lead. (`stretch_marked_down_mons`)
     pub marked_down: NameSet,
-    /// What release a monitor must be of at least. (`min_mon_release`)
+    /// The oldest release that a monitor may run. (`min_mon_release`)
     pub min_release: Release,
-    /// The ranks that left with the latest change, as they were before it. (`removed_ranks`)
+    /// The ranks removed by the latest change, as numbered in the previous monmap. (`removed_ranks`)
     pub removed: RankSet,
 }
 
 impl Rules {
-    /// Who may not lead whatever happens: Ceph has the tiebreaker in the same list.
+    /// Returns the disallowed leaders and the tiebreaker, which Ceph keeps in the same list.
     pub const fn barred(&self) -> NameSet {
         let mut names = self.disallowed;
         if let Some(tiebreaker) = self.tiebreaker {
@@ -124,8 +124,8 @@ impl Rules {
 }
 
 impl MonMap {
-    /// Puts the members into the order of their ranks, where that follows the addresses: an unknown one comes first,
-    /// ties go by name.
+    /// Sorts the members by address, if the edition ranks this map that way. Blank addresses come first, and names
+    /// break ties.
     pub fn sort(&mut self, edition: Edition) {
         if !edition.ranks_follow_addresses(self.epoch) {
             return;
@@ -157,7 +157,7 @@ impl MonMap {
         members.filter(|(member, _)| names.contains(member.name)).map(|(_, rank)| Rank(rank)).collect()
     }
 
-    /// Who may not lead: the disallowed ones and, in a stretch cluster, the tiebreaker and who is marked down. (C4)
+    /// Returns the ranks that may not lead, including stretch mode's tiebreaker and marked-down monitors.
     pub fn disallowed_leaders(&self) -> RankSet {
         let mut names = self.rules.barred();
         if self.rules.tiebreaker.is_some() {
@@ -174,7 +174,7 @@ impl MonMap {
         place.map(|place| Rank(place as u8))
     }
 
-    /// The sites of a stretch cluster that this quorum has nobody of. (C5) A monitor whose site isn't said is of none.
+    /// Returns the sites that have no monitor in `quorum`. Monitors without a site are ignored.
     pub fn dead_sites(&self, quorum: RankSet) -> DeadSites {
         let mut dead = DeadSites::default();
         let members = || self.members.iter().zip(0..);
@@ -192,7 +192,7 @@ impl MonMap {
         dead
     }
 
-    /// Those of these monitors that stand at another site than the tiebreaker: at one with data.
+    /// Returns the subset of `mons` that are not at the tiebreaker's site.
     pub fn at_data_sites(&self, mons: NameSet) -> NameSet {
         let site_of = |name| self.members.iter().find(|m| m.name == name)?.site;
         let without = self.rules.tiebreaker.and_then(site_of);

@@ -1,6 +1,6 @@
-//! Enums whose variants have names.
+//! A macro for enums whose variants have string names.
 
-/// Declares the enum, `ALL` of its variants and their `NAMES`, in their order, and the method that names a variant.
+/// Declares an enum, the arrays `ALL` and `NAMES` in declaration order, and a method that returns a variant's name.
 macro_rules! named {
     ( $( #[$meta:meta] )* pub enum $type:ident by $method:ident { $( $variants:tt )+ } ) => {
         $crate::mon::named::named! { $( #[$meta] )* pub enum $type by $method -> &'static str { $( $variants )+ } }

@@ -1,8 +1,8 @@
-//! Who is who: identities, ranks, and sets of them.
+//! Monitor ids, ranks and bit sets.
 
 use std::fmt;
 
-/// The most monitors a cluster may have here; ranks and identities fit a set of 64 bits with room to spare.
+/// The maximum number of simulated monitors. Their ranks and ids must fit in a 64-bit set.
 pub const MONITORS_MAX: usize = 31;
 
 /// A monitor's index in the scenario, from 0. Unlike its rank, it never changes.
@@ -32,7 +32,7 @@ impl fmt::Display for Rank {
     }
 }
 
-/// Declares a set of what is numbered below 64, iterated in ascending order.
+/// Declares a bit set of a `u8` newtype whose values are below 64. Iteration is in ascending order.
 macro_rules! bit_set {
     ($set:ident of $member:ident) => {
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -94,7 +94,7 @@ impl RankSet {
         Self(1 << (rank.0 & 63))
     }
 
-    /// The same monitors after rank `gone` left the map: it is no member, and whoever was above it moved down by one.
+    /// Returns the set without `removed`, with all higher ranks shifted down by one.
     pub const fn closed_up(self, gone: Rank) -> Self {
         if gone.0 >= 64 {
             return self;
@@ -108,7 +108,7 @@ impl RankSet {
     }
 }
 
-/// Ranks separated by blanks: `0 1 4`.
+/// Formats the ranks separated by spaces: `0 1 4`.
 impl fmt::Display for RankSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (i, rank) in self.iter().enumerate() {

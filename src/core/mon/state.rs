@@ -1,15 +1,15 @@
-//! What a monitor is doing.
+//! The states of a monitor.
 
 use crate::mon::named;
 
 named! {
-    /// A monitor's state, as Ceph names them; `Down` is the absence of a process.
+    /// A monitor's state, with Ceph's names. `Down` means that the process is not running.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     #[repr(u8)]
     pub enum State by name {
         Down => "down",
         Probing => "probing",
-        /// Copying data from another.
+        /// Copying Paxos data from a peer.
         Synchronizing => "synchronizing",
         Electing => "electing",
         Leader => "leader",
@@ -22,7 +22,7 @@ impl State {
         matches!(self, Self::Leader | Self::Peon)
     }
 
-    /// Is it still on its way to an election?
+    /// Returns whether the monitor is probing or synchronizing, and so cannot take part in elections yet.
     pub const fn is_searching(self) -> bool {
         matches!(self, Self::Probing | Self::Synchronizing)
     }

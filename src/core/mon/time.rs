@@ -42,7 +42,7 @@ impl Span {
         Self(s.saturating_mul(1_000_000))
     }
 
-    /// This span times a factor given in thousandths, rounded down (Ceph's factors are decimals such as 0.6).
+    /// Multiplies by a factor given in thousandths, rounding down. Ceph's factors are decimals such as 0.6.
     #[doc(hidden)]
     pub const fn times_milli(self, milli: u64) -> Self {
         Self(self.0.saturating_mul(milli) / 1_000)
@@ -76,7 +76,7 @@ impl Sub for Span {
     }
 }
 
-/// Seconds with the decimals they need, three at most six: `12.4`, `0.000040`.
+/// Formats microseconds as seconds with zero, three or six decimals: `12`, `12.400`, `0.000040`.
 fn seconds(us: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let (whole, rest) = (us / 1_000_000, us % 1_000_000);
     if rest == 0 {

@@ -1,4 +1,4 @@
-//! Makes enums and their rows of the table.
+//! The macro that generates `Procedure`, `Branch` and their metadata from the branch table.
 
 macro_rules! branches {
     ($(
@@ -9,7 +9,7 @@ macro_rules! branches {
             )+
         }
     )+) => {
-        /// A procedure or handler of the specification.
+        /// A group of branches that belong to one Ceph function.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Procedure { $( $( #[doc = $name] $procedure, )? )+ }
 
@@ -23,7 +23,7 @@ macro_rules! branches {
             }
         }
 
-        /// A branch or step of the specification. Two bytes.
+        /// A branch or step of a [`Procedure`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[repr(u16)]
         pub enum Branch { $($( $variant, )+)+ }

@@ -1,7 +1,9 @@
-//! The branch ids: every numbered step of the specification that the code can take.
+//! Branch ids: stable names for the branches and steps of the Ceph functions that are simulated.
 //!
-//! An id is stable; it appears in traces, tests, scenarios and on the page. Where the specification numbers a step
-//! without naming it, the id is procedure-number (`HANDLE-LAST-7`).
+//! Ids appear in traces, tests, scenarios and on the page. Most consist of a procedure and a step number
+//! (`HANDLE-LAST-7`), plus a letter if the step has several cases (`PROPOSE-5a`). The modern edition's ids start with
+//! `A-` for `ElectionLogic`, `B` for `Elector`, `C` for monmap changes and stretch mode, and `D` for
+//! `ConnectionTracker`.
 
 mod declare;
 mod modern;
@@ -9,27 +11,28 @@ mod table;
 
 pub use table::{BRANCHES, Branch, Procedure};
 
+/// Whether an id marks a decision or an intermediate step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
-    /// A branch: one of several ways a handler can go. An event's path lists these.
+    /// One of a handler's alternative outcomes. An event's path lists only these.
     Choice,
-    /// A step on the way, or inside a procedure that a branch calls (`BUMP-3`).
+    /// An intermediate step, such as `BUMP-3`.
     Step,
 }
 
-/// How a test stands in the list of its procedure.
+/// How a branch's condition fits into the control flow of its procedure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
     Plain,
-    /// It (or the test it shares with its siblings) is only made when the one before it failed.
+    /// The condition, which sibling cases may share, is tested only if the previous one was false.
     Else,
-    /// It must hold, or the process ends.
+    /// The process aborts unless the condition holds.
     Assert,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueKind {
-    /// A whole number; -1 stands for "none" where Ceph uses it so.
+    /// An integer. As in Ceph, -1 means "none".
     Int,
     /// A set of ranks, one bit each.
     Set,
@@ -37,15 +40,15 @@ pub enum ValueKind {
     Score,
 }
 
-/// One value that a [`Step`](super::decision::Step) carries.
+/// Describes one of the values in a [`Step`](super::decision::Step).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ValueInfo {
-    /// Its name, in the specification's words.
+    /// The value's name in the branch table, such as `message_epoch`.
     pub name: &'static str,
     pub kind: ValueKind,
 }
 
-/// The outcome of an ack that counts; the log says which vote it is.
+/// The outcome of an ack that is counted. The log adds the number of the vote.
 pub const VOTE: &str = "vote";
 
 #[derive(Debug)]
@@ -92,7 +95,8 @@ impl Branch {
         self.row().values
     }
 
-    /// What comes of it, in a few English words; empty where the event says it already. `{state}` is the state before.
+    /// Returns a short English summary of the result, or `""` if the event already describes it. The placeholder
+    /// `{state}` stands for the monitor's previous state.
     pub fn outcome(self) -> &'static str {
         self.row().outcome
     }

@@ -1,9 +1,9 @@
-//! The end of the table: the modern edition, and what came last.
+//! The second half of the branch table: the modern edition, followed by additions to both editions.
 
+/// Invokes the macro `$table` with the given rows, followed by the rows in this file.
 macro_rules! and_modern {
     ($table:ident { $($before:tt)* }) => { $table! { $($before)*
-    // The modern edition: its election logic. Not in the specification: A-CONN-2-ON, where A-CONN-2 applies and lets
-    // the proposal pass.
+    // The modern `ElectionLogic`. A-CONN-2-ON records that the A-CONN-2 check ran and let the proposal through.
     AInit "A-INIT" "ElectionLogic::init" {
         AInit1 "A-INIT-1" Step (stored_epoch: Int);
         AInit2 "A-INIT-2" Step (epoch: Int);
@@ -120,7 +120,7 @@ macro_rules! and_modern {
     }
     Removed "C3" "ConnectionTracker::notify_rank_removed" { C3 "C3" Step (removed: Int, rank: Int); }
 
-    // The modern edition: the half that acts.
+    // The modern `Elector`.
     Gate4 "B2" "Elector::dispatch" {
         B2Strategy "B2-4" Choice (theirs: Int, mine: Int) => "dropped, different strategy";
         B2Merge "B2-5" Step (replaced: Set, created: Set);
@@ -171,7 +171,7 @@ macro_rules! and_modern {
     }
     Renumber "C2" "ConnectionTracker::notify_rank_changed" { C2 "C2" Step (rank: Int); }
 
-    // Steps on the way that came last.
+    // Additions to both editions. Append new ids at the end.
     Gate { Gate1 "GATE-1" Choice (); }
     Reset { MonReset3 "MON-RESET-3" Step (); }
     FinishElection { FinishElection3 "FINISH-ELECTION-3" Step (); }

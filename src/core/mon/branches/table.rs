@@ -1,14 +1,16 @@
-//! The table: procedures with their names and functions in Ceph; for each id whether it is a choice, its [`Shape`], the
-//! values that were compared or chosen there, and what comes of it, in words.
+//! The first half of the branch table.
 //!
-//! The rolling hash of a run knows an id by its place: a new one goes to the end, which is in [`super::modern`].
+//! Each block gives a procedure's variant, name and Ceph function. Each row gives a branch's variant, id, [`Level`],
+//! optional [`Shape`], recorded values and optional outcome text.
+//!
+//! A run's rolling hash depends on each id's position, so append new ids at the end of [`super::modern`].
 
 use super::declare::branches;
 use super::modern::and_modern;
 use super::{Level, Row, Shape, VOTE, ValueInfo, ValueKind};
 
 and_modern! { branches {
-    // The elector.
+    // The luminous `Elector`.
     Init "INIT" "Elector::init" {
         Init1 "INIT-1" Step (stored_epoch: Int);
         Init2 "INIT-2" Step (epoch: Int);
@@ -118,7 +120,7 @@ and_modern! { branches {
         Enter2 "ENTER-2" Choice ();
     }
 
-    // The monitor.
+    // `Monitor`: bootstrap, probing and election results.
     Reset "MON-RESET" "Monitor::_reset" {
         MonReset1 "MON-RESET-1" Step ();
         MonReset4 "MON-RESET-4" Step (quorum: Set);
@@ -174,7 +176,7 @@ and_modern! { branches {
     }
     Joined "MON-JOINED" "MonmapMonitor::on_active" { MonJoined "MON-JOINED" Step (last_committed: Int); }
 
-    // Paxos.
+    // `Paxos`: recovery and leases.
     PaxosGate "PAXOS-GATE" "Monitor::dispatch_op" {
         PaxosGate1 "PAXOS-GATE-1" Choice (message_epoch: Int, epoch: Int) => "newer epoch: probes";
         PaxosGate2 "PAXOS-GATE-2" Choice (message_epoch: Int, epoch: Int) => "dropped, old epoch";
@@ -245,7 +247,7 @@ and_modern! { branches {
     }
     LeaseTimer "LEASE-TIMEOUT" "Paxos::lease_timeout" { LeaseTimeout "LEASE-TIMEOUT" Choice (leader: Int); }
 
-    // Ids that came later. A block without a name adds ids to a procedure that has one above.
+    // Startup, joining and client requests. A block without a name extends a procedure declared above.
     WaitWrite "MON-WAITWRITE" "Monitor::wait_for_paxos_write" { MonWaitWrite "MON-WAITWRITE" Step (); }
     Preinit "PREINIT" "Monitor::preinit" { Preinit "PREINIT" Choice () => "not in the monmap: refuses to start"; }
     Shutdown "SHUTDOWN" "Monitor::shutdown" { Shutdown "SHUTDOWN" Choice (); }
@@ -288,7 +290,7 @@ and_modern! { branches {
         RequestRemove2 "REQUEST-REMOVE-2" Choice Else (name: Int) => "proposes a new monmap";
     }
 
-    // Synchronising.
+    // Store synchronization.
     SyncStart "SYNC-START" "Monitor::sync_start" {
         SyncStart "SYNC-START" Step (provider: Int, full: Int);
         SyncStartFull "SYNC-START-FULL" Step (floor: Int);
@@ -317,7 +319,7 @@ and_modern! { branches {
     }
     NoCookie "NO-COOKIE" "Monitor::handle_sync_no_cookie" { NoCookie "NO-COOKIE" Choice () => "probes"; }
 
-    // Paxos' values.
+    // `Paxos`: proposing and committing values.
     Collect { Collect3 "COLLECT-3" Step (version: Int, pn: Int); }
     HandleCollect {
         HandleCollect8 "HANDLE-COLLECT-8" Step (message_last_committed: Int, last_committed: Int);

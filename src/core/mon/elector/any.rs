@@ -1,17 +1,18 @@
-//! The elector of either edition, as its monitor and those who watch it know it.
+//! A common interface to the electors of both editions.
 
 use super::modern::Owner;
 use super::{Arrival, Out, Surroundings, luminous};
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Rank, RankSet};
 
-/// The elector of one monitor. Only [`Edition`](crate::mon::release::edition::Edition) decides which.
+/// A monitor's elector. The [`Edition`](crate::mon::release::edition::Edition) selects the variant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnyElector {
     Luminous(luminous::Elector),
     Modern(Box<Owner>),
 }
 
+/// A call from the monitor into its elector.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::mon) enum Call<'a> {
     Start,
@@ -44,7 +45,7 @@ impl AnyElector {
         }
     }
 
-    /// The half that acts, of a modern one.
+    /// Returns the modern elector, or `None` in the luminous edition.
     pub const fn modern(&self) -> Option<&Owner> {
         match self {
             Self::Luminous(_) => None,
@@ -59,9 +60,9 @@ impl AnyElector {
         }
     }
 
-    // -- what can be seen of it
+    // -- Accessors
 
-    /// The election epoch; 0 until the first election of the process. Odd: an election runs.
+    /// Returns the election epoch, which is odd during an election, and 0 until the process's first election.
     pub const fn epoch(&self) -> u32 {
         match self {
             Self::Luminous(elector) => elector.epoch,
@@ -99,7 +100,7 @@ impl AnyElector {
         }
     }
 
-    /// Does it take part? Not after `quorum exit`.
+    /// Returns whether the monitor takes part in elections. False after `quorum exit`.
     pub const fn participating(&self) -> bool {
         match self {
             Self::Luminous(elector) => elector.participating,
@@ -107,7 +108,7 @@ impl AnyElector {
         }
     }
 
-    /// `connectivity_scores`, as its store holds them; luminous has none.
+    /// Returns the stored `connectivity_scores`, which only the modern edition has.
     pub fn stored_scores(&self) -> Option<&ConnectionTracker> {
         self.modern()?.logic.store.scores.as_ref()
     }

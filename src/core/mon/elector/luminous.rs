@@ -1,7 +1,10 @@
-//! The Elector of luminous (v12), step by step as its specification numbers them.
+//! The elector of luminous (v12). Mirrors `src/mon/Elector.cc` in v12.2.12.
 //!
-//! Mirrors `src/mon/Elector.cc` of v12.2.12: the missing `return` of PROPOSE-3, the fall-through of PROPOSE-5a and a
-//! `leader_acked` that outlives its epoch are kept, because clusters behave so.
+//! A candidate proposes itself to all peers, and each monitor acks the lowest-ranked candidate that it has heard from.
+//! A candidate wins as soon as every monitor has acked it, or when its timer expires if a majority has.
+//!
+//! Ceph's quirks are reproduced on purpose: the missing `return` in PROPOSE-3, the fall-through in PROPOSE-5a, and a
+//! `leader_acked` that outlives its epoch.
 
 use std::sync::Arc;
 
@@ -14,16 +17,18 @@ use crate::mon::{Branch, Features, Rank, RankSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Elector {
-    /// The election epoch; 0 until the first INIT. Odd: an election runs.
+    /// The election epoch, which is odd during an election, and 0 until the first INIT.
     pub epoch: u32,
-    /// `election_epoch` as the store holds it; 0: absent. A write has completed before the next step.
+    /// The stored `election_epoch`, or 0 if there is none. Writes are synchronous.
     pub stored_epoch: u32,
-    /// False after `quorum exit`.
+    /// Whether this monitor takes part in elections. False after `quorum exit`.
     pub participating: bool,
+    /// Whether this monitor is a candidate.
     pub electing_me: bool,
-    /// Who acked me, myself included, in order of arrival, with their features.
+    /// The monitors that acked this one, including itself, with their features, in order of arrival.
     pub acked_me: Vec<(Rank, Features)>,
-    /// Whom I acked. Outlives BUMP and bootstrap: only START, VICTORY and a victory claim clear it.
+    /// The candidate that this monitor acked. Survives BUMP and bootstrap: only START, VICTORY and a peer's victory
+    /// message clear it.
     pub leader_acked: Option<Rank>,
     pub timer_armed: bool,
 }
@@ -37,22 +42,22 @@ impl Elector {
         self.acked_me.iter().map(|(rank, _)| *rank).collect()
     }
 
-    // -- the calls of the surroundings
+    // -- Entry points
 
-    /// START, called by the monitor's START-ELECTION. (`Elector::call_election`)
+    /// START: becomes a candidate and proposes to all peers. (`Elector::call_election`)
     pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
-        // The one assertion START can reach, BUMP-1, holds: it bumps to its own epoch + 1.
+        // Cannot fail: the only reachable assertion is BUMP-1, and START always increases the epoch.
         let _unreachable = self.try_start(view, out);
     }
 
-    /// TIMER-FIRE, then EXPIRE. (`Elector::expire`)
+    /// EXPIRE: handles the election timeout. Wins with a majority, and otherwise starts over. (`Elector::expire`)
     pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
         let (voters, needed) = (self.voters(), view.monmap.majority());
         if self.electing_me && voters.len() >= needed {
             out.path.take2(Branch::Expire1, voters, needed);
-            // An assertion that fails is an effect already.
+            // A failed assertion has already been recorded as an effect.
             let _aborted = self.victory(view, out);
         } else if view.has_ever_joined {
             out.path.take2(Branch::Expire2a, voters, needed);
@@ -63,22 +68,22 @@ impl Elector {
         }
     }
 
-    /// DISPATCH: an election message that passed the monitor's gate. (`Elector::dispatch`)
+    /// DISPATCH: handles an election message. (`Elector::dispatch`)
     pub fn dispatch(&mut self, view: &Surroundings<'_>, arrival: &Arrival<'_>, out: &mut Out<'_>) {
         let _aborted = self.try_dispatch(view, arrival, out);
     }
 
-    /// EXIT (2): takes no part until told otherwise. (`Elector::stop_participating`)
+    /// EXIT-2: stops taking part in elections. (`Elector::stop_participating`)
     pub const fn stop_participating(&mut self) {
         self.participating = false;
     }
 
-    /// ENTER (1). (`Elector::start_participating`)
+    /// ENTER-1: resumes taking part in elections. (`Elector::start_participating`)
     pub const fn start_participating(&mut self) {
         self.participating = true;
     }
 
-    /// The elector's part of WIN-STANDALONE: the only monitor of its map leads without an election. Parity is not kept.
+    /// WIN-STANDALONE: makes the only monitor in the monmap the leader. The epoch may end up odd.
     pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.init(out);
         if self.bump(self.epoch + 1, out).is_ok() {
@@ -94,13 +99,14 @@ impl Elector {
         cancel_timer(&mut self.timer_armed, out);
     }
 
-    // -- procedures
+    // -- Procedures
 
+    /// INIT: loads the stored epoch, and moves past it if that election never finished.
     fn init(&mut self, out: &mut Out<'_>) {
         self.epoch = self.stored_epoch;
         out.path.take1(Branch::Init1, self.stored_epoch);
         if self.epoch == 0 {
-            // Not persisted: until some BUMP, another start reads 0 and gives 1 again.
+            // Epoch 1 is not persisted, so every start uses it again until the first BUMP.
             self.epoch = 1;
             out.path.take1(Branch::Init2, self.epoch);
         } else if self.epoch % 2 == 1 {
@@ -117,6 +123,7 @@ impl Elector {
         out.effect(ElectorEffect::PersistEpoch(self.epoch));
     }
 
+    /// BUMP: moves to `epoch`, which ends this monitor's quorum membership and candidacy.
     fn bump(&mut self, epoch: u32, out: &mut Out<'_>) -> Handled {
         out.path.take2(Branch::Bump1, self.epoch, epoch);
         assert_that(self.epoch <= epoch, Branch::Bump1, out)?;
@@ -164,6 +171,7 @@ impl Elector {
         Ok(())
     }
 
+    /// DEFER: acks `candidate`, and gives up this monitor's own candidacy.
     fn defer(&mut self, who: Rank, view: &Surroundings<'_>, out: &mut Out<'_>) {
         if self.electing_me {
             out.path.take1(Branch::Defer1, self.voters());
@@ -178,6 +186,7 @@ impl Elector {
         arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_PLUS, out);
     }
 
+    /// VICTORY: becomes the leader of the monitors that acked, in the next (even) epoch.
     fn victory(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) -> Handled {
         self.leader_acked = None;
         self.electing_me = false;
@@ -209,7 +218,7 @@ impl Elector {
         out.effect(ElectorEffect::Send { to, election });
     }
 
-    // -- dispatch and handlers
+    // -- Message handlers
 
     fn try_dispatch(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
         if !passes_gate(self.participating, &mut self.timer_armed, view, m, out) {
@@ -225,7 +234,7 @@ impl Elector {
             ElectionOp::Nak { required_con } => {
                 out.path.take2(Branch::HandleNak2, required_con, m.election.mon_features);
                 out.path.take1(Branch::HandleNak3, m.from);
-                // The timer ends with the process; nobody cancels it.
+                // Ceph exits without canceling the timer.
                 self.timer_armed = false;
                 out.effect(ElectorEffect::Exit);
                 Ok(())
@@ -245,7 +254,7 @@ impl Elector {
         if lacks(m.election.mon_features, view.required.mon) {
             out.path.take2(Branch::Propose3, m.election.mon_features, view.required.mon);
             nak_old_peer(view, m, None, out);
-            // Ceph forgets to return here: the epochs are not compared, the ranks are.
+            // Ceph lacks a `return` here, so it skips the epoch checks but still compares ranks.
         } else if epoch > self.epoch {
             out.path.take2(Branch::Propose4, epoch, self.epoch);
             self.bump(epoch, out)?;
@@ -263,6 +272,7 @@ impl Elector {
         self.compare_ranks(view, m.from, out)
     }
 
+    /// PROPOSE-6 and 7: decides whether to ack `from`. The lower rank wins.
     fn compare_ranks(&mut self, view: &Surroundings<'_>, from: Rank, out: &mut Out<'_>) -> Handled {
         let me = view.me;
         if me < from {

@@ -1,9 +1,9 @@
-//! The elector's vocabulary: what it sees of its monitor, what reaches it, and what it asks for in return.
+//! The interface between a monitor and its elector, and the steps that both editions share.
 //!
-//! An elector decides; it never acts. It sees read-only [`Surroundings`] and *appends* effects in Ceph's order. Where
-//! Ceph calls back into the monitor from inside a handler (`start_election` in PROPOSE-5a and 6b, `join_election` in
-//! BUMP) it appends the effect and goes on inline, so that a fall-through sees the new state. The monitor carries the
-//! effects out in order afterwards. Every edition's elector speaks this vocabulary.
+//! An elector never changes its monitor directly. It reads [`Surroundings`] and appends effects in Ceph's order, which
+//! the monitor applies afterward. Where a Ceph handler calls back into the monitor (`start_election` in PROPOSE-5a and
+//! 6b, `join_election` in BUMP), the elector appends the effect and runs its own part inline, so that the rest of the
+//! handler sees the new state.
 //!
 //! | Ceph calls | [`ElectorEffect`] |
 //! |---|---|
@@ -14,7 +14,7 @@
 //! | store transactions | `PersistEpoch`, `ValidateStore`, `TakeMonmap` |
 //! | `Elector::reset_timer`, `cancel_timer` | `ArmTimer`, `CancelTimer` |
 //! | messenger | `Send`, `Ping` |
-//! | timers of pings | `ArmPing`, `CancelPing` |
+//! | ping timers | `ArmPing`, `CancelPing` |
 //! | a failed assertion, `exit(0)` | `Abort`, `Exit` |
 
 mod any;
@@ -31,15 +31,15 @@ use super::decision::Path;
 use super::message::{Election, ElectionOp, Ping, Scoring};
 use crate::mon::{Addr, Branch, Features, MonMap, Rank, RankSet, Span};
 
-/// What a deferral adds to the election timer; a constant of Ceph's.
+/// Extra time on the election timer after acking another candidate. Hard-coded in Ceph.
 const DEFER_PLUS: Span = Span::from_secs(1);
 
-/// What an elector sees of its monitor while it handles one call. It does not change during the call.
+/// The monitor's state as seen by its elector, fixed for the duration of one call.
 #[derive(Clone, Copy, Debug)]
 pub struct Surroundings<'a> {
     pub me: Rank,
     pub monmap: &'a Arc<MonMap>,
-    /// The quorum my monitor is in; empty: none.
+    /// The monitor's current quorum, or empty if it is out of quorum.
     pub quorum: RankSet,
     pub has_ever_joined: bool,
     pub supported: Features,
@@ -48,6 +48,7 @@ pub struct Surroundings<'a> {
     pub watch: modern::Watch,
 }
 
+/// An incoming election message and its sender.
 #[derive(Clone, Copy, Debug)]
 pub struct Arrival<'a> {
     pub from: Rank,
@@ -56,18 +57,18 @@ pub struct Arrival<'a> {
     pub election: &'a Election,
 }
 
-/// What an elector asks of its surroundings, in the order asked.
+/// An action that the elector requests from its monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ElectorEffect {
-    /// Write `election_epoch`; done before the next effect.
+    /// Writes `election_epoch` synchronously.
     PersistEpoch(u32),
-    /// Write something nobody reads, to prove that the disk can be written (START-4b).
+    /// Writes a dummy key to check that the disk is writable (START-4b).
     ValidateStore,
-    /// Monitor JOIN-ELECTION: forget the quorum, state electing.
+    /// JOIN-ELECTION: leaves the quorum and enters the electing state.
     JoinElection,
-    /// Monitor START-ELECTION, without its call of START: that follows inline.
+    /// Runs the monitor's part of START-ELECTION. The elector runs START inline.
     StartElection,
-    /// Monitor BOOTSTRAP: back to probing.
+    /// BOOTSTRAP: returns to probing.
     Bootstrap,
     Send {
         to: Rank,
@@ -75,7 +76,7 @@ pub enum ElectorEffect {
     },
     ArmTimer(Span),
     CancelTimer,
-    /// Take this newer monmap and store it (DISPATCH-6).
+    /// Adopts and stores a newer monmap (DISPATCH-6).
     TakeMonmap(Arc<MonMap>),
     Win {
         epoch: u32,
@@ -94,15 +95,15 @@ pub enum ElectorEffect {
     },
     ArmPing(Span),
     CancelPing,
-    /// Adopt the leader's command table (HVIC-8).
+    /// Adopts the leader's command table (HVIC-8).
     SetLeaderCommands,
-    /// End the process, exit status 0 (HANDLE-NAK).
+    /// Exits the process with status 0 (HANDLE-NAK).
     Exit,
-    /// An assertion of Ceph's failed: the process aborts.
+    /// Aborts the process, because a Ceph assertion failed.
     Abort(Branch),
 }
 
-/// Where a call writes: its effects and the path it took.
+/// Output buffers for the effects and branches of one elector call.
 #[derive(Debug)]
 pub struct Out<'a> {
     pub effects: &'a mut Vec<ElectorEffect>,
@@ -115,7 +116,7 @@ impl Out<'_> {
     }
 }
 
-/// An assertion failed; the effects hold which one.
+/// The error for a failed Ceph assertion. The `Abort` effect identifies the assertion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Aborted;
 
@@ -129,7 +130,8 @@ fn assert_that(holds: bool, branch: Branch, out: &mut Out<'_>) -> Handled {
     Err(Aborted)
 }
 
-/// DISPATCH-1 to 7, the same in both editions. False: the message is thrown away, or its newer map is all that counts.
+/// DISPATCH-1 to 7: returns whether to handle the message. If the message has a newer monmap, the monitor adopts that
+/// map and bootstraps instead.
 fn passes_gate(
     participating: bool,
     timer_armed: &mut bool,
@@ -160,7 +162,7 @@ fn passes_gate(
     false
 }
 
-/// DISPATCH-8 to 10: is it of an earlier epoch than `mine`? Proposals are handled whatever theirs is.
+/// DISPATCH-8 to 10: returns whether to drop the message because of its old epoch. Proposals always pass.
 fn is_old(m: &Arrival<'_>, mine: u32, out: &mut Out<'_>) -> bool {
     let proposes = m.election.op == ElectionOp::Propose;
     let old = !proposes && m.election.epoch < mine;
@@ -185,7 +187,7 @@ fn cancel_timer(armed: &mut bool, out: &mut Out<'_>) {
     }
 }
 
-/// NAK-OLD-PEER: tells the sender of a proposal what it lacks.
+/// NAK-OLD-PEER: rejects a proposal, and tells its sender which features are required.
 fn nak_old_peer(view: &Surroundings<'_>, m: &Arrival<'_>, scoring: Option<Scoring>, out: &mut Out<'_>) {
     out.path.take2(Branch::NakOldPeer, m.from, m.election.epoch);
     let election = Election {
@@ -198,7 +200,6 @@ fn nak_old_peer(view: &Surroundings<'_>, m: &Arrival<'_>, scoring: Option<Scorin
     out.effect(ElectorEffect::Send { to: m.from, election });
 }
 
-/// Does `offered` lack a bit of `required`?
 const fn lacks(offered: u64, required: u64) -> bool {
     required & !offered != 0
 }

@@ -1,47 +1,47 @@
-//! The kinds of message, and the kinds of timer: what a person sees of them.
+//! Message and timer kinds, with their user-visible names.
 
 use crate::mon::named;
 
 named! {
-    /// What a message is, in the order of the legend. The rolling hash of a run knows a kind by its number.
+    /// A message kind, in legend order. The discriminants are part of a run's rolling hash, and must not change.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     #[repr(u8)]
     pub enum Kind by name {
-        /// Vote for me in this epoch. (MMonElection, PROPOSE)
+        /// Asks for votes in an epoch. (`MMonElection`, PROPOSE)
         Propose = 2 => "propose",
-        /// You have my vote. (MMonElection, ACK)
+        /// Votes for a candidate. (`MMonElection`, ACK)
         Ack = 3 => "ack",
-        /// I lead; this is the quorum. (MMonElection, VICTORY)
+        /// Announces the leader and its quorum. (`MMonElection`, VICTORY)
         Victory = 4 => "victory",
-        /// You lack a feature: stop. (MMonElection, NAK)
+        /// Rejects a candidate that lacks a required feature, which makes it exit. (`MMonElection`, NAK)
         Nak = 5 => "nak",
-        /// Who is there? (MMonProbe, PROBE)
+        /// Asks a peer for its state. (`MMonProbe`, PROBE)
         Probe = 0 => "probe",
-        /// My map, my quorum, my versions. (MMonProbe, REPLY)
+        /// Reports the sender's monmap, quorum and Paxos versions. (`MMonProbe`, REPLY)
         ProbeReply = 1 => "probe_reply",
-        /// Promise, and tell me what you have. (MMonPaxos, COLLECT)
+        /// Asks a peon for a promise and for its Paxos state. (`MMonPaxos`, COLLECT)
         Collect = 6 => "collect",
-        /// This is what I have. (MMonPaxos, LAST)
+        /// Answers a collect with the peon's Paxos state. (`MMonPaxos`, LAST)
         Last = 7 => "last",
-        /// Accept this value. (MMonPaxos, BEGIN)
+        /// Proposes a value. (`MMonPaxos`, BEGIN)
         Begin = 11 => "begin",
-        /// Accepted. (MMonPaxos, ACCEPT)
+        /// Accepts a proposed value. (`MMonPaxos`, ACCEPT)
         Accept = 12 => "accept",
-        /// These versions are committed. (MMonPaxos, COMMIT)
+        /// Announces committed versions. (`MMonPaxos`, COMMIT)
         Commit = 8 => "commit",
-        /// You may read for a while. (MMonPaxos, LEASE)
+        /// Grants a read lease. (`MMonPaxos`, LEASE)
         Lease = 9 => "lease",
-        /// Lease received. (MMonPaxos, LEASE_ACK)
+        /// Acknowledges a lease. (`MMonPaxos`, LEASE_ACK)
         LeaseAck = 10 => "lease_ack",
-        /// Are you there? Or the answer to that. (MMonPing)
+        /// A connectivity check, or the reply to one. (`MMonPing`)
         Ping = 16 => "ping",
-        /// The data of a monitor that catches up. (MMonSync)
+        /// Requests or carries data for a synchronizing monitor. (`MMonSync`)
         Sync = 13 => "sync",
-        /// Take me into the map. (MMonJoin)
+        /// Asks to be added to the monmap. (`MMonJoin`)
         Join = 14 => "join",
-        /// A client's command on its way to the leader. (MForward)
+        /// Forwards a client's command to the leader. (`MForward`)
         Forward = 15 => "forward",
-        /// A forwarded command is done. (MRoute)
+        /// Reports that a forwarded command has completed. (`MRoute`)
         Route = 17 => "route",
     }
 }
@@ -51,25 +51,25 @@ impl Kind {
 }
 
 named! {
-    /// A monitor's timers; each has one slot. A new one goes to the end, as with [`Kind`].
+    /// A timer kind. A monitor has at most one timer of each kind. Append new variants to keep run hashes stable.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     #[repr(u8)]
     pub enum Timer by name {
-        /// Probe again. (`mon_probe_timeout`)
+        /// Restarts probing. (`mon_probe_timeout`)
         Probe => "probe",
-        /// The elector's one timer: a candidate's, or that of a monitor that acked.
+        /// Ends an election round, for a candidate or for a monitor that acked one.
         Election => "election",
-        /// The leader waits for the answers to its collect.
+        /// Limits the leader's wait for replies to a collect.
         Collect => "collect",
         LeaseRenew => "lease_renew",
         LeaseAck => "lease_ack",
         LeaseTimeout => "lease_timeout",
         Accept => "accept",
-        /// A monitor that catches up waits for its provider.
+        /// Limits a synchronizing monitor's wait for its provider.
         Sync => "sync",
-        /// The modern elector looks whether its peers still answer.
+        /// Makes the modern elector check whether its peers still reply.
         Ping => "ping",
-        /// The leader of a stretch cluster waits until a site that is back has recovered.
+        /// Ends degraded stretch mode once a restored site has had time to recover.
         Recovery => "recovery",
     }
 }

@@ -1,4 +1,4 @@
-//! What monitors say to each other.
+//! The messages that monitors exchange.
 
 pub mod kind;
 
@@ -19,21 +19,22 @@ pub struct Features {
     pub mon: u64,
 }
 
-/// A message on its way, with what the wire adds to it: who sent it and what its session may do.
+/// A message body, with information about its sender and session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
     pub from: MonId,
-    /// The sender's rank when it sent; `None`: it had none.
+    /// The sender's rank at the time of sending, if it had one.
     pub source: Option<Rank>,
     pub addr: Addr,
     pub con_features: u64,
-    /// Is the sender a monitor? A client has no part in elections.
+    /// Whether the sender is a monitor. Election messages from clients are dropped.
     pub from_monitor: bool,
-    /// May its session command this monitor (the execute capability on "mon")?
+    /// Whether the session has the execute capability on `mon`.
     pub capable: bool,
     pub body: Body,
 }
 
+/// A message's payload. Each variant corresponds to a Ceph message class.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Body {
     /// `MMonProbe`
@@ -46,9 +47,9 @@ pub enum Body {
     Sync(SyncOp),
     /// `MMonJoin`
     Request(Request),
-    /// `MForward`: a client's command on its way from a peon to its leader
+    /// `MForward`: a client's command, forwarded from a peon to the leader.
     Forward(Forward),
-    /// `MRoute`: the command that was forwarded under this number is done, or one of those commits is
+    /// `MRoute`: reports that the forwarded command with this transaction id, or one of its commits, has completed.
     Route(u64),
     /// `MMonPing`
     Ping(Ping),
@@ -84,7 +85,7 @@ impl Body {
         }
     }
 
-    /// The election epoch it carries; `None`: this kind carries none.
+    /// Returns the election epoch, if this kind of message has one.
     pub const fn epoch(&self) -> Option<u32> {
         match self {
             Self::Probe(_) | Self::Sync(_) | Self::Request(_) | Self::Forward(_) | Self::Route(_) | Self::Ping(_) => {
@@ -101,7 +102,7 @@ pub struct Probe {
     pub fsid: u32,
     pub name: Name,
     pub has_ever_joined: bool,
-    /// The sender's release. (Luminous doesn't say; there it is luminous.)
+    /// The sender's release. Real luminous probes omit this field; here it is set to luminous.
     pub release: Release,
     pub op: ProbeOp,
 }
@@ -109,7 +110,7 @@ pub struct Probe {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProbeOp {
     Probe {
-        /// The prober's first Paxos version. Monitors leave it at 0, so that PROBE-3 is never taken by one of theirs.
+        /// The sender's first Paxos version. Real monitors leave it at 0, so their probes never trigger PROBE-3.
         first_committed: u64,
     },
     Reply {
@@ -126,30 +127,30 @@ pub enum ProbeOp {
 pub struct Election {
     pub op: ElectionOp,
     pub epoch: u32,
-    /// The monitor features it names: supported, agreed on or required, as the kind has it.
+    /// The monitor features: the sender's in a proposal or ack, the quorum's in a victory, the required ones in a nak.
     pub mon_features: u64,
     pub monmap: Arc<MonMap>,
-    /// What modern monitors add; without it the strategy counts as classic.
+    /// The fields that modern monitors add. If they are absent, the classic strategy is assumed.
     pub scoring: Option<Scoring>,
 }
 
-/// What a modern election message carries besides.
+/// The additional fields of a modern election message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scoring {
-    /// `mon_release`: of a proposal or an ack, the sender's; of a victory, the lowest in its quorum; of a NAK, the one
-    /// that is required.
+    /// The sender's release in a proposal or ack, the quorum's oldest in a victory, or the required one in a nak.
+    /// (`mon_release`)
     pub release: Release,
     pub strategy: Strategy,
     /// The sender's live scores. (`scoring_bl`)
     pub live: ConnectionTracker,
-    /// Of a connectivity proposal: the scores that its sender goes by in this round. (`sharing_bl`)
+    /// The sender's frozen scores for this round. Only in connectivity proposals. (`sharing_bl`)
     pub stable: Option<ConnectionTracker>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ping {
     pub reply: bool,
-    /// When the ping was sent, in its sender's time; the answer repeats it.
+    /// The time at which the ping was sent. The reply echoes it.
     pub stamp: Time,
     pub scores: ConnectionTracker,
 }
@@ -161,7 +162,7 @@ pub enum ElectionOp {
     Victory {
         quorum: RankSet,
         quorum_features: u64,
-        /// Is the leader's command table in it? (It always is; a claim without one fails an assertion.)
+        /// Whether the leader's command table is included. The receiver asserts that it is.
         commands: bool,
     },
     Nak {
@@ -175,9 +176,9 @@ pub struct Paxos {
     pub epoch: u32,
     pub first_committed: u64,
     pub last_committed: u64,
-    /// The proposal number it speaks of; 0 where the kind has none.
+    /// The proposal number, or 0 if the operation has none.
     pub pn: u64,
-    /// Committed versions that come with it. (Boxed, as few messages have any and all would be larger for it.)
+    /// Committed versions for the receiver. Boxed to keep messages small, because few have any.
     pub share: Option<Box<Share>>,
 }
 
@@ -185,16 +186,16 @@ pub struct Paxos {
 pub enum PaxosOp {
     Collect,
     Last {
-        /// The value I accepted and never saw committed.
+        /// A value that the sender accepted but has not seen committed.
         uncommitted: Option<Box<Accepted>>,
     },
     Begin {
         value: Value,
     },
     Accept,
-    /// These versions are committed: everything up to `last_committed`.
+    /// Announces that all versions up to `last_committed` are committed.
     Commit,
-    /// You may answer reads until then.
+    /// Allows a peon to serve reads until the lease expires.
     Lease {
         /// The end of the lease in virtual time.
         until: Time,
@@ -213,24 +214,24 @@ pub struct Forward {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
     Commit {
-        /// The number of the first one; each has its own.
+        /// The id of the first value. The others are numbered consecutively.
         first: u32,
         count: u32,
     },
-    /// Take me into the map. (`MMonJoin`)
+    /// A monitor's request to be added to the monmap. (`MMonJoin`)
     Join {
         name: Name,
         addr: Addr,
-        /// At this site; `None`: at the one that the map has for this address.
+        /// The monitor's site. `None` keeps the site that the monmap has for this address.
         site: Option<Site>,
     },
-    /// `ceph mon add`: a seat in the map.
+    /// `ceph mon add`
     Add { name: Name, addr: Addr, site: Option<Site> },
-    /// `ceph mon remove`.
+    /// `ceph mon remove`
     Remove { name: Name },
     /// `ceph mon set election_strategy`
     SetStrategy(Strategy),
-    /// `ceph mon add disallowed_leader`, or `rm`.
+    /// `ceph mon add disallowed_leader`, or `ceph mon rm disallowed_leader` if `allow` is set.
     Disallow { name: Name, allow: bool },
     /// `ceph mon set_new_tiebreaker`
     SetTiebreaker(Name),

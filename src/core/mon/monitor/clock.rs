@@ -1,10 +1,10 @@
-//! What depends on the host's wall clock: the end of a lease and, up to Pacific, pending timers.
+//! Behavior that depends on the host's wall clock: lease expiry and, up to Pacific, pending timers.
 
 use super::Armed;
 use crate::mon::{ClockOffset, LeaseState, Monitor, Span, Time, Timer};
 
 impl Monitor {
-    /// The end of the lease as the leader's clock stated it, in microseconds. (`lease_expire`)
+    /// Returns the lease's expiry timestamp on the leader's clock, in microseconds. (`lease_expire`)
     pub fn lease_stamp(&self) -> Option<i64> {
         (self.paxos.lease_expire != Time::ZERO).then(|| self.paxos.lease_clock.reading(self.paxos.lease_expire))
     }

@@ -1,4 +1,4 @@
-//! Phase 2 of Paxos: a value goes out, everybody accepts it, it is written and made known.
+//! Phase 2 of Paxos: the leader proposes a value, and commits it once the whole quorum has accepted it.
 
 use super::Handled;
 use crate::mon::effect::{Effect, Outcome, Write};
@@ -7,7 +7,7 @@ use crate::mon::paxos::{Accepted, Phase, Share, Value};
 use crate::mon::{Branch, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
-    /// PROPOSE: only when active and something is wanted.
+    /// PROPOSE: proposes the next queued value, if this monitor is the leader and Paxos is active.
     pub(super) fn propose_next(&mut self, now: Time, out: &mut Outcome) -> Handled {
         if self.state != State::Leader || self.paxos.phase != Phase::Active {
             return Ok(());
@@ -16,13 +16,13 @@ impl Monitor {
             return Ok(());
         };
         out.path.take1(Branch::Propose, self.store.paxos.last_committed + 1);
-        // All of them, the leases' too: a write holds the leases up.
+        // This includes the lease timers: leases are not renewed during a write.
         self.cancel_paxos_timers(out);
         self.paxos.phase = Phase::Updating;
         self.begin(now, value, out)
     }
 
-    /// BEGIN: the value goes out.
+    /// BEGIN: stores `value`, and asks the peons to accept it.
     pub(super) fn begin(&mut self, now: Time, value: Value, out: &mut Outcome) -> Handled {
         out.path.take(Branch::Begin1);
         let ready = self.state == State::Leader
@@ -74,7 +74,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// HANDLE-ACCEPT: everybody of the quorum must accept, not only a majority.
+    /// HANDLE-ACCEPT: counts a peon's accept. A commit needs the whole quorum, not just a majority.
     pub(super) fn handle_accept(&mut self, from: Rank, word: &Word, out: &mut Outcome) -> Handled {
         if word.pn != self.paxos.accepted_pn {
             out.path.take2(Branch::HandleAccept1, word.pn, self.paxos.accepted_pn);
@@ -96,7 +96,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// COMMIT-START: the value is queued for the disk.
+    /// COMMIT-START: queues the disk write.
     fn commit_start(&mut self, out: &mut Outcome) {
         out.path.take1(Branch::CommitStart, self.store.paxos.last_committed + 1);
         let previous = self.paxos.phase == Phase::UpdatingPrevious;
@@ -105,13 +105,13 @@ impl Monitor {
         out.effects.push(Effect::QueueWrite);
     }
 
-    /// COMMIT-FINISH: the write is done.
+    /// COMMIT-FINISH: completes the commit after the disk write, and notifies the peons.
     pub(super) fn commit_finish(&mut self, now: Time, out: &mut Outcome) -> Handled {
         if !self.paxos.phase.is_writing() {
-            // It was completed already, by something that could not wait (MON-WAITWRITE).
+            // `wait_for_write` has already completed this commit.
             return Ok(());
         }
-        // What is being written is always there.
+        // `new_value` is always set during a write.
         let Some(value) = self.paxos.new_value.take() else {
             return Ok(());
         };
@@ -141,7 +141,7 @@ impl Monitor {
         self.finish_round(now, out)
     }
 
-    /// HANDLE-COMMIT: the peon becomes active only with the lease that follows.
+    /// HANDLE-COMMIT: stores the committed versions. The peon does not become active until the next lease.
     pub(super) fn handle_commit(&mut self, now: Time, word: &Word, out: &mut Outcome) -> Handled {
         out.path.take(Branch::HandleCommit1);
         Self::assert_that(self.state == State::Peon, Branch::HandleCommit1, out)?;
@@ -153,7 +153,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// FINISH-ROUND: active; what is wanted next is proposed.
+    /// FINISH-ROUND: makes Paxos active, queues a trim if one is due, and proposes the next value.
     pub(super) fn finish_round(&mut self, now: Time, out: &mut Outcome) -> Handled {
         out.path.take(Branch::FinishRound);
         self.become_active(out);
@@ -161,7 +161,7 @@ impl Monitor {
         let (o, kept) = (&self.options, last.saturating_sub(first));
         let to = last.saturating_sub(o.paxos_min).min(first.saturating_add(o.paxos_trim_max));
         if kept > o.paxos_min.saturating_add(o.paxos_trim_min) && to > first {
-            // It goes with the next proposal, so that it is committed before anything that waits.
+            // Ceph adds the trim to the next proposal, so it is committed before any queued value.
             out.path.take2(Branch::FinishRoundTrim, first, to);
             self.paxos.proposals.push_front(Value::Trim(to));
         }

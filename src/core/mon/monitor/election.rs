@@ -1,4 +1,4 @@
-//! Elections as the monitor sees them: the gate, start, join, win, lose, and `quorum exit` and `enter`.
+//! The monitor's side of an election: calling the elector, applying its effects, and becoming the leader or a peon.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::mon::monmap::NameSet;
 use crate::mon::{Branch, Features, MonMap, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
-    /// GATE, then the elector's dispatch.
+    /// GATE: passes a message to the elector, unless the sender is unauthorized or this monitor is probing or syncing.
     pub(super) fn dispatch_election(&mut self, now: Time, m: &Message, out: &mut Outcome) -> Handled {
         if !m.from_monitor {
             out.path.take(Branch::Gate1);
@@ -20,7 +20,7 @@ impl Monitor {
         } else if self.state.is_searching() {
             out.path.take(Branch::Gate3);
         } else if let Body::Election(election) = &m.body {
-            // A sender without a rank is none of the map's: no map has a rank 255.
+            // Give an unranked sender a rank that no monmap has, so that the elector drops the message.
             let from = m.source.unwrap_or(Rank(u8::MAX));
             let arrival = Arrival { from, addr: m.addr, con_features: m.con_features, election };
             return self.elect(now, &Call::Dispatch(&arrival), out);
@@ -28,13 +28,13 @@ impl Monitor {
         Ok(())
     }
 
-    /// START-ELECTION: the monitor's own call for an election.
+    /// START-ELECTION: calls an election.
     pub(super) fn start_election(&mut self, now: Time, out: &mut Outcome) -> Handled {
         self.enter_election(now, Branch::StartElection, out)?;
         self.elect(now, &Call::Start, out)
     }
 
-    /// `quorum exit`: one last proposal to everybody, then silence.
+    /// Handles `quorum exit`: calls one last election, then stops participating.
     pub(super) fn quorum_exit(&mut self, now: Time, out: &mut Outcome) -> Handled {
         out.path.take(Branch::Exit1);
         if self.rank.is_some() {
@@ -45,25 +45,25 @@ impl Monitor {
         Ok(())
     }
 
-    /// `quorum enter`.
+    /// Handles `quorum enter`: resumes participating, and calls an election.
     pub(super) fn quorum_enter(&mut self, now: Time, out: &mut Outcome) -> Handled {
         out.path.take(Branch::Enter1);
         self.elector.set_participating(true);
         out.path.take(Branch::Enter2);
         if self.rank.is_none() {
-            // Outside the map nobody would hear it.
+            // Peers would ignore a proposal from a monitor that is not in the monmap.
             return Ok(());
         }
         self.start_election(now, out)
     }
 
-    /// WIN-STANDALONE: the only monitor of its map.
+    /// WIN-STANDALONE: makes the only monitor in the monmap the leader.
     pub(super) fn win_standalone(&mut self, now: Time, out: &mut Outcome) -> Handled {
         out.path.take1(Branch::WinStandalone, self.elector.epoch());
         self.elect(now, &Call::Standalone, out)
     }
 
-    /// JOIN-ELECTION, and what START-ELECTION does before it calls the elector.
+    /// Leaves the quorum and enters the electing state. Shared by JOIN-ELECTION and START-ELECTION.
     fn enter_election(&mut self, now: Time, step: Branch, out: &mut Outcome) -> Handled {
         out.path.take(step);
         self.wait_for_write(now, out)?;
@@ -89,7 +89,7 @@ impl Monitor {
         self.carry_out_all(now, asked, out)
     }
 
-    /// Something reaches the pings, which only modern monitors have.
+    /// Passes `call` to the elector's ping handlers. Does nothing in the luminous edition.
     pub(super) fn ping(&mut self, now: Time, call: &PingCall<'_>, out: &mut Outcome) -> Handled {
         let watch = self.watch(now);
         let Some(owner) = self.elector.modern_mut() else {
@@ -118,9 +118,10 @@ impl Monitor {
         handled
     }
 
-    /// Uses another map than before: what the elector knows by ranks follows, and who may lead. `Some`: the ranks that
-    /// it says left have left since the map before; `None`: nobody knows who left, and what was known by ranks is
-    /// forgotten. (`notify_new_monmap`; `may_elect`: may it call an election?)
+    /// Switches to `map`, and updates the elector's strategy, ranks and disallowed leaders. (`notify_new_monmap`)
+    ///
+    /// `removed` lists the ranks removed since the previous map. If they are unknown (`None`), the scores are
+    /// discarded. If `may_elect` is set, a change in the disallowed leaders starts an election.
     pub(super) fn adopt_map(
         &mut self,
         now: Time,
@@ -167,7 +168,7 @@ impl Monitor {
             ElectorEffect::Lose { epoch, leader, quorum, features } => {
                 self.lose_election(now, (epoch, leader), (quorum, features), out)?;
             }
-            // The leader's command table is not modelled; that it came is asserted in HVIC-8.
+            // The leader's command table is not modeled. HVIC-8 only asserts that it was sent.
             ElectorEffect::SetLeaderCommands => {}
             ElectorEffect::Ping { to, ping } => self.send(to, Body::Ping(ping), out),
             ElectorEffect::ArmPing(length) => self.arm(now, Timer::Ping, length, out),
@@ -223,7 +224,8 @@ impl Monitor {
         self.finish_election(now, out)
     }
 
-    /// FINISH-ELECTION: in a quorum; what waited for one goes on.
+    /// FINISH-ELECTION: resumes the requests that were waiting for a quorum, and asks to correct this monitor's monmap
+    /// entry if its name or site is wrong.
     fn finish_election(&mut self, now: Time, out: &mut Outcome) -> Handled {
         out.path.take(Branch::FinishElection3);
         self.exited_quorum = Time::ZERO;
@@ -245,7 +247,7 @@ impl Monitor {
         self.stretch_work(now, out)
     }
 
-    /// Has the map the site for this monitor that its configuration says? One that says none doesn't mind.
+    /// Returns false if this monitor has a configured site that differs from its monmap entry.
     pub(super) fn stands_as_listed(&self) -> bool {
         let Some(site) = self.settings.site else {
             return true;

@@ -1,4 +1,4 @@
-//! Leases: the leader lets its members read for a while, and so shows that it lives.
+//! Paxos leases, which allow peons to serve reads and also act as the quorum's heartbeat.
 
 use super::Handled;
 use crate::mon::effect::Outcome;
@@ -6,7 +6,7 @@ use crate::mon::message::{Paxos as Word, PaxosOp};
 use crate::mon::{Branch, ClockOffset, Monitor, Rank, RankSet, State, Time, Timer};
 
 impl Monitor {
-    /// EXTEND-LEASE: the leader lets its members read for a while, and so shows that it lives.
+    /// EXTEND-LEASE: grants the peons a new lease, and schedules its renewal.
     pub(super) fn extend_lease(&mut self, now: Time, out: &mut Outcome) {
         let until = now + self.options.mon_lease;
         (self.paxos.lease_expire, self.paxos.lease_clock) = (until, self.clock);
@@ -18,7 +18,7 @@ impl Monitor {
             self.say(to, PaxosOp::Lease { until, clock: self.clock }, 0, out);
         }
         if self.armed(Timer::LeaseAck).is_none() {
-            // One that runs already is left running: it counts from the first lease not acked by all.
+            // A running timer is not restarted: the timeout counts from the first lease that a peon has not acked.
             out.path.take(Branch::ExtendLease3);
             self.arm(now, Timer::LeaseAck, self.lease_patience(), out);
         }
@@ -27,7 +27,7 @@ impl Monitor {
         self.arm(now, Timer::LeaseRenew, renew, out);
     }
 
-    /// HANDLE-LEASE: a peon may read, and answers. It acks even a lease that has already expired by its own clock.
+    /// HANDLE-LEASE: records and acks a lease, even one that has already expired by this peon's clock.
     pub(super) fn handle_lease(
         &mut self,
         now: Time,

@@ -1,13 +1,14 @@
-//! A monitor: its store, its state, and how one input changes them.
+//! A monitor's state, its input handling and its bootstrap. Mirrors `src/mon/Monitor.cc`.
 //!
-//! Mirrors `src/mon/Monitor.cc`. The elector decides apart ([`elector`]); here its effects are carried
-//! out.
+//! The submodules implement the rest of [`Monitor`]:
 //!
-//! * `probe`: who is there, both ways.  * `election`: the gate, start, win, lose.  * `sync`: catching up.
-//! * `paxos`, `recovery`, `commit`, `lease`: what follows an election.  * `request`: what clients and joiners ask.
-//! * `change`: what that makes of the monmap.
-//! * `clock`: what depends on the wall clock.
-//! * `stretch`: what a cluster of two sites does when it loses one.
+//! * `probe`: discovering peers.
+//! * `sync`: copying a peer's store to catch up.
+//! * `election`: calling the [`elector`] and applying its effects.
+//! * `paxos`, `recovery`, `commit` and `lease`: Ceph's `Paxos` class, which runs after an election.
+//! * `request` and `monmap_changes`: client commands and join requests.
+//! * `clock`: the effects of clock skew.
+//! * `stretch`: stretch mode.
 
 mod clock;
 mod commit;
@@ -37,34 +38,34 @@ use crate::mon::{
     Strategy, Time, Timer,
 };
 
-/// What survives the process.
+/// A monitor's on-disk state, which survives a restart.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Store {
-    /// `election_epoch`; 0: absent.
+    /// The stored `election_epoch`, or 0 if there is none.
     pub election_epoch: u32,
-    /// `connectivity_scores`; `None`: absent.
+    /// The stored `connectivity_scores`, if any.
     pub scores: Option<ConnectionTracker>,
-    /// `joined`: was once in a quorum with a committed monmap.
+    /// Whether the monitor has ever been in a quorum with a committed monmap.
     pub joined: bool,
-    /// A monmap beside those of Paxos: what the monitor was made with, took from a peer's election message, or set
-    /// aside before a full copy.
+    /// The monmap stored outside Paxos: the initial map, one adopted from a peer's election message, or a backup made
+    /// before a full sync.
     pub monmap: Arc<MonMap>,
     pub paxos: PaxosStore,
     pub sync: SyncStore,
 }
 
 impl Store {
-    /// The map that a process starts from: the newest one there is.
+    /// Returns the newest stored monmap, which a process uses at startup.
     pub fn latest_map(&self) -> &Arc<MonMap> {
         self.paxos.latest_map().filter(|committed| committed.epoch >= self.monmap.epoch).unwrap_or(&self.monmap)
     }
 }
 
-/// What a daemon was started with, besides its options.
+/// A daemon's startup settings, other than its Ceph options.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DaemonSettings {
     pub release: Release,
-    /// Where it says it stands; `None`: it doesn't say.
+    /// The daemon's configured location, if any.
     pub site: Option<Site>,
     pub protocols: Protocols,
 }
@@ -75,24 +76,27 @@ impl DaemonSettings {
     }
 }
 
-/// Who forwarded a request, and under which number.
+/// The address of the peon that forwarded a request, and the request's transaction id.
 pub type Forwarder = (Addr, u64);
 
+/// An in-flight request, whose value the leader has not yet committed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnderWay {
     pub request: Request,
-    /// What answers it when it is committed.
+    /// The value whose commit triggers the next reply.
     pub value: Value,
-    /// `None`: a client of this monitor's own.
+    /// The forwarding peon, or `None` if the client is connected to this monitor.
     pub by: Option<Forwarder>,
 }
 
+/// A pending timer's deadline and total duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Armed {
     pub at: Time,
     pub length: Span,
 }
 
+/// An event for a monitor to handle.
 #[derive(Clone, Copy, Debug)]
 pub enum Input<'a> {
     Boot,
@@ -100,13 +104,14 @@ pub enum Input<'a> {
     Timer(Timer),
     QuorumExit,
     QuorumEnter,
-    /// The commit that was queued for the disk is written.
+    /// The queued disk write of a commit has completed.
     Written,
     Request(Request),
-    /// SIGTERM: the process shall end in order.
+    /// SIGTERM, which causes a clean shutdown.
     Terminate,
 }
 
+/// The state of one `ceph-mon` daemon.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Monitor {
     pub id: MonId,
@@ -123,51 +128,50 @@ pub struct Monitor {
 
     pub state: State,
     pub rank: Option<Rank>,
-    /// The last leader it had, itself included; kept when the quorum is left.
+    /// The most recent leader, which may be this monitor. Retained after leaving the quorum.
     pub leader: Option<Rank>,
-    /// The quorum it is in; empty unless leader or peon.
+    /// The current quorum. Empty unless this monitor is the leader or a peon.
     pub quorum: RankSet,
-    /// Names known alive and in no quorum, its own included; while probing.
+    /// While probing, the monitors known to be alive but out of quorum, including this one.
     pub outside_quorum: NameSet,
-    /// Addresses to probe that are not in its map.
+    /// Addresses to probe in addition to those in the monmap.
     pub extra_probe_peers: AddrSet,
     pub monmap: Arc<MonMap>,
-    /// `joined`, as read at start or set since.
+    /// The in-memory copy of [`Store::joined`].
     pub has_ever_joined: bool,
-    /// Since when it leads; zero: it does not.
+    /// The time at which this monitor became the leader, or zero if it is not the leader.
     pub leader_since: Time,
-    /// Since when it is or was in its latest quorum, and the features that one has in common; `None`: in none since the
-    /// process started.
+    /// The start time and common features of the latest quorum, or `None` if this process has not been in one.
     pub latest_quorum: Option<(Time, Features)>,
-    /// When it left its last quorum; zero: it is in one, or never was.
+    /// The time at which this monitor last left a quorum. Zero while in quorum, and before the first quorum.
     pub exited_quorum: Time,
     pub elector: AnyElector,
     pub paxos: Paxos,
     pub syncing: Option<Requester>,
-    /// `sync_last_committed_floor`: the last version it had before a wiped copy.
+    /// The last committed version before a full sync wiped the store. (`sync_last_committed_floor`)
     pub sync_floor: u64,
     pub sync_clients: Vec<Client>,
     pub sync_counter: u64,
-    /// What clients asked for while there was no quorum, or while clock skew left it without a valid lease.
+    /// Requests that are waiting for a quorum, or for a valid lease under clock skew.
     pub waiting: Vec<Request>,
-    /// What they asked for while it followed: the leader has it, and hasn't said that it is done. (`routed_requests`)
+    /// Requests that were forwarded to the leader and have not been answered. (`routed_requests`)
     pub routed: Vec<Forward>,
     pub routed_tid: u64,
     pub under_way: Vec<UnderWay>,
-    /// As leader of a stretch cluster: the sites of which nobody was in the quorum of the last election it won. (C5)
+    /// In stretch mode, the sites that had no quorum member when this monitor last won an election (C5).
     pub dead_sites: DeadSites,
     pub wants_degraded: bool,
-    /// As leader: the monitors of its quorum that don't reach each other. (D6)
+    /// The pairs of quorum members that cannot reach each other. Tracked only by the leader.
     pub netsplits: Netsplits,
-    /// When the process started: it ticks since then.
+    /// The start time of the process, from which ticks are counted.
     pub started: Time,
     pub timers: [Option<Armed>; Timer::ALL.len()],
 
-    /// Room for the elector's effects, reused.
+    /// A reusable buffer for the elector's effects.
     asked: Vec<elector::ElectorEffect>,
 }
 
-/// The monitor went down while it handled the input: an assertion failed, or it ended itself.
+/// The error for a process that exited or aborted while handling an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Ended;
 
@@ -233,7 +237,7 @@ impl Monitor {
         self
     }
 
-    /// The process ends: what was in memory is gone, the store stays.
+    /// Ends the process: discards all in-memory state, and keeps the store.
     pub fn end(&mut self) {
         let next = Self::new(
             self.id,
@@ -245,10 +249,10 @@ impl Monitor {
         *self = Self { clock: self.clock, ..next.with(self.settings) };
     }
 
-    /// Handles one input at `now`; what it asks for and the path it took are left in `out`, which is cleared first.
+    /// Handles one input at `now`. Clears `out`, then fills it with the resulting effects and branches.
     pub fn handle(&mut self, now: Time, input: Input<'_>, out: &mut Outcome) {
         out.clear();
-        // That the process ended is an effect already.
+        // An exit or abort has already been recorded as an effect.
         let _ended = match input {
             Input::Boot => self.boot(now, out),
             Input::Message(message) => self.dispatch(now, message, out),
@@ -261,6 +265,7 @@ impl Monitor {
         };
     }
 
+    /// Returns the rank of this monitor's address in the current monmap. `rank` is only updated on bootstrap.
     pub fn seat(&self) -> Option<Rank> {
         self.monmap.rank_of_addr(self.addr)
     }
@@ -269,8 +274,8 @@ impl Monitor {
         self.timers[timer as usize]
     }
 
-    /// D6: the leader looks whether some of its quorum don't reach each other, where scores decide; of two monitors
-    /// the one that doesn't lead is out of the quorum.
+    /// Updates the leader's list of quorum members that cannot reach each other. Requires the connectivity strategy and
+    /// at least three monitors, because a split between two breaks the quorum.
     fn look_for_splits(&mut self, now: Time) {
         let heeded = self.monmap.rules.strategy == Strategy::Connectivity && self.monmap.len() >= 3;
         let splits = match self.elector.modern() {
@@ -280,7 +285,7 @@ impl Monitor {
         self.netsplits.look(now, &splits);
     }
 
-    /// The monitors of which this leader would warn that they don't reach each other. (Health only.)
+    /// Returns the netsplits that this leader would report in a health warning.
     pub fn reported_splits(&self, now: Time) -> impl Iterator<Item = Pair> {
         self.netsplits.reported(now, self.options.mon_netsplit_grace_period)
     }
@@ -292,12 +297,12 @@ impl Monitor {
         }
         let removed = self.has_ever_joined && !self.monmap.has_name(self.name);
         if removed && !self.options.mon_force_quorum_join {
-            // It knows that it has no seat any more: it refuses to start.
+            // A monitor that was removed from the monmap refuses to start.
             out.path.take(Branch::Preinit);
             return Self::end_by(Effect::Exit, out);
         }
         if self.store.sync.in_sync {
-            // A full copy was cut short: what is there is not to be trusted.
+            // A full sync was interrupted, so the store is incomplete.
             out.path.take1(Branch::PreinitSync, self.store.sync.last_committed_floor);
             self.wipe_paxos();
         }
@@ -308,7 +313,7 @@ impl Monitor {
         if let Some(scores) = self.elector.stored_scores() {
             out.path.take2(Branch::D5Load, scores.epoch, scores.version);
             if !scores.is_clean(seat, monitors) {
-                // What was stored is of another map.
+                // The stored scores belong to a different monmap.
                 out.path.take2(Branch::D5Dirty, seat, monitors);
                 self.ping(now, &PingCall::Clear, out)?;
             }
@@ -316,8 +321,8 @@ impl Monitor {
         self.bootstrap(now, out)
     }
 
-    /// One that never joined leaves only those in its seed map who may found the cluster, known to it or not. The
-    /// others are probed all the same.
+    /// Restricts the seed monmap to `mon_initial_members`, and adds any of them that are missing. The monitors that
+    /// this removes are still probed.
     fn keep_founders(&mut self, out: &mut Outcome) {
         let founders = self.options.mon_initial_members;
         let mut map = (*self.monmap).clone();
@@ -389,7 +394,7 @@ impl Monitor {
         }
     }
 
-    /// BOOTSTRAP: back to probing, the universal answer to trouble. The election timer is left running.
+    /// BOOTSTRAP: returns to probing, which is how Ceph recovers from most failures. Leaves the election timer running.
     fn bootstrap(&mut self, now: Time, out: &mut Outcome) -> Handled {
         self.wait_for_write(now, out)?;
         out.path.take(Branch::Boot2);
@@ -450,7 +455,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// The order of ranks of a seed map follows the addresses, whatever it was made from.
+    /// Ranks the members of a seed monmap by address, regardless of their original order.
     fn sort_map(&mut self) {
         let mut map = (*self.monmap).clone();
         map.sort(self.edition);
@@ -459,7 +464,7 @@ impl Monitor {
         }
     }
 
-    /// MON-RESET: out of any quorum.
+    /// MON-RESET: leaves the quorum and restarts Paxos.
     fn reset(&mut self, now: Time, out: &mut Outcome) {
         out.path.take(Branch::MonReset1);
         self.cancel(Timer::Probe, out);
@@ -494,13 +499,13 @@ impl Monitor {
     }
 
     fn send(&self, to: Rank, body: Body, out: &mut Outcome) {
-        // A rank that left the map has no address: nobody to send to.
+        // Drop the message if the rank is no longer in the monmap.
         if let Some(to) = self.monmap.addr(to) {
             out.effects.push(Effect::Send { to, body });
         }
     }
 
-    /// One of Ceph's assertions: when it fails, the process aborts.
+    /// Models a Ceph assertion: aborts the simulated process unless `condition` holds.
     fn assert_that(holds: bool, branch: Branch, out: &mut Outcome) -> Handled {
         if holds { Ok(()) } else { Self::end_by(Effect::Abort(branch), out) }
     }

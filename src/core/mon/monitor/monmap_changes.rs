@@ -1,4 +1,4 @@
-//! What commands and joining monitors make of the monmap. Mirrors `src/mon/MonmapMonitor.cc`.
+//! Monmap changes that result from commands and join requests. Mirrors `src/mon/MonmapMonitor.cc`.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::mon::paxos::Value;
 use crate::mon::{Addr, Branch, MonMap, Monitor, Name, Rank, RankSet, Release, Strategy};
 
 impl Monitor {
-    /// The map that a command asks for; `None`: nothing is changed.
+    /// Returns the monmap that results from `request`, or `None` if the request is rejected or changes nothing.
     pub(super) fn changed_map(&self, request: Request, out: &mut Outcome) -> Option<MonMap> {
         match request {
             Request::Commit { .. } => None,
@@ -18,7 +18,7 @@ impl Monitor {
             }
             Request::Remove { name } => {
                 let map = self.newest_map();
-                // A stretch cluster can't do without its tiebreaker.
+                // Neither the last monitor nor a stretch cluster's tiebreaker can be removed.
                 let kept = map.len() < 2 || map.rules.tiebreaker == Some(name);
                 if kept || !map.has_name(name) {
                     out.path.take1(Branch::RequestRemove1, name.0);
@@ -29,7 +29,7 @@ impl Monitor {
             }
             Request::SetStrategy(strategy) => {
                 let mut map = self.next_map(&self.newest_map(), |_| false);
-                // Stretch mode needs the scores.
+                // Stretch mode requires the connectivity strategy.
                 if map.rules.tiebreaker.is_some() && self.settings.release >= Release::SQUID {
                     out.path.take1(Branch::RequestStretch, strategy as u32);
                     return None;
@@ -39,7 +39,7 @@ impl Monitor {
             }
             Request::Disallow { name, allow } => {
                 let mut map = self.next_map(&self.newest_map(), |_| false);
-                // Ceph changes nothing here while the strategy would not heed it, nor for one without a seat.
+                // Ceph changes nothing under the classic strategy, or if the monitor is not in the monmap.
                 if map.rules.strategy != Strategy::Classic && map.has_name(name) {
                     let barred = map.rules.barred();
                     if allow {
@@ -76,7 +76,7 @@ impl Monitor {
         }
     }
 
-    /// The map with another tiebreaker, which must not stand at a site with data. The one before still may not lead.
+    /// Returns the monmap with a new tiebreaker, which must not be at a data site. The old tiebreaker stays disallowed.
     fn with_tiebreaker(&self, name: Name, out: &mut Outcome) -> Option<MonMap> {
         let mut map = self.next_map(&self.newest_map(), |_| false);
         let Some(before) = map.rules.tiebreaker else {
@@ -114,7 +114,7 @@ impl Monitor {
         let moves = |m: Member| member.site.is_some() && m.site != member.site;
         let known = named.is_some_and(|named| !moves(named));
         member.site = member.site.or(there.and_then(|m| m.site));
-        // A stretch cluster has to know on which side somebody stands.
+        // In stretch mode, every monitor must have a location.
         let nowhere = map.rules.tiebreaker.is_some() && member.site.is_none();
         if known || nowhere {
             out.path.take1(Branch::RequestJoin1, member.name.0);
@@ -139,7 +139,7 @@ impl Monitor {
         Some(map)
     }
 
-    /// The map in use, or one that waits to be committed already.
+    /// Returns the newest monmap that is waiting to be committed, or else the current one.
     pub(super) fn newest_map(&self) -> Arc<MonMap> {
         let waiting = self.paxos.proposals.iter().chain(&self.paxos.new_value).rev().find_map(|value| match value {
             Value::Monmap(map) => Some(map),
@@ -148,7 +148,7 @@ impl Monitor {
         Arc::clone(waiting.unwrap_or(&self.monmap))
     }
 
-    /// The map after this one, without those who go.
+    /// Returns `old` with the next epoch, and without the members that match `should_remove`.
     pub(super) fn next_map(&self, old: &MonMap, goes: impl Fn(&Member) -> bool) -> MonMap {
         let mut map = old.clone();
         map.epoch += 1;
@@ -166,7 +166,7 @@ impl Monitor {
         map
     }
 
-    /// What this leader wants committed; it waits until everything before it is.
+    /// Appends `map` to the proposal queue, and returns its Paxos value.
     pub(super) fn queue_map(&mut self, mut map: MonMap) -> Value {
         map.sort(self.edition);
         let value = Value::Monmap(Arc::new(map));

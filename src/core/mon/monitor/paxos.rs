@@ -1,4 +1,4 @@
-//! Paxos' entry points, its gate and its timers. Mirrors `src/mon/Paxos.cc`; what a round does stands in
+//! Paxos initialization, message dispatch and timeouts. Mirrors `src/mon/Paxos.cc`, together with
 //! [`recovery`](super::recovery), [`commit`](super::commit) and [`lease`](super::lease).
 
 use std::sync::Arc;
@@ -13,9 +13,9 @@ const PAXOS_TIMERS: [Timer; 5] =
     [Timer::Collect, Timer::Accept, Timer::LeaseRenew, Timer::LeaseAck, Timer::LeaseTimeout];
 
 impl Monitor {
-    // -- entry points
+    // -- Entry points
 
-    /// RESTART: part of MON-RESET.
+    /// RESTART: cancels the timers and proposals, and returns to the recovering phase.
     pub(super) fn paxos_restart(&mut self, out: &mut Outcome) {
         out.path.take(Branch::PaxosRestart);
         self.cancel_paxos_timers(out);
@@ -47,15 +47,15 @@ impl Monitor {
         self.arm(now, Timer::LeaseTimeout, self.lease_patience(), out);
     }
 
-    /// What a new role drops: the value in flight and what the services wanted. Those who wait for it are told to try
-    /// again: a command of this monitor's own waits for the next quorum, and who forwarded one sends it again.
+    /// Discards the in-flight value and the queued proposals. Requests from this monitor's own clients wait for the
+    /// next quorum. Forwarded requests are dropped, because the peons resend them.
     fn forget_round(&mut self) {
         self.paxos.new_value = None;
         self.paxos.proposals.clear();
         self.waiting.extend(self.under_way.drain(..).filter(|one| one.by.is_none()).map(|one| one.request));
     }
 
-    /// MON-WAITWRITE: a commit on its way to the disk is completed before anything else; so is one that follows it.
+    /// MON-WAITWRITE: completes the commit that is being written, and any further write that this starts.
     pub(super) fn wait_for_write(&mut self, now: Time, out: &mut Outcome) -> Handled {
         while self.paxos.phase.is_writing() {
             out.path.take(Branch::MonWaitWrite);
@@ -64,7 +64,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// The epoch test of the monitor's dispatch, then Paxos' own gate.
+    /// PAXOS-GATE: checks a Paxos message's epoch and sender, then passes it to its handler.
     pub(super) fn dispatch_paxos(&mut self, now: Time, m: &Message, word: &Word, out: &mut Outcome) -> Handled {
         if self.state == State::Synchronizing {
             out.path.take(Branch::PaxosGate5);
@@ -85,7 +85,7 @@ impl Monitor {
         }
         out.path.take2(Branch::PaxosGate4, m.source, self.leader);
         Self::assert_that(self.state == State::Leader || m.source == self.leader, Branch::PaxosGate4, out)?;
-        // A monitor in a quorum has a rank, and so has whoever speaks to it in its epoch.
+        // A sender in the quorum's epoch always has a rank.
         let Some(from) = m.source else { return Ok(()) };
         match &word.op {
             PaxosOp::Collect => self.handle_collect(now, from, word, out)?,
@@ -99,7 +99,7 @@ impl Monitor {
         Ok(())
     }
 
-    // -- timers
+    // -- Timeouts
 
     pub(super) fn collect_timeout(&mut self, now: Time, out: &mut Outcome) -> Handled {
         out.path.take2(Branch::CollectTimeout, self.paxos.num_last, self.quorum);
@@ -127,11 +127,11 @@ impl Monitor {
         self.bootstrap(now, out)
     }
 
-    // -- what the rounds share
+    // -- Shared helpers
 
-    /// The services read what was committed; a newer monmap sends everybody back to probing (MON-MONMAP).
+    /// MON-MONMAP: adopts a newly committed monmap, if there is one, and bootstraps.
     ///
-    /// True: it did, and nothing else is to be done with this round.
+    /// Returns whether the monitor bootstrapped, in which case the caller must abandon the round.
     pub(super) fn refresh(&mut self, now: Time, out: &mut Outcome) -> Handled<bool> {
         let Some(latest) = self.store.paxos.latest_map() else {
             return Ok(false);
@@ -145,7 +145,7 @@ impl Monitor {
         Ok(true)
     }
 
-    /// Uses the latest map committed, if it is newer than the one in use.
+    /// Adopts the latest committed monmap, if it is newer than the current one.
     pub(super) fn take_latest_map(&mut self, now: Time, out: &mut Outcome) -> Handled {
         if let Some(latest) = self.store.paxos.latest_map()
             && latest.epoch > self.monmap.epoch
@@ -158,7 +158,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// The round is over, or a lease came. The services run now, and note that this monitor belongs (MON-JOINED).
+    /// Makes Paxos active after a round or a lease, and records the first time that this monitor joins (MON-JOINED).
     pub(super) fn become_active(&mut self, out: &mut Outcome) {
         self.paxos.phase = Phase::Active;
         let has_map = self.store.paxos.latest_map().is_some();
@@ -169,7 +169,7 @@ impl Monitor {
             Self::persist(Write::Joined, out);
         }
         if self.state == State::Leader && !has_map && self.paxos.proposals.is_empty() {
-            // A cluster that doesn't exist yet: its first version is the map that founds it.
+            // A new cluster commits its initial monmap as the first version.
             out.path.take(Branch::CreateInitial);
             let mut map = (*self.monmap).clone();
             map.epoch = 1;
@@ -177,6 +177,7 @@ impl Monitor {
         }
     }
 
+    /// STORE: stores committed versions from a peer, and returns whether any were applied.
     pub(super) fn store_share(&mut self, share: &Share, out: &mut Outcome) -> bool {
         let last = self.store.paxos.last_committed;
         let changed = self.store.paxos.apply(share);
@@ -192,7 +193,7 @@ impl Monitor {
         changed
     }
 
-    /// The others of its quorum.
+    /// Returns the quorum members other than this monitor.
     pub fn members(&self) -> RankSet {
         let mut members = self.quorum;
         if let Some(me) = self.rank {

@@ -1,4 +1,4 @@
-//! Probing, both ways: who asks, who answers, and when enough are known alive to elect.
+//! Probing: discovering peers, and deciding whether to synchronize, ask to join, or call an election.
 
 use std::sync::Arc;
 
@@ -9,11 +9,11 @@ use crate::mon::message::{Body, Message, Probe, ProbeOp};
 use crate::mon::paxos::sync::Extent;
 use crate::mon::{Addr, Branch, Monitor, Name, RankSet, Release, State, Time, Timer};
 
-/// What a monitor asks; its version stays 0.
+/// An outgoing probe. As in Ceph, `first_committed` is left at 0.
 const ASK: ProbeOp = ProbeOp::Probe { first_committed: 0 };
 
 impl Monitor {
-    /// BOOTSTRAP-13: a probe to every rank but mine, then to every other address known.
+    /// BOOT-13: probes every other monitor in the monmap, then the extra probe peers.
     pub(super) fn probe_everybody(&self, out: &mut Outcome) {
         let others = self.monmap.others(self.rank);
         out.path.take1(Branch::Boot13, others);
@@ -37,7 +37,7 @@ impl Monitor {
         })
     }
 
-    /// HANDLE-PROBE: in every state.
+    /// HANDLE-PROBE: dispatches a probe message, regardless of the monitor's state.
     pub(super) fn handle_probe(&mut self, now: Time, m: &Message, probe: &Probe, out: &mut Outcome) -> Handled {
         if probe.fsid != self.monmap.fsid {
             out.path.take(Branch::ProbeFsid);
@@ -47,15 +47,15 @@ impl Monitor {
             ProbeOp::Probe { first_committed } => self.handle_probe_probe(now, m, probe.release, *first_committed, out),
             ProbeOp::Reply { .. } => self.handle_probe_reply(now, m.addr, probe, out),
             ProbeOp::MissingFeatures => {
-                // Only logged: the prober keeps probing.
+                // Ceph only logs this reply, and keeps probing.
                 out.path.take(Branch::ProbeMissing);
                 Ok(())
             }
         }
     }
 
-    /// HANDLE-PROBE-PROBE: someone of this release asks me. `their_first` is the first Paxos version that the message
-    /// names.
+    /// HANDLE-PROBE-PROBE: answers a peer's probe. `release` and `peer_first` are the peer's release and first
+    /// committed Paxos version.
     fn handle_probe_probe(
         &mut self,
         now: Time,
@@ -93,7 +93,8 @@ impl Monitor {
         self.ping(now, &PingCall::Begin(peer), out)
     }
 
-    /// HANDLE-PROBE-REPLY: what a peer knows.
+    /// HANDLE-PROBE-REPLY: compares a peer's monmap, versions and quorum with this monitor's, and takes the next step
+    /// toward a quorum.
     fn handle_probe_reply(&mut self, now: Time, from: Addr, probe: &Probe, out: &mut Outcome) -> Handled {
         let ProbeOp::Reply { quorum, leader, monmap, first_committed, last_committed } = &probe.op else {
             return Ok(());
@@ -130,14 +131,14 @@ impl Monitor {
             return self.start_election(now, out);
         }
         out.path.take1(Branch::Reply10b, *quorum);
-        // Its own map is the peer's by now: a monitor that never joined takes over any other (REPLY-2).
+        // The peer's ranks are valid here, because a monitor that has never joined adopts the peer's map (REPLY-2).
         if let Some(addr) = self.edition.asked_to_join(*quorum, *leader).and_then(|asked| self.monmap.addr(asked)) {
             self.ask_to_join(addr, out);
         }
         Ok(())
     }
 
-    /// REPLY-3 and 4: a seed map learns the names and addresses it lacks. True: it is to be started over with.
+    /// REPLY-3 and 4: fills in a peer's missing name or address in the seed monmap. Returns whether to bootstrap again.
     fn learn(&mut self, from: Addr, probe: &Probe, out: &mut Outcome) -> bool {
         let mut map = (*self.monmap).clone();
         if let Some(seat) = map.members.iter_mut().find(|m| m.addr == from && m.name.is_placeholder()) {
@@ -157,7 +158,7 @@ impl Monitor {
         false
     }
 
-    /// REPLY-6 to 8: is the peer so far ahead that this monitor must copy before it elects?
+    /// REPLY-6 to 8: returns the kind of sync needed to catch up with the peer before an election, if any.
     fn lag_behind(&self, first: u64, last: u64, out: &mut Outcome) -> Option<Extent> {
         if last < self.sync_floor {
             out.path.take2(Branch::Reply6, last, self.sync_floor);
@@ -175,7 +176,7 @@ impl Monitor {
         None
     }
 
-    /// REPLY-11: nobody is in a quorum; enough of us may make one.
+    /// REPLY-11: counts a peer that is out of quorum, and calls an election once a majority is known to be alive.
     fn count_alive(&mut self, now: Time, name: Name, out: &mut Outcome) -> Handled {
         if !self.monmap.has_name(name) {
             out.path.take(Branch::Reply11a);

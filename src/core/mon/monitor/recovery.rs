@@ -1,4 +1,4 @@
-//! Phase 1 of Paxos: the leader asks every member of its quorum what it has, before anything else is done.
+//! Phase 1 of Paxos: a new leader collects the state of every peon before it proposes values or grants leases.
 
 use super::Handled;
 use crate::mon::effect::{Outcome, Write};
@@ -6,11 +6,11 @@ use crate::mon::message::{Paxos as Word, PaxosOp};
 use crate::mon::paxos::{Accepted, PeerVersions, Phase};
 use crate::mon::{Branch, Monitor, Rank, State, Time, Timer};
 
-/// Proposal numbers step by this much; what is below it is the rank that drew the number.
+/// A proposal number is a multiple of this step plus the proposer's rank.
 const PN_STEP: u64 = 100;
 
 impl Monitor {
-    /// COLLECT: the leader asks every member what it has.
+    /// COLLECT: picks a proposal number above `old_pn`, and asks every peon for a promise and its state.
     pub(super) fn collect(&mut self, now: Time, old_pn: u64, out: &mut Outcome) -> Handled {
         out.path.take(Branch::Collect1);
         self.paxos.phase = Phase::Recovering;
@@ -36,7 +36,8 @@ impl Monitor {
         Ok(())
     }
 
-    /// NEW-PN: above all numbers seen, and no one else's, as its last two digits are the rank.
+    /// NEW-PN: returns a proposal number above `floor` and all of this monitor's earlier ones. Its last two digits are
+    /// the rank, which makes it unique.
     fn new_pn(&mut self, above: u64, out: &mut Outcome) -> u64 {
         let last = self.store.paxos.last_pn.max(above);
         let rank = self.rank.map_or(0, |rank| u64::from(rank.0));
@@ -47,7 +48,7 @@ impl Monitor {
         pn
     }
 
-    /// HANDLE-COLLECT: a peon promises and tells.
+    /// HANDLE-COLLECT: replies with this peon's promise, any versions that the leader lacks, and any uncommitted value.
     pub(super) fn handle_collect(&mut self, now: Time, from: Rank, word: &Word, out: &mut Outcome) -> Handled {
         out.path.take(Branch::HandleCollect1);
         Self::assert_that(self.state == State::Peon, Branch::HandleCollect1, out)?;
@@ -82,7 +83,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// HANDLE-LAST: a member's answer.
+    /// HANDLE-LAST: handles a peon's reply to a collect.
     pub(super) fn handle_last(&mut self, now: Time, from: Rank, word: &Word, out: &mut Outcome) -> Handled {
         if self.state != State::Leader {
             out.path.take(Branch::HandleLast1);
@@ -123,7 +124,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// HANDLE-LAST-7: of the values left uncommitted, the one with the highest number counts.
+    /// HANDLE-LAST-7: keeps the uncommitted value with the highest proposal number.
     fn weigh_uncommitted(&mut self, word: &Word, out: &mut Outcome) {
         let PaxosOp::Last { uncommitted: Some(left) } = &word.op else {
             return;
@@ -136,8 +137,8 @@ impl Monitor {
         }
     }
 
-    /// Everybody answered: what an earlier leader left is proposed first, else the leases begin. True: the services
-    /// have read what was committed.
+    /// Ends recovery once all peons have replied: proposes a previous leader's uncommitted value, or else grants
+    /// leases. Returns whether `refresh` was called.
     fn finish_collect(&mut self, now: Time, out: &mut Outcome) -> Handled<bool> {
         self.cancel(Timer::Collect, out);
         self.paxos.peers.clear();
@@ -155,7 +156,8 @@ impl Monitor {
         Ok(true)
     }
 
-    /// HANDLE-LAST-5: sends those who miss versions what they miss; gives a peer for whom that is trimmed away.
+    /// HANDLE-LAST-5: sends each peon the versions that it lacks. Stops at and returns the first peon whose missing
+    /// versions have been trimmed.
     fn catch_up_peers(&self, out: &mut Outcome) -> Option<PeerVersions> {
         let (first, last) = (self.store.paxos.first_committed, self.store.paxos.last_committed);
         for peer in &self.paxos.peers {

@@ -1,5 +1,5 @@
-//! What clients and joining monitors ask of the cluster: commits, and changes of the monmap. A peon forwards it to its
-//! leader; one that is in no quorum keeps it until it is.
+//! Routing of client commands and join requests. The leader executes them, a peon forwards them, and a monitor that is
+//! out of quorum queues them.
 
 use super::{Effect, Forwarder, Handled, UnderWay};
 use crate::mon::effect::Outcome;
@@ -8,7 +8,7 @@ use crate::mon::paxos::Value;
 use crate::mon::{Addr, Branch, Monitor, State, Time};
 
 impl Monitor {
-    /// Somebody asks for something: a client of this monitor's, or one that wants to join.
+    /// Handles a request from one of this monitor's clients, or from a joining monitor.
     pub(super) fn handle_request(&mut self, now: Time, request: Request, out: &mut Outcome) -> Handled {
         match (self.state, self.leader) {
             (State::Leader, _) => self.carry_out_request(now, request, None, out),
@@ -19,7 +19,7 @@ impl Monitor {
             (State::Peon, Some(leader)) => {
                 out.path.take1(Branch::RequestForward, leader);
                 if matches!(request, Request::Join { .. }) {
-                    // Nobody waits for its answer: the joiner asks again when it probes.
+                    // A join needs no reply, because the joining monitor retries after its next probe.
                     self.send(leader, Body::Request(request), out);
                     return Ok(());
                 }
@@ -37,7 +37,7 @@ impl Monitor {
         }
     }
 
-    /// A peon hands a command on. One that leads no more lets it go: the peon sends it again after the election.
+    /// Handles a command forwarded by a peon. A former leader drops it, and the peon resends it after the election.
     pub(super) fn handle_forward(&mut self, now: Time, from: Addr, forward: Forward, out: &mut Outcome) -> Handled {
         if self.state != State::Leader {
             out.path.take(Branch::RequestStray);
@@ -50,14 +50,13 @@ impl Monitor {
         self.carry_out_request(now, forward.request, Some(by), out)
     }
 
-    /// The leader says that a command is done, or one of its commits.
+    /// Handles the leader's reply that a forwarded command, or one of its commits, has completed.
     pub(super) fn handle_route(&mut self, tid: u64, out: &mut Outcome) {
         out.path.take1(Branch::RequestRoute, tid);
         self.routed.retain_mut(|forward| forward.tid != tid || advance(&mut forward.request));
     }
 
-    /// FINISH-ELECTION-5: commands whose answer is still missing are sent to the new leader, or carried out here when
-    /// this monitor is the leader.
+    /// FINISH-ELECTION-5: resends unanswered commands to the new leader, or executes them if this monitor now leads.
     pub(super) fn resend_routed(&mut self, now: Time, out: &mut Outcome) -> Handled {
         if self.routed.is_empty() {
             return Ok(());
@@ -75,7 +74,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// A value is committed, and the services have read it: who waits for it is told.
+    /// Replies to the request, if any, that was waiting for `value` to be committed.
     pub(super) fn answer(&mut self, value: &Value, out: &mut Outcome) {
         let Some(place) = self.under_way.iter().position(|one| one.value == *value) else {
             return;
@@ -96,13 +95,13 @@ impl Monitor {
         }
     }
 
-    /// Asks to be taken into the map under its name and address.
+    /// Asks the monitor at `to` to add this monitor to the monmap.
     pub(super) fn ask_to_join(&self, to: Addr, out: &mut Outcome) {
         let request = Request::Join { name: self.name, addr: self.addr, site: self.settings.site };
         out.effects.push(Effect::Send { to, body: Body::Request(request) });
     }
 
-    /// Carries a command out. What needs no commit is answered at once.
+    /// Executes a request on the leader. A request that needs no commit is answered immediately.
     fn carry_out_request(&mut self, now: Time, request: Request, by: Option<Forwarder>, out: &mut Outcome) -> Handled {
         let value = if let Request::Commit { first, count } = request {
             out.path.take1(Branch::RequestCommit, count);
@@ -115,7 +114,7 @@ impl Monitor {
             };
             self.queue_map(map)
         };
-        // Nobody waits for the answer to a join.
+        // A join needs no reply.
         if !matches!(request, Request::Join { .. }) {
             self.under_way.push(UnderWay { request, value, by });
         }
@@ -123,7 +122,7 @@ impl Monitor {
     }
 }
 
-/// A part of a command is done; is something left of it?
+/// Marks one of a request's commits as complete, and returns whether any remain.
 const fn advance(request: &mut Request) -> bool {
     match request {
         Request::Commit { first, count } if *count > 1 => {

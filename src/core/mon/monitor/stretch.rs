@@ -1,9 +1,9 @@
-//! Stretch mode: two sites with data and a tiebreaker at a third. Who may lead is said here, too. (C4, C5)
+//! Stretch mode (two data sites and a tiebreaker at a third), and updates to the disallowed leaders.
 //!
-//! There are no OSDs here. Where Ceph's leader looks at the OSD map before it gives a site up, or takes it back, the
-//! OSDs are taken to live and die with the monitors of their site: a site of which no monitor is in the quorum has no
-//! OSD left, and one that is back has recovered its data after `mon_stretch_recovery_min_wait`. The tiebreaker's site
-//! has no OSDs, so that nobody is marked down there.
+//! Ceph checks the OSD map before it marks a site down or recovers it. OSDs are not simulated, so they are assumed to
+//! fail and recover with their site's monitors: a site with no monitor in the quorum has no OSDs up, and a restored
+//! site has recovered its data after `mon_stretch_recovery_min_wait`. The tiebreaker's site has no OSDs, so it is never
+//! marked down.
 
 use super::Handled;
 use crate::mon::effect::Outcome;
@@ -12,8 +12,8 @@ use crate::mon::monmap::{DeadSites, NameSet};
 use crate::mon::{Branch, Monitor, State, Time, Timer};
 
 impl Monitor {
-    /// C4: the elector learns who may not lead. Where that changes and an election may be called, the elector starts
-    /// one by itself: the monitor's own START-ELECTION is not taken.
+    /// C4: passes the monmap's disallowed leaders to the elector. If they changed and `may_elect` is set, the elector
+    /// starts an election directly, bypassing START-ELECTION.
     pub(super) fn say_who_may_lead(&mut self, now: Time, may_elect: bool, out: &mut Outcome) -> Handled {
         let disallowed = self.monmap.disallowed_leaders();
         let Some(owner) = self.elector.modern_mut() else {
@@ -28,7 +28,7 @@ impl Monitor {
         Ok(())
     }
 
-    /// C5: at the end of an election, the leader of a stretch cluster looks for sites that are gone.
+    /// C5: after an election, checks for failed or restored sites if this monitor leads a stretch cluster.
     pub(super) fn stretch_work(&mut self, now: Time, out: &mut Outcome) -> Handled {
         if self.monmap.rules.tiebreaker.is_none() || self.state != State::Leader {
             self.wants_degraded = false;
@@ -37,12 +37,12 @@ impl Monitor {
         let dead = self.monmap.dead_sites(self.quorum);
         let before = std::mem::replace(&mut self.dead_sites, dead);
         out.path.take2(Branch::C5, self.quorum, self.monmap.ranks_of(dead.mons));
-        // What it wanted and an election swept away it wants again: Ceph's waiter for a writeable store starts over.
+        // Retry if an election interrupted the switch to degraded mode, as Ceph's wait-for-writeable callback does.
         self.wants_degraded |= dead != before && dead.len() >= before.len();
         if self.wants_degraded {
             self.degrade_stretch(now, dead, out)?;
         }
-        // All OSDs are up then.
+        // With no dead sites, all OSDs are up, which exceeds any recovery ratio below 1.
         let enough = self.options.mon_stretch_cluster_recovery_ratio < 1_000;
         if dead.is_empty() && self.is_degraded() && enough {
             self.arm(now, Timer::Recovery, self.options.mon_stretch_recovery_min_wait, out);
@@ -54,7 +54,7 @@ impl Monitor {
         !self.monmap.rules.marked_down.is_empty()
     }
 
-    /// Commits degraded stretch mode, unless it is in force: the monitors of the sites that are gone are marked down.
+    /// Proposes marking the dead data sites' monitors down, unless the cluster is already degraded.
     fn degrade_stretch(&mut self, now: Time, dead: DeadSites, out: &mut Outcome) -> Handled {
         let lost = self.monmap.at_data_sites(dead.mons);
         if self.is_degraded() || lost.is_empty() {
@@ -65,7 +65,7 @@ impl Monitor {
         self.mark_down(now, lost, out)
     }
 
-    /// The sites are back, and their data is taken to have recovered.
+    /// Proposes leaving degraded mode, once the restored sites are assumed to have recovered their data.
     pub(super) fn recover_stretch(&mut self, now: Time, out: &mut Outcome) -> Handled {
         let is_over = self.monmap.rules.tiebreaker.is_none();
         if self.state != State::Leader || !self.dead_sites.is_empty() || is_over {

@@ -1,4 +1,4 @@
-//! Synchronising, both sides. Mirrors `Monitor::sync_*` and `handle_sync_*`.
+//! Store synchronization, for both the requester and the provider. Mirrors `Monitor::sync_*` and `handle_sync_*`.
 
 use std::sync::Arc;
 
@@ -9,14 +9,14 @@ use crate::mon::paxos::sync::{Client, Cookie, Extent, Requester, Scan, SyncOp, S
 use crate::mon::paxos::{Paxos, PaxosStore};
 use crate::mon::{Addr, Branch, Monitor, Span, State, Time, Timer};
 
-/// How many bytes a version is taken for: `mon_sync_max_payload_size` says how many of them go into a chunk.
+/// The assumed size of a Paxos version, which determines how many fit in `mon_sync_max_payload_size`.
 const VERSION_BYTES: u64 = 4_096;
 
-/// A provider's cookies begin with its election epoch.
+/// The position of the provider's election epoch in a cookie. The lower bits are a counter.
 const COOKIE_EPOCH_SHIFT: u32 = 24;
 
 impl Monitor {
-    /// SYNC-START: stop probing, copy.
+    /// SYNC-START: starts synchronizing from `provider`. A full sync first wipes the Paxos store.
     pub(super) fn sync_start(&mut self, now: Time, provider: Addr, extent: Extent, out: &mut Outcome) -> Handled {
         out.path.take2(Branch::SyncStart, provider.0, extent == Extent::Full);
         Self::assert_that(self.state.is_searching(), Branch::SyncStart, out)?;
@@ -38,13 +38,13 @@ impl Monitor {
         Ok(())
     }
 
-    /// Forgets everything that is copied, promises and proposal numbers too; Paxos reads its disk anew.
+    /// Erases the Paxos store, including promises and proposal numbers, and resets the in-memory state.
     pub(super) fn wipe_paxos(&mut self) {
         self.store.paxos = PaxosStore::default();
         self.paxos = Paxos::of(&self.store.paxos);
     }
 
-    /// The provider fell silent.
+    /// SYNC-TIMEOUT: gives up on an unresponsive provider, and returns to probing.
     pub(super) fn sync_timeout(&mut self, now: Time, out: &mut Outcome) -> Handled {
         out.path.take(Branch::SyncTimeout);
         self.bootstrap(now, out)
@@ -62,7 +62,7 @@ impl Monitor {
             SyncOp::Cookie(cookie) => self.handle_cookie(now, m.addr, *cookie, out),
             SyncOp::GetChunk(cookie) => self.handle_get_chunk(now, m.addr, *cookie, out),
             SyncOp::Chunk { .. } => self.handle_chunk(now, m.addr, op, out)?,
-            // The provider doesn't know this monitor (any more).
+            // The provider has no sync session for this monitor.
             SyncOp::NoCookie => {
                 out.path.take(Branch::NoCookie);
                 self.bootstrap(now, out)?;
@@ -71,7 +71,7 @@ impl Monitor {
         Ok(())
     }
 
-    // -- the provider; any state but synchronizing may provide, no quorum is needed
+    // -- Provider: any monitor that is not itself synchronizing, even out of quorum
 
     fn handle_get_cookie(&mut self, now: Time, m: &Message, extent: Extent, theirs: u64, out: &mut Outcome) {
         if self.state == State::Synchronizing {
@@ -105,7 +105,7 @@ impl Monitor {
         now + self.options.mon_sync_timeout + self.options.mon_sync_timeout
     }
 
-    /// Has a tick of this process found the cookie expired by now?
+    /// Returns whether the client's cookie has been discarded, which happens on the first tick after its deadline.
     fn is_forgotten(&self, client: &Client, now: Time) -> bool {
         let (tick, age) = (self.options.mon_tick_interval.0.max(1), client.expires.since(self.started).0);
         self.started + Span(age.div_ceil(tick) * tick) <= now
@@ -136,7 +136,7 @@ impl Monitor {
         let to = last_committed.min(position + room).max(position);
         client.expires = expires;
         client.position = to;
-        // New versions go first; what room they leave is for the store's content.
+        // New versions take priority. The store snapshot fills the rest of the chunk.
         let content = scan_on(&mut client.scan, room - (to - position));
         let last = to >= last_committed && client.scan.is_none();
         out.path.take3(Branch::GetChunk3, position, to, last);
@@ -147,7 +147,7 @@ impl Monitor {
         self.say_sync(from, SyncOp::Chunk { cookie, share, content, last }, out);
     }
 
-    // -- the requester
+    // -- Requester
 
     fn handle_cookie(&mut self, now: Time, from: Addr, cookie: Cookie, out: &mut Outcome) {
         let wanted = |sync: &&mut Requester| sync.provider == from && sync.cookie.is_none();
@@ -191,7 +191,7 @@ impl Monitor {
         self.finish_sync(now, out)
     }
 
-    /// The last chunk is there. (The floor in memory stays; only the one on disk goes.)
+    /// Completes the sync after the last chunk. Clears the version floor on disk, but not the one in memory.
     fn finish_sync(&mut self, now: Time, out: &mut Outcome) -> Handled {
         if let Some(sync) = self.syncing.take()
             && let Some(content) = sync.content
@@ -215,7 +215,7 @@ impl Monitor {
     }
 }
 
-/// Sends more of a store's content; gives it when that was the last piece.
+/// Advances a full sync by up to `capacity` keys. Returns the store snapshot once all keys have been sent.
 fn scan_on(scan: &mut Option<Scan>, room: u64) -> Option<Arc<PaxosStore>> {
     let running = scan.as_mut()?;
     running.left = running.left.saturating_sub(room);

@@ -1,7 +1,7 @@
-//! Paxos' own data: what a monitor keeps on disk, and what it keeps in mind between two messages.
+//! The on-disk and in-memory state of Paxos.
 //!
-//! The procedures stand beside the monitor: [`paxos`](super::monitor), `recovery`, `commit` and `lease`. What a version
-//! holds matters only where the monitors themselves read it: a monmap, or where older versions were trimmed.
+//! The handlers are in [`monitor`](super::monitor), in `paxos.rs`, `recovery.rs`, `commit.rs` and `lease.rs`. A
+//! version's content is modeled only if the monitors act on it, as they do for a monmap or a trim.
 
 pub mod sync;
 
@@ -11,9 +11,10 @@ use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
+    /// An opaque client update, identified by a number.
     Plain(u32),
     Monmap(Arc<MonMap>),
-    /// Versions before this one are forgotten.
+    /// Discards all versions before this one.
     Trim(u64),
 }
 
@@ -21,40 +22,40 @@ pub enum Value {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Accepted {
     pub version: u64,
-    /// The number it was accepted under (`pending_pn`).
+    /// The proposal number under which the value was accepted. (`pending_pn`)
     pub pn: u64,
     pub value: Value,
 }
 
-/// What Paxos keeps on disk (prefix `paxos`).
+/// The on-disk state of Paxos (store prefix `paxos`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PaxosStore {
     pub first_committed: u64,
     pub last_committed: u64,
     pub last_pn: u64,
-    /// The highest proposal number it promised.
+    /// The highest proposal number that this monitor has promised.
     pub accepted_pn: u64,
-    /// The value stored beyond the last one committed.
+    /// The value that has been accepted but not yet committed.
     pub accepted: Option<Accepted>,
-    /// The monmaps among the versions, ascending.
+    /// The committed monmaps, in version order.
     pub maps: Maps,
 }
 
 /// Monmaps by version, ascending; shared between monitors and messages.
 pub type Maps = Vec<(u64, Arc<MonMap>)>;
 
-/// Versions sent from one monitor to another, all up to `to`.
+/// The committed versions `from..=to`, as sent to another monitor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Share {
     pub from: u64,
     pub to: u64,
     pub maps: Maps,
-    /// The oldest version that is kept after applying them.
+    /// The sender's oldest version. The receiver trims up to it.
     pub first_committed: u64,
 }
 
 impl Share {
-    /// Adds the versions that follow these.
+    /// Appends the versions in `next`, which must directly follow these.
     pub fn extend(&mut self, more: &Self) {
         self.to = more.to;
         self.first_committed = self.first_committed.max(more.first_committed);
@@ -63,7 +64,7 @@ impl Share {
 }
 
 impl PaxosStore {
-    /// The versions beyond `last`, for one who has those up to it; `None`: there are none.
+    /// Returns the committed versions after `peer_last`, or `None` if there are none.
     pub fn share_beyond(&self, last: u64) -> Option<Share> {
         self.share_between(last, self.last_committed)
     }
@@ -73,9 +74,9 @@ impl PaxosStore {
         (last < to).then(|| Share { from: last + 1, to, maps: maps(), first_committed: self.first_committed })
     }
 
-    /// STORE: takes over versions that continue mine; true when that changed something.
+    /// STORE: appends the new versions in `share`, unless that would leave a gap. Returns whether the store changed.
     ///
-    /// The sender's first version goes with them, as the trims do among which it was set.
+    /// Also adopts the sender's `first_committed`, which stands in for any trims among those versions.
     pub fn apply(&mut self, share: &Share) -> bool {
         if share.from > self.last_committed + 1 || share.to <= self.last_committed {
             return false;
@@ -102,7 +103,7 @@ impl PaxosStore {
         self.maps.last().map(|(_, map)| map)
     }
 
-    /// The value stored at the version after the last one committed.
+    /// Returns the value accepted for version `last_committed + 1`, if any.
     pub fn uncommitted(&self) -> Option<&Accepted> {
         self.accepted.as_ref().filter(|accepted| accepted.version == self.last_committed + 1)
     }
@@ -116,18 +117,20 @@ impl PaxosStore {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Phase {
-    /// Not yet (or no longer) sure what is committed.
+    /// The latest committed state has not been confirmed with the quorum.
     #[default]
     Recovering,
-    /// Recovered; holds a lease, or grants them.
+    /// Recovery is complete, and no update is in progress.
     Active,
+    /// A proposed value is waiting to be accepted by the quorum.
     Updating,
-    /// A value that an earlier leader left uncommitted is out for acceptance.
+    /// Like `Updating`, for a value that a previous leader left uncommitted.
     UpdatingPrevious,
+    /// An accepted value is being written to disk.
     Writing,
-    /// The same, for one that an earlier leader left.
+    /// Like `Writing`, for a value that a previous leader left uncommitted.
     WritingPrevious,
-    /// The services read what was committed.
+    /// The monitor's services are reloading the committed state.
     Refresh,
 }
 
@@ -153,25 +156,26 @@ impl Paxos {
     }
 }
 
+/// The in-memory state of Paxos.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Paxos {
     pub phase: Phase,
-    /// The highest number promised. It begins with what the disk says; a leader's own (COLLECT-4) stays in memory.
+    /// The highest proposal number promised, initially from the store. A leader's own (COLLECT-4) is not written back.
     pub accepted_pn: u64,
-    /// How many answered the running collect, the leader included.
+    /// The number of replies to the current collect, counting the leader.
     pub num_last: usize,
-    /// What those that answered have, ascending by rank.
+    /// The versions of the peons that have replied, in rank order.
     pub peers: Vec<PeerVersions>,
-    /// The value an earlier leader may have left, with the highest number seen.
+    /// The uncommitted value with the highest proposal number found during recovery.
     pub uncommitted: Option<Accepted>,
-    /// The value out for acceptance or being written.
+    /// The value that is being proposed or written.
     pub new_value: Option<Value>,
     pub accepted: RankSet,
-    /// When the lease granted or held ends; zero: none.
+    /// The expiry time of the current lease, or zero if there is none.
     pub lease_expire: Time,
     /// The leader's clock when it granted the latest lease. Ceph stores what that clock shows at `lease_expire`.
     pub lease_clock: ClockOffset,
     pub acked_lease: RankSet,
-    /// What this leader's services want committed, oldest first.
+    /// The values that the leader has yet to propose, oldest first.
     pub proposals: VecDeque<Value>,
 }

@@ -1,19 +1,19 @@
-//! Synchronising: a monitor too far behind copies Paxos' data from a peer before it joins. What both sides keep in
-//! mind.
+//! State and messages for synchronization, in which a lagging monitor copies a peer's Paxos data before it joins.
 
 use std::sync::Arc;
 
 use super::{PaxosStore, Share};
 use crate::mon::{Addr, Time};
 
-/// Names a requester at its provider: the provider's election epoch and a counter.
+/// A sync session id, made of the provider's election epoch and a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Cookie(pub u64);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Extent {
-    /// Everything: what was there is wiped first.
+    /// Wipes the local store, and copies the provider's.
     Full,
+    /// Copies only the missing versions.
     Recent,
 }
 
@@ -22,60 +22,61 @@ pub struct Requester {
     pub provider: Addr,
     pub cookie: Option<Cookie>,
     pub extent: Extent,
-    /// For a full copy: the content of the provider's store, once all of it has come.
+    /// In a full sync, the snapshot of the provider's store, once it has fully arrived.
     pub content: Option<Arc<PaxosStore>>,
-    /// For a full copy: the versions that came beside it, kept until the last chunk.
+    /// In a full sync, the versions committed after the snapshot, buffered until the last chunk.
     pub beside: Option<Share>,
 }
 
-/// What a provider keeps in mind of one requester.
+/// A provider's state for one requester.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
     pub cookie: Cookie,
     pub addr: Addr,
     pub position: u64,
-    /// What is still to be sent of the store's content. (Full copies only.)
+    /// In a full sync, the snapshot that is still being sent.
     pub scan: Option<Scan>,
-    /// When it is forgotten, unless it asks again.
+    /// The time at which the cookie expires, unless another chunk is requested.
     pub expires: Time,
 }
 
-/// The content of a provider's store on its way to a requester: as it was when the cookie was given.
+/// The transfer of a store snapshot, which was taken when the cookie was issued.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scan {
+    /// The number of keys that remain to be sent.
     pub left: u64,
-    /// The content; it goes with the last piece.
+    /// The snapshot, which is delivered whole with its last key.
     pub content: Arc<PaxosStore>,
 }
 
-/// What a full copy keeps on disk while it runs (prefix `mon_sync`).
+/// The on-disk markers of a full sync in progress (store prefix `mon_sync`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SyncStore {
-    /// A full copy began and did not end: what is there is not to be trusted.
+    /// Whether a full sync is unfinished, which means that the store is incomplete.
     pub in_sync: bool,
     /// The last version this monitor had before it wiped its store.
     pub last_committed_floor: u64,
 }
 
-/// `MMonSync`: what requester and provider say to each other.
+/// A message between a requester and its provider. (`MMonSync`)
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SyncOp {
-    /// Give me a cookie; for a recent copy, from my last version on.
+    /// Requests a sync session. A recent sync starts after `last_committed`.
     GetCookie {
         extent: Extent,
         last_committed: u64,
     },
     Cookie(Cookie),
-    /// The next piece, please.
+    /// Requests the next chunk.
     GetChunk(Cookie),
-    /// A piece; `last`: the last one.
+    /// A chunk of data. `last` marks the final chunk.
     Chunk {
         cookie: Cookie,
         share: Option<Box<Share>>,
-        /// The content of the store, in the chunk that completes it. (Full copies only.)
+        /// In a full sync, the store snapshot, if this chunk completes it.
         content: Option<Arc<PaxosStore>>,
         last: bool,
     },
-    /// I don't know you (any more).
+    /// Reports that the provider has no session for the requester.
     NoCookie,
 }

@@ -1,18 +1,16 @@
-//! The two editions, and everything in which a monitor of one differs from a monitor of the other.
+//! The two simulated editions of Ceph's monitor, luminous and modern, and their differences.
 //!
-//! Nothing outside this module asks which edition runs. What the elections themselves do differently is in the two
-//! electors:
+//! The monitor never matches on the edition. Instead, [`Edition`] has one method for each difference in behavior.
+//! Differences in the election itself are in the two electors:
 //!
-//! | point | luminous | modern |
+//! | Topic | Luminous | Modern |
 //! |---|---|---|
-//! | old proposals, the order of steps, assertions | [`luminous`] | `ElectionLogic` in [`modern`] |
-//! | gate, scores on messages, ping timers, newer acks | [`luminous`] | `Owner` in [`modern`] |
-//! | releases in NAKs and victories | none | `Owner` in [`modern`] |
-//! | what is stored besides the epoch | nothing | [`AnyElector::stored_scores`] |
-//! | strategies, who may not lead, stretch mode | the map's defaults | [`Rules`](crate::mon::monmap::Rules) |
-//! | `quorum exit` and `enter` | a command of the cluster, or of the daemon | of the daemon alone: the same steps |
-//!
-//! What the monitor around them does differently are the methods here, one for each point.
+//! | stale proposals, the order of steps, assertions | [`luminous`] | `ElectionLogic` in [`modern`] |
+//! | dispatch, scores in messages, pings, acks from a newer epoch | [`luminous`] | `Owner` in [`modern`] |
+//! | releases in naks and victories | none | `Owner` in [`modern`] |
+//! | stored state other than the epoch | none | [`AnyElector::stored_scores`] |
+//! | strategies, disallowed leaders, stretch mode | none | [`Rules`](crate::mon::monmap::Rules) |
+//! | `quorum exit` and `enter` | cluster or daemon command | daemon command only, with the same steps |
 
 use crate::mon::elector::modern::{Owner, Store};
 use crate::mon::elector::{AnyElector, luminous, modern};
@@ -23,16 +21,16 @@ use crate::mon::{Features, MonMap, Options, Rank, RankSet, Release, named};
 named! {
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
     pub enum Edition by name {
-        /// The Elector of v12.
+        /// The single `Elector` class of Ceph v12.
         #[default]
         Luminous => "luminous",
-        /// ElectionLogic with its strategies, and the Elector that owns it.
+        /// `ElectionLogic` with its strategies, and the `Elector` that owns it.
         Modern => "modern",
     }
 }
 
 impl Edition {
-    /// Structure: one class, or one that decides and one that acts.
+    /// Creates this edition's elector from the stored epoch and scores.
     pub fn elector(self, map: &MonMap, options: &Options, epoch: u32, scores: Option<ConnectionTracker>) -> AnyElector {
         match self {
             Self::Luminous => AnyElector::Luminous(luminous::Elector::new(epoch)),
@@ -49,7 +47,7 @@ impl Edition {
         }
     }
 
-    /// The release of its monitors, unless they say otherwise.
+    /// Returns the default release of this edition's monitors.
     pub const fn release(self) -> Release {
         match self {
             Self::Luminous => Release::LUMINOUS,
@@ -57,7 +55,7 @@ impl Edition {
         }
     }
 
-    /// What its monitors support, unless they say otherwise.
+    /// Returns the features that this edition's monitors support by default.
     pub const fn features(self) -> Features {
         match self {
             Self::Luminous => Features::LUMINOUS,
@@ -65,31 +63,29 @@ impl Edition {
         }
     }
 
-    /// States: does a process begin in a state of its own, INIT, before it probes? It ends within the boot, before
-    /// anything else can happen, so that nobody sees a monitor in it: only the path of the boot tells.
+    /// Returns whether a process starts in Ceph's INIT state before probing. The state ends during boot, so it is
+    /// visible only in the boot's branches.
     pub const fn begins_in_init(self) -> bool {
         matches!(self, Self::Modern)
     }
 
-    /// Bootstrap: may a monitor of this release use a map that asks for at least `oldest`? Modern ones exit when that
-    /// is too long ago.
+    /// Returns whether a monitor running `release` can use a monmap with `min_release`. A modern monitor exits on
+    /// bootstrap if that release is too old to upgrade from.
     pub const fn can_use_map_of(self, release: Release, oldest: Release) -> bool {
         matches!(self, Self::Luminous) || release.upgrades_from(oldest)
     }
 
-    /// Own address changed in the map: does a daemon that is reached in one way start again, because the map says
-    /// another? (An address that isn't in the map at all has no rank, in either edition.)
+    /// Returns whether a daemon respawns because the monmap lists different protocols than it is listening on.
     pub fn starts_again(self, reached: Protocols, listed: Protocols) -> bool {
         matches!(self, Self::Modern) && reached != listed
     }
 
-    /// Rank: do the ranks of a map of this epoch follow the addresses? Modern maps keep their order, once the cluster
-    /// exists.
+    /// Returns whether a monmap of this epoch is ranked by address. Modern monmaps keep their order after epoch 0.
     pub const fn ranks_follow_addresses(self, map_epoch: u32) -> bool {
         matches!(self, Self::Luminous) || map_epoch == 0
     }
 
-    /// Probe reply: whom does one ask that wants to join? The lowest rank of the quorum, or its leader.
+    /// Returns the recipient of a join request: the quorum's lowest rank in luminous, and otherwise the leader.
     pub fn asked_to_join(self, quorum: RankSet, leader: Option<Rank>) -> Option<Rank> {
         match self {
             Self::Luminous => quorum.first(),
@@ -97,7 +93,7 @@ impl Edition {
         }
     }
 
-    /// Synchronising: how many keys a chunk may have. Luminous counts bytes only.
+    /// Returns the maximum number of keys in a sync chunk. Luminous limits only the bytes.
     pub fn keys_in_a_chunk(self, options: &Options) -> u64 {
         match self {
             Self::Luminous => u64::MAX,
@@ -105,12 +101,12 @@ impl Edition {
         }
     }
 
-    /// Timers: do they run on the wall clock? Since Quincy they use a monotonic clock.
+    /// Returns whether timers use the wall clock. Since Quincy, they use a monotonic clock.
     pub const fn has_wall_clock_timers(self, release: Release) -> bool {
         matches!(self, Self::Luminous) || release.0 <= Release::PACIFIC.0
     }
 
-    /// Does its map say by what strategy to elect, and who may not lead?
+    /// Returns whether the monmap has an election strategy and disallowed leaders.
     pub const fn has_rules(self) -> bool {
         matches!(self, Self::Modern)
     }

@@ -1,12 +1,13 @@
-//! The features that monitors may support and require, by name, and the releases.
+//! Ceph releases, and the feature bits that monitors support or require.
 //!
-//! Ceph has some sixty bits; those that an election can fail by are the releases'. What the messenger's handshake
-//! offers (`server-…`) is compared first (PROPOSE-2), what the monmap requires afterwards (PROPOSE-3). Modern monitors
-//! compare releases, too (B3-3), and ping each other only when everybody in the quorum can (`elector-pinging`).
+//! Ceph has about sixty feature bits. Only those that affect elections are modeled. The elector checks connection
+//! features (`server-…`, PROPOSE-2) before the monmap's required features (PROPOSE-3). Modern monitors also compare
+//! releases (B3-3), and ping each other only if the whole quorum supports `elector-pinging`.
 
 use crate::mon::Features;
 use std::fmt;
 
+/// A feature bit and its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Named {
     pub name: &'static str,
@@ -21,7 +22,7 @@ const fn mon(name: &'static str, mon: u64) -> Named {
     Named { name, bit: Features { con: 0, mon } }
 }
 
-/// Every feature, in the order in which documents list them.
+/// All features, in the order in which scenarios list them.
 pub const FEATURES: &[Named] = &[
     con("server-jewel", 1),
     con("server-kraken", 2),
@@ -35,7 +36,7 @@ pub const FEATURES: &[Named] = &[
     mon("elector-pinging", PINGING),
 ];
 
-/// The monitor feature without which nobody is pinged.
+/// The monitor feature that enables pings.
 pub const PINGING: u64 = 64;
 
 impl Features {
@@ -58,7 +59,7 @@ impl Features {
     }
 }
 
-/// A release of Ceph, by its number: 12 is luminous, 0 one that isn't said.
+/// A Ceph release, by major version: 12 is luminous, and 0 means unspecified.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Release(pub u8);
 
@@ -66,31 +67,31 @@ pub const RELEASES: &[&str] =
     &["luminous", "mimic", "nautilus", "octopus", "pacific", "quincy", "reef", "squid", "tentacle", "umbrella"];
 
 impl Release {
-    /// The first one that is known here: the edition of that name.
+    /// The oldest simulated release.
     pub const LUMINOUS: Self = Self(12);
 
-    /// The first whose ranks stay in the map, and the first with the messenger's second protocol.
+    /// The first release that stores ranks in the monmap and supports msgr2.
     pub const NAUTILUS: Self = Self(14);
 
-    /// The first with the election logic of today, though without a choice of strategies.
+    /// The first release with `ElectionLogic`, though only with the classic strategy.
     pub const OCTOPUS: Self = Self(15);
 
-    /// That of the real clusters to which the simulated one is compared: the first with strategies, pings and scores.
+    /// The first release with strategies, pings and scores. The simulator is compared with real clusters that run it.
     pub const PACIFIC: Self = Self(16);
 
-    /// The first that prints its map without two slips of the pen.
+    /// The first release that prints the keys `disallowed_leaders` and `removed_ranks` without a stray colon.
     pub const REEF: Self = Self(18);
 
-    /// The first that keeps the strategy of a stretch cluster.
+    /// The first release that rejects a change of strategy in stretch mode.
     pub const SQUID: Self = Self(19);
 
-    /// The first whose connection tracker takes its rank from the monmap after a removal (since 20.2.4).
+    /// The first release whose connection tracker takes its rank from the monmap after a removal (since 20.2.4).
     pub const TENTACLE: Self = Self(20);
 
-    /// How many releases behind its own a monitor can still start from.
+    /// The maximum number of releases that one upgrade can advance.
     const UPGRADES_ACROSS: u8 = 2;
 
-    /// The release of that name, or number. The numbers of later ones than are known here stand for the newest that is.
+    /// Parses a release name or major version. Versions that are too new map to the newest known release.
     pub fn find(word: &str) -> Option<Self> {
         let first = Self::LUMINOUS.0;
         let place = RELEASES.iter().position(|name| *name == word);
@@ -103,7 +104,7 @@ impl Release {
         RELEASES.get(usize::from(self.0.wrapping_sub(Self::LUMINOUS.0))).copied().unwrap_or("")
     }
 
-    /// Can a monitor of this release start in a cluster whose monmap asks for at least `oldest`?
+    /// Returns whether this release can start in a cluster whose `min_mon_release` is `min_release`.
     pub const fn upgrades_from(self, oldest: Self) -> bool {
         oldest.0 == 0 || oldest.0 + Self::UPGRADES_ACROSS >= self.0
     }

@@ -1,4 +1,4 @@
-//! What differs from release to release: editions, features, options.
+//! Differences between Ceph releases: editions, features and options.
 
 pub mod edition;
 pub mod feature;

@@ -1,13 +1,13 @@
-//! Ceph's options, by their own names, with their defaults; those of luminous are the same in modern. An option that an
-//! edition doesn't know has no effect in it.
+//! Ceph's configuration options and their defaults, which are the same in both editions. An option has no effect in an
+//! edition that lacks it.
 
 use crate::mon::Span;
 use crate::mon::monmap::NameSet;
 
 macro_rules! options {
     ($( $( #[$about:meta] )* $name:ident : $type:ty = $default:expr, $unit:ident $( $idle:ident )? ; )+) => {
-        /// The options. Spans are Ceph's seconds, factors are kept in thousandths. Some change nothing here: see
-        /// [`OptionInfo::idle`].
+        /// A monitor's Ceph options. Factors are stored in thousandths. Some options have no effect on the simulation:
+        /// see [`OptionInfo::idle`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub struct Options { $( $( #[$about] )* pub $name: $type, )+ }
 
@@ -17,7 +17,7 @@ macro_rules! options {
             }
         }
 
-        /// Every option that can be changed, in the order of the specification's table.
+        /// Metadata for every option, in declaration order.
         pub const OPTIONS: &[OptionInfo] = &[$(
             OptionInfo {
                 name: stringify!($name),
@@ -31,74 +31,71 @@ macro_rules! options {
 }
 
 options! {
-    /// `mon_election_timeout`: how long a candidate waits for acks; one second more after an ack of its own.
+    /// How long a candidate waits for acks. A monitor that has acked another waits one second longer.
     mon_election_timeout: Span = Span::from_secs(5), Seconds;
-    /// `mon_lease`: the length of a lease.
+    /// The duration of a lease.
     mon_lease: Span = Span::from_secs(5), Seconds;
-    /// `mon_lease_renew_interval_factor`, in thousandths of `mon_lease`.
+    /// The interval between lease renewals, in thousandths of `mon_lease`.
     mon_lease_renew_interval_factor: u64 = 600, Factor;
-    /// `mon_lease_ack_timeout_factor`, in thousandths of `mon_lease`: the leader's wait for lease acks and a peon's
-    /// for a lease.
+    /// How long the leader waits for lease acks, and a peon for a lease, in thousandths of `mon_lease`.
     mon_lease_ack_timeout_factor: u64 = 2_000, Factor;
-    /// `mon_accept_timeout_factor`, in thousandths of `mon_lease`: the leader's wait for the answers to a collect.
+    /// How long the leader waits for replies to a collect or a begin, in thousandths of `mon_lease`.
     mon_accept_timeout_factor: u64 = 2_000, Factor;
-    /// `mon_probe_timeout`: how long a probing monitor waits before it bootstraps again.
+    /// How long a probing monitor waits before it bootstraps again.
     mon_probe_timeout: Span = Span::from_secs(2), Seconds;
-    /// `mon_sync_timeout`: how long a monitor that catches up waits for its provider, which remembers it twice as long.
+    /// How long a synchronizing monitor waits for its provider. The provider keeps the session for twice as long.
     mon_sync_timeout: Span = Span::from_secs(60), Seconds;
-    /// `mon_sync_max_payload_size`, in bytes: how much goes into a chunk.
+    /// The maximum size of a sync chunk, in bytes.
     mon_sync_max_payload_size: u64 = 1 << 20, Count;
-    /// `mon_sync_max_payload_keys`: how many keys go into a chunk; each version is one.
+    /// The maximum number of keys in a sync chunk. Each version counts as one key.
     mon_sync_max_payload_keys: u64 = 2_000, Count;
-    /// `paxos_max_join_drift`, in versions: who is more behind than this catches up before it elects.
+    /// The number of versions by which a monitor may lag and still join an election without synchronizing.
     paxos_max_join_drift: u64 = 10, Count;
-    /// `mon_tick_interval`: how often a provider looks for cookies that have expired. (A tick calls no election.)
+    /// How often a sync provider discards expired cookies. A tick never starts an election.
     mon_tick_interval: Span = Span::from_secs(5), Seconds;
-    /// `mon_initial_members`: the names that one that never joined leaves in its seed map; only they found a cluster.
-    /// Empty: whoever is in it.
+    /// The monitors that may form a new cluster's first quorum. If empty, all monitors in the seed map may.
     mon_initial_members: NameSet = NameSet::EMPTY, Names;
-    /// `mon_force_quorum_join`: start although the map, which one has joined before, has no seat for it any more.
+    /// Whether a monitor starts even though it has been removed from the monmap.
     mon_force_quorum_join: bool = false, Flag;
-    /// `mon_compact_on_bootstrap`: no effect, as a store has no size here.
+    /// Has no effect, because the store's size is not simulated.
     mon_compact_on_bootstrap: bool = false, Flag idle;
-    /// `mon_clock_drift_allowed`: the largest difference from the leader's clock that raises no warning.
+    /// The largest difference from the leader's clock that raises no warning.
     mon_clock_drift_allowed: Span = Span::from_ms(50), Seconds;
-    /// `mon_clock_drift_warn_backoff`, in thousandths: no effect, as the log messages that it limits are not simulated.
+    /// Has no effect, because the log messages that it limits are not simulated.
     mon_clock_drift_warn_backoff: u64 = 5_000, Factor idle;
-    /// `mon_timecheck_interval`: how often the leader compares the clocks.
+    /// How often the leader compares the monitors' clocks.
     mon_timecheck_interval: Span = Span::from_secs(300), Seconds;
-    /// `mon_timecheck_skew_interval`: the interval after a check that found skew; it grows by this much each time.
+    /// The interval after a time check that found skew. It grows by this amount with each such check.
     mon_timecheck_skew_interval: Span = Span::from_secs(30), Seconds;
-    /// `paxos_propose_interval`: no effect, as what the services want is proposed at once, one version each.
+    /// Has no effect, because proposals are not batched: each update is proposed immediately as its own version.
     paxos_propose_interval: Span = Span::from_secs(1), Seconds idle;
-    /// `paxos_min_wait`: no effect, for the same reason.
+    /// Has no effect, because proposals are not delayed.
     paxos_min_wait: Span = Span::from_ms(50), Seconds idle;
-    /// `paxos_min`: how many versions are kept whatever happens.
+    /// The minimum number of versions to keep.
     paxos_min: u64 = 500, Count;
-    /// `paxos_trim_min`: how many more there must be before some are trimmed.
+    /// The number of versions beyond `paxos_min` that may accumulate before a trim.
     paxos_trim_min: u64 = 250, Count;
-    /// `paxos_trim_max`: how many are trimmed at once at most.
+    /// The maximum number of versions to trim at once.
     paxos_trim_max: u64 = 500, Count;
-    /// `mon_election_default_strategy`: the number of the strategy in the map of a new cluster, unless the document
-    /// says which.
+    /// The number of a new cluster's election strategy, unless the scenario sets a strategy.
     mon_election_default_strategy: u64 = 1, Strategy;
-    /// `mon_elector_ping_timeout`: a peer silent for so long counts as dead.
+    /// How long a peer may fail to answer pings before it is considered dead.
     mon_elector_ping_timeout: Span = Span::from_secs(2), Seconds;
-    /// `mon_elector_ping_divisor`: how often a peer is looked at within that time; not more often than every 10 ms.
+    /// The number of pings per `mon_elector_ping_timeout`. The simulator keeps the interval at 10 ms or more.
     mon_elector_ping_divisor: u64 = 2, Count;
-    /// `mon_con_tracker_score_halflife`: how slowly scores follow what happens.
+    /// The half-life of connection scores. A larger value makes them change more slowly.
     mon_con_tracker_score_halflife: Span = Span::from_secs(43_200), Seconds;
-    /// `mon_con_tracker_persist_interval`: after how many changes of its own scores a monitor stores them all.
+    /// The number of updates to a monitor's own report between writes of the scores to disk.
     mon_con_tracker_persist_interval: u64 = 10, Count;
-    /// `mon_elector_ignore_propose_margin`, in millionths: how much better another leader's score must be before a
-    /// monitor outside the quorum is worth an election.
+    /// The score advantage, in millionths, that another leader must have before a proposal from outside the quorum
+    /// starts an election.
     mon_elector_ignore_propose_margin: u64 = 500, Margin;
-    /// `mon_netsplit_grace_period`: how long two monitors may not reach each other before that is reported.
+    /// How long a netsplit must last before it is reported.
     mon_netsplit_grace_period: Span = Span::from_secs(9), Seconds;
-    /// `mon_stretch_cluster_recovery_ratio`, in thousandths: the share of the OSDs that must be up before a stretch
-    /// cluster recovers. With both sites all are, so that only one of 1 or more has an effect: it never recovers.
+    /// The fraction of OSDs, in thousandths, that must be up for a stretch cluster to recover. All OSDs are assumed to
+    /// return with their site, so the only effect is that a ratio of 1 or more prevents recovery.
     mon_stretch_cluster_recovery_ratio: u64 = 600, Factor;
-    /// `mon_stretch_recovery_min_wait`: how long a stretch cluster at least takes to recover a site that is back.
+    /// The minimum time that a stretch cluster takes to recover a restored site.
     mon_stretch_recovery_min_wait: Span = Span::from_secs(15), Seconds;
 }
 
@@ -109,11 +106,11 @@ pub enum Unit {
     /// A plain factor; stored in thousandths.
     Factor,
     Count,
-    /// A small difference; stored in millionths.
+    /// A score difference; stored in millionths.
     Margin,
-    /// Yes (1) or no (0).
+    /// A boolean; stored as 0 or 1.
     Flag,
-    /// Names of monitors; one bit for each, by identity.
+    /// Monitor names; stored as a bit mask indexed by monitor id.
     Names,
     Strategy,
 }
@@ -122,25 +119,25 @@ pub enum Unit {
 pub struct OptionInfo {
     pub name: &'static str,
     pub unit: Unit,
-    /// Is it accepted without an effect? Its field in [`Options`] says why.
+    /// Whether the option is accepted but has no effect. Its field in [`Options`] explains why.
     pub idle: bool,
     get: fn(&Options) -> u64,
     set: fn(&mut Options, u64),
 }
 
 impl OptionInfo {
-    /// The stored value: microseconds, thousandths, millionths or the number itself, as [`Unit`] says.
+    /// Returns the option's raw value, encoded according to its [`Unit`].
     pub fn get(&self, options: &Options) -> u64 {
         (self.get)(options)
     }
 
-    /// Changes it; `value` in microseconds, thousandths, millionths or as it is, as [`Unit`] says.
+    /// Sets the option's raw value, encoded according to its [`Unit`].
     pub fn set(&self, options: &mut Options, value: u64) {
         (self.set)(options, value);
     }
 }
 
-/// An option's value as it is stored.
+/// Converts an option's value to and from its raw `u64` encoding.
 trait Stored {
     fn number(self) -> u64;
     fn of_number(number: u64) -> Self;

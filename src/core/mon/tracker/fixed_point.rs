@@ -1,4 +1,4 @@
-//! Real numbers, where Ceph keeps doubles.
+//! A hashable `f64`, for the values that Ceph stores as doubles.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -7,10 +7,10 @@ use std::ops::{Add, Sub};
 use crate::mon::Span;
 use crate::mon::decision::Value;
 
-/// A real number that Ceph keeps as a double: a score, a sum or a difference of scores, or a length of time.
+/// A value that Ceph stores as a double: a score, a sum or difference of scores, or a duration.
 ///
-/// Kept as the double's bits, so that equal means equal to the last bit and whatever holds one can be compared and
-/// hashed. Never a negative zero. Nothing outside this module calculates with floats.
+/// Stored as the bits of an `f64`, so that it can implement `Eq` and `Hash`. Never negative zero. The tracker is the
+/// only part of the monitor that uses floating-point arithmetic.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Real(u64);
 
@@ -22,7 +22,7 @@ impl Real {
     pub const DISALLOWED: Self = Self((-1.0_f64).to_bits());
 
     pub const fn of(double: f64) -> Self {
-        // Makes 0 of a negative zero and leaves everything else as it is.
+        // Adding 0.0 normalizes negative zero, and leaves all other values unchanged.
         Self((double + 0.0).to_bits())
     }
 
@@ -30,20 +30,20 @@ impl Real {
         f64::from_bits(self.0)
     }
 
-    /// A length of time in seconds.
+    /// Converts a duration to seconds.
     pub const fn seconds(span: Span) -> Self {
         Self::of(span.0 as f64 / 1e6)
     }
 
-    /// So many parts of so many: `parts(5, 10_000)` is Ceph's 0.0005, to the bit.
+    /// Creates a value from a fraction. `parts(5, 10_000)` has exactly the same bits as Ceph's 0.0005.
     pub const fn parts(some: u64, all: u64) -> Self {
         Self::of(some as f64 / all as f64)
     }
 
-    /// In billionths, rounded: what steps carry and pages show.
+    /// Returns the value in billionths, rounded, for traces and for display.
     pub const fn billionths(self) -> i64 {
         let scaled = self.get() * 1e9;
-        // A cast cuts off; half a unit outwards first makes it round.
+        // The cast truncates, so first move half a unit away from zero.
         (scaled + if scaled < 0.0 { -0.5 } else { 0.5 }) as i64
     }
 }
@@ -70,7 +70,7 @@ impl Sub for Real {
     }
 }
 
-/// In billionths: printing a double costs a page more than it is worth.
+/// Prints billionths, because float formatting would increase the size of the wasm module.
 impl fmt::Debug for Real {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}e-9", self.billionths())

@@ -1,8 +1,7 @@
-//! Who reaches whom: the ConnectionTracker of the modern edition, by which the connectivity strategy chooses.
+//! The connection scores that the connectivity strategy uses. Mirrors `src/mon/ConnectionTracker.cc`.
 //!
-//! Every monitor reports on its own links and passes on the newest report it knows of every other monitor. Mirrors
-//! `src/mon/ConnectionTracker.cc`; step numbers are those of the specification's parts C and D. The arithmetic is
-//! Ceph's, operation by operation, so that scores agree to the last bit.
+//! Each monitor scores its own links, and relays the newest report that it has from every other monitor. The
+//! floating-point operations are in the same order as Ceph's, so that the scores match bit for bit.
 
 mod fixed_point;
 mod netsplit;
@@ -16,10 +15,10 @@ pub use fixed_point::Real;
 pub use netsplit::{Netsplits, Pair};
 pub use report::ConnectionReport;
 
-/// The reports a tracker holds, by rank, ascending. They are shared with whoever else holds the same report.
+/// A tracker's reports, by rank. Trackers that hold the same report share its allocation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PeerReports {
-    /// By rank; the last one is never `None`.
+    /// The reports, indexed by rank. The last entry is never `None`.
     slots: Vec<Option<Arc<ConnectionReport>>>,
 }
 
@@ -46,7 +45,7 @@ impl PeerReports {
         }
     }
 
-    /// Rank `gone` left the monmap: higher ranks move down by one.
+    /// Removes a rank's report, and shifts higher ranks down by one.
     fn remove_rank(&mut self, gone: Rank) {
         if gone.index() < self.slots.len() {
             self.slots.remove(gone.index());
@@ -61,37 +60,36 @@ impl PeerReports {
     }
 }
 
-/// What a tracker holds. (D1)
+/// The state of a [`ConnectionTracker`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Held {
-    /// My rank; `None`: unknown (Ceph's -1).
+    /// This monitor's rank, or `None` if it is unknown (Ceph's -1).
     pub rank: Option<Rank>,
     pub epoch: u32,
-    /// How often my report changed in that epoch.
+    /// The number of updates to this monitor's report in the current epoch.
     pub version: u64,
-    /// `mon_con_tracker_score_halflife`, in the unit in which times are reported.
+    /// `mon_con_tracker_score_halflife`, in the same unit as the reported durations.
     pub half_life: Real,
-    /// `mon_con_tracker_persist_interval`: after how many versions scores are stored. Not part of the encoding.
+    /// The number of versions between writes to disk, which Ceph does not encode. (`mon_con_tracker_persist_interval`)
     pub persist_interval: u64,
     pub my_report: Arc<ConnectionReport>,
-    /// The newest report of every monitor, with a copy of mine.
+    /// The newest known report from each monitor, including this one.
     pub peer_reports: PeerReports,
 }
 
-/// What a merge of another monitor's reports changed. (D3)
+/// The changes made by merging another monitor's reports.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Merge {
     /// The ranks whose report was replaced by a newer one.
     pub replaced: RankSet,
-    /// The ranks that got an empty report, because the other's is empty as well.
+    /// The ranks for which an empty report was added, because the incoming report was empty too.
     pub created: RankSet,
 }
 
-/// A monitor's knowledge of who reaches whom.
+/// A monitor's view of the connectivity between all monitors.
 ///
-/// A clone costs nothing: it shares everything until one of the two changes, and then all but the reports that changed.
-/// So the frozen copies of an election and the trackers in messages are clones. A changed one copies a pointer for each
-/// monitor, no report but its own.
+/// Clones are cheap, so elections and messages use them as snapshots. The state is copy-on-write: an update copies one
+/// pointer per monitor, and no report other than this monitor's own.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ConnectionTracker(Arc<Held>);
 
@@ -110,7 +108,7 @@ impl From<Held> for ConnectionTracker {
 }
 
 impl ConnectionTracker {
-    /// A fresh tracker. `half_life` in the unit of [`Self::report_live`]'s times.
+    /// Creates an empty tracker. `half_life` has the same unit as the durations passed to [`Self::report_live`].
     pub fn new(rank: Option<Rank>, half_life: Real, persist_interval: u64) -> Self {
         Self::from(Held {
             rank,
@@ -123,9 +121,9 @@ impl ConnectionTracker {
         })
     }
 
-    // -- my own links (D2)
+    // -- This monitor's links
 
-    /// A new election epoch; true: it is newer than mine, and my report counts its versions from 0 again.
+    /// Moves to `epoch` and resets the version, if the epoch is newer and the rank is known. Returns whether it did.
     pub fn increase_epoch(&mut self, epoch: u32) -> bool {
         let Some(rank) = self.rank.filter(|_| epoch > self.epoch) else {
             return false;
@@ -140,23 +138,23 @@ impl ConnectionTracker {
         true
     }
 
-    /// My report changed; true: it is time to store the scores.
+    /// Publishes a new version of this monitor's report. Returns whether the scores should be persisted.
     pub fn increase_version(&mut self) -> bool {
         self.rank.is_some() && Arc::make_mut(&mut self.0).increase_version()
     }
 
-    /// The link to `peer` worked for `units` (time in the half-life's unit); true: it is time to store the scores.
+    /// Records that the link to `peer` was alive for `duration`. Returns whether the scores should be persisted.
     pub fn report_live(&mut self, peer: Option<Rank>, units: Real) -> bool {
         self.report(peer, units, true)
     }
 
-    /// The link to `peer` failed for `units`; true: it is time to store the scores.
+    /// Records that the link to `peer` was dead for `duration`. Returns whether the scores should be persisted.
     pub fn report_dead(&mut self, peer: Option<Rank>, units: Real) -> bool {
         self.report(peer, units, false)
     }
 
     fn report(&mut self, peer: Option<Rank>, units: Real, alive: bool) -> bool {
-        // No rank here is higher than a set can hold.
+        // Ignore this monitor's own rank, and ranks that do not fit in a `RankSet`.
         let Some(peer) = peer.filter(|peer| Some(*peer) != self.rank && peer.index() < 64) else {
             return false;
         };
@@ -171,9 +169,9 @@ impl ConnectionTracker {
         held.increase_version()
     }
 
-    // -- the others' reports
+    // -- Peers' reports
 
-    /// Takes over every report of `other`'s that is newer than mine. (D3)
+    /// D3: adopts each report in `other` that is newer than the local copy.
     pub fn receive_peer_report(&mut self, other: &Self) -> Merge {
         let merge = self.news_in(other);
         let RankSet(new) = RankSet(merge.replaced.0 | merge.created.0);
@@ -206,7 +204,7 @@ impl ConnectionTracker {
         merge
     }
 
-    /// The total score of `peer` and how many monitors call it alive; `None`: of nobody, 0. (D4)
+    /// Returns the sum of the scores of the live links to `peer`, and their number. Both are 0 if `peer` is `None`.
     pub fn total(&self, peer: Option<Rank>) -> (Real, usize) {
         let Some(peer) = peer else {
             return (Real::ZERO, 0);
@@ -224,13 +222,13 @@ impl ConnectionTracker {
         (Real::of(total), live)
     }
 
-    // -- ranks
+    // -- Rank changes
 
     pub fn set_rank(&mut self, rank: Option<Rank>) {
         Arc::make_mut(&mut self.0).set_rank(rank);
     }
 
-    /// My rank is another one now; true: it is time to store the scores. (C2)
+    /// C2: changes this monitor's rank. Returns whether the scores should be persisted.
     pub fn notify_rank_changed(&mut self, rank: Option<Rank>) -> bool {
         if rank == self.rank {
             return false;
@@ -243,10 +241,10 @@ impl ConnectionTracker {
         held.increase_version()
     }
 
-    /// Rank `gone` left the monmap, which gives me the rank `now`; true: it is time to store the scores. (C3)
+    /// C3: removes a rank, and shifts higher ranks down. Returns whether the scores should be persisted.
     ///
     /// # Errors
-    /// The id of the assertion that failed: the rank I count myself is not `now`.
+    /// Returns the id of Ceph's failed assertion if this monitor's resulting rank is not `new_rank`.
     pub fn notify_rank_removed(&mut self, gone: Rank, now: Option<Rank>) -> Result<bool, Branch> {
         let held = Arc::make_mut(&mut self.0);
         held.own_report().remove_rank(gone);
@@ -266,10 +264,10 @@ impl ConnectionTracker {
         held.increase_version()
     }
 
-    // -- what is stored and sent (D5)
+    // -- Encoding and persistence
 
-    /// What the receiver of this tracker decodes: its own report is the one under its rank, an empty one if there was
-    /// none.
+    /// Returns the tracker as it would be after Ceph encodes and decodes it: `my_report` is replaced by this rank's
+    /// entry in `peer_reports`, or by an empty report if there is none.
     pub fn decoded(&self) -> Self {
         let own = self.rank.and_then(|rank| self.peer_reports.get(rank));
         if own.is_some_and(|own| Arc::ptr_eq(own, &self.my_report)) {
@@ -284,7 +282,7 @@ impl ConnectionTracker {
         Self::from(held)
     }
 
-    /// What a new process decodes from its store, with the interval that its options say.
+    /// Returns the tracker as a new process would load it from the store, with that process's `persist_interval`.
     pub fn restored(&self, persist_interval: u64) -> Self {
         let mut tracker = self.decoded();
         if tracker.persist_interval != persist_interval {
@@ -293,12 +291,12 @@ impl ConnectionTracker {
         tracker
     }
 
-    /// Does it fit my rank and a monmap of `monitors`?
+    /// Returns whether the tracker is consistent with `rank` and with a monmap of size `monitors`.
     pub fn is_clean(&self, rank: Option<Rank>, monitors: usize) -> bool {
         self.rank == rank && self.my_report.rank == rank && self.peer_reports.slots.len() <= monitors
     }
 
-    /// Forgets every report; rank, epoch and version stay.
+    /// Discards all reports, but keeps the rank, epoch and version.
     pub fn notify_reset(&mut self) {
         let held = Arc::make_mut(&mut self.0);
         held.peer_reports = PeerReports::default();
@@ -307,8 +305,8 @@ impl ConnectionTracker {
 }
 
 impl Held {
-    /// My report, to be changed. Whoever changes it publishes it, too, so the published copy is let go of first: then
-    /// the change is made in place, if nobody else holds it.
+    /// Returns this monitor's report for modification. The caller must publish it again: the published reference is
+    /// dropped first, so that an otherwise unshared report is not cloned.
     fn own_report(&mut self) -> &mut ConnectionReport {
         if let Some(rank) = self.rank
             && let Some(own) = self.peer_reports.slots.get_mut(rank.index())

@@ -1,5 +1,5 @@
-//! Netsplits: monitors that are up and don't reach each other. A warning about the cluster's health; no election heeds
-//! it. (D6)
+//! Detection of netsplits: pairs of running monitors that cannot reach each other. Netsplits raise a health warning,
+//! but do not affect elections.
 
 use super::ConnectionTracker;
 use crate::mon::{Rank, RankSet, Span, Time};
@@ -8,10 +8,10 @@ use crate::mon::{Rank, RankSet, Span, Time};
 pub type Pair = (Rank, Rank);
 
 impl ConnectionTracker {
-    /// The pairs among `up` that are split, ascending: some monitor reaches each of the two, and neither reaches the
-    /// other. Who reaches whom is what the reports say that I know.
+    /// Returns the split pairs in `up`, in ascending order. A pair is split if, according to the reports, neither
+    /// monitor can reach the other, but each is reachable from some other monitor.
     pub fn splits(&self, up: RankSet) -> Vec<Pair> {
-        // Whom each rank reaches, and whom anybody does.
+        // The peers that each rank can reach, and the mask of ranks that any peer can reach.
         let mut reaches = [RankSet::EMPTY; 64];
         let mut reached = 0;
         for (from, report) in self.peer_reports.iter() {
@@ -34,14 +34,14 @@ impl ConnectionTracker {
     }
 }
 
-/// The pairs that are split, and since when.
+/// The current netsplits and their start times.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Netsplits {
     since: Vec<(Pair, Time)>,
 }
 
 impl Netsplits {
-    /// These are split at `now`; those that were already have been so all the time.
+    /// Replaces the current splits. Pairs that were already split keep their start times.
     pub fn look(&mut self, now: Time, splits: &[Pair]) {
         self.since.retain(|(pair, _)| splits.contains(pair));
         for pair in splits {
@@ -51,7 +51,7 @@ impl Netsplits {
         }
     }
 
-    /// Those that have been split for longer than `grace`.
+    /// Returns the pairs that have been split for at least `grace`.
     pub fn reported(&self, now: Time, grace: Span) -> impl Iterator<Item = Pair> {
         self.since.iter().filter(move |(_, since)| now.since(*since) >= grace).map(|(pair, _)| *pair)
     }
@@ -63,7 +63,7 @@ mod tests {
     use crate::mon::tracker::{ConnectionReport, Real};
     use std::sync::Arc;
 
-    /// What every rank says of the others: who is alive.
+    /// Builds a tracker from each rank's list of live peers.
     fn tracker(links: &[(u8, &[u8])]) -> ConnectionTracker {
         let mut tracker = ConnectionTracker::new(None, Real::of(5.0), 0);
         let held = Arc::make_mut(&mut tracker.0);
@@ -90,9 +90,9 @@ mod tests {
         assert_eq!(split(&cut, ALL), [(0, 1)]);
         assert_eq!(split(&[(0, &[1, 2, 3]), (1, &[2, 3]), (2, &[0, 1, 3]), (3, &[0, 1, 2])], ALL), []);
         assert_eq!(split(&[(0, &[1]), (1, &[0]), (2, &[3]), (3, &[2])], ALL), [(0, 2), (0, 3), (1, 2), (1, 3)]);
-        // Nobody reaches 1: it is alone, or down, but not split.
+        // No monitor can reach rank 1, so it is isolated or down rather than split.
         assert_eq!(split(&[(0, &[2, 3]), (1, &[]), (2, &[0, 3]), (3, &[0, 2])], ALL), []);
-        // Nor is who isn't up.
+        // A monitor that is not up is never part of a split.
         assert_eq!(split(&cut, [Rank(0), Rank(2), Rank(3)].into_iter().collect()), []);
     }
 

@@ -1,24 +1,24 @@
-//! What one monitor says of its links to the others.
+//! One monitor's report on its links to its peers.
 
 use super::Real;
 use crate::mon::{Rank, RankSet};
 
-/// A monitor's report: each peer it heard of, alive or not, and how reliable that link was lately.
+/// A monitor's report of whether each known peer is alive, and how reliable the link has been recently.
 ///
-/// The default is Ceph's empty report, which says nothing, not even whose it is. Peers are ranks below 64.
+/// The default is Ceph's empty report, which has no rank. Peer ranks must be below 64.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ConnectionReport {
-    /// Whose report it is; `None`: unknown (Ceph's -1).
+    /// The reporting monitor's rank, or `None` if it is unknown (Ceph's -1).
     pub rank: Option<Rank>,
     pub epoch: u32,
-    /// How often it changed in that epoch. (`epoch_version`)
+    /// The number of updates in the current epoch. (`epoch_version`)
     pub version: u64,
-    /// The peers with an entry in `current`.
+    /// The peers whose liveness is known: the keys of Ceph's `current` map.
     current: RankSet,
     pub(crate) alive: RankSet,
-    /// The peers with an entry in `history`.
+    /// The peers that have a score: the keys of Ceph's `history` map.
     history: RankSet,
-    /// The scores by rank: 0 where there is no entry, and nothing beyond the last entry.
+    /// The scores, indexed by rank up to the highest scored peer. Peers without a score have 0.
     scores: Vec<Real>,
 }
 
@@ -31,17 +31,17 @@ impl ConnectionReport {
         RankSet(self.current.0 | self.history.0)
     }
 
-    /// Is the link to `peer` alive? `None`: it doesn't say.
+    /// Returns whether the link to `peer` is alive, or `None` if that is unknown.
     pub fn alive(&self, peer: Rank) -> Option<bool> {
         self.current.contains(peer).then(|| self.alive.contains(peer))
     }
 
-    /// The score of the link to `peer`; `None`: it has none.
+    /// Returns the score of the link to `peer`, if it has one.
     pub fn score(&self, peer: Rank) -> Option<Real> {
         self.history.contains(peer).then(|| self.scores[peer.index()])
     }
 
-    /// What it adds to the total of `peer`: the score of a link that is alive. (D4)
+    /// Returns this report's contribution to the total score of `peer`: the link's score, if the link is alive.
     pub fn share(&self, peer: Rank) -> Option<Real> {
         RankSet(self.alive.0 & self.history.0).contains(peer).then(|| self.scores[peer.index()])
     }
@@ -63,7 +63,7 @@ impl ConnectionReport {
         self.scores[peer.index()] = score;
     }
 
-    /// Rank `gone` left the monmap: its entry goes, higher peers move down by one. (C3)
+    /// Removes a rank's entry, and shifts higher ranks down by one.
     pub fn remove_rank(&mut self, gone: Rank) {
         self.current = self.current.closed_up(gone);
         self.alive = self.alive.closed_up(gone);

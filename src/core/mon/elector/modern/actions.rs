@@ -1,8 +1,8 @@
-//! The half of the modern elector that acts: messages, the gate, the election timer. Mirrors `src/mon/Elector.cc`; step
-//! numbers are those of the specification's part B, and luminous' where nothing has changed.
+//! The modern elector's message handling and election timer. Mirrors `src/mon/Elector.cc`. Steps that are unchanged
+//! since luminous keep their luminous branch ids.
 //!
-//! The logic's requests are turned into effects after its call has returned, in their order. That gives what Ceph's
-//! callbacks give, since within a call nothing changes the live scores once something was sent.
+//! The logic's effects are translated in order after each call returns. This is equivalent to Ceph's inline callbacks,
+//! because no call changes the live scores after sending a message.
 
 use std::sync::Arc;
 
@@ -15,6 +15,7 @@ use crate::mon::message::{Election, ElectionOp, Scoring};
 use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, Features, Rank, RankSet, Release, Strategy};
 
+/// The features and release of a monitor that acked this one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Peer {
     pub rank: Rank,
@@ -22,23 +23,25 @@ pub struct Peer {
     pub release: Release,
 }
 
+/// Ceph's modern `Elector`, which owns the [`ElectionLogic`] and acts on its decisions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Owner {
     pub logic: ElectionLogic,
     pub release: Release,
-    /// The lowest release in the latest quorum; `None`: never in one.
+    /// The oldest release in the latest quorum, or `None` before the first quorum.
     pub quorum_release: Option<Release>,
-    /// Who may not lead, as set by the monitor when it bootstrapped or took a new map. (C4)
+    /// The monitors that may not lead. Updated on bootstrap and on a new monmap (C4).
     pub disallowed: RankSet,
     pub timer_armed: bool,
     pub pings: Pings,
-    /// Who acked me, myself included, in order of arrival. Those that count are the logic's.
+    /// The monitors that acked this one, including itself, in order of arrival. Only those that are also in
+    /// `logic.acked_me` count as votes.
     pub peer_info: Vec<Peer>,
-    /// Room for the logic's requests, reused.
+    /// A reusable buffer for the logic's effects.
     asked: Vec<Asked>,
 }
 
-/// A question to the half that decides.
+/// A call into the election logic.
 type Ask<'a> = &'a mut dyn FnMut(&mut ElectionLogic, &LogicView, &mut LogicOut<'_>);
 
 impl Owner {
@@ -55,21 +58,21 @@ impl Owner {
         }
     }
 
-    // -- the calls of the surroundings
+    // -- Entry points
 
-    /// The monitor calls an election. (`Elector::call_election`)
+    /// Starts an election. (`Elector::call_election`)
     pub fn start(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.ask(view, &mut ElectionLogic::start, out);
     }
 
-    /// TIMER-FIRE, then A-END.
+    /// Handles the election timeout (TIMER-FIRE, then A-END).
     pub fn expire(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.timer_armed = false;
         out.path.take(Branch::TimerFire);
         self.ask(view, &mut ElectionLogic::end_election_period, out);
     }
 
-    /// The only monitor of its map leads without an election. (`Elector::declare_standalone_victory`)
+    /// Makes the only monitor in the monmap the leader. (`Elector::declare_standalone_victory`)
     pub fn win_standalone(&mut self, view: &Surroundings<'_>, out: &mut Out<'_>) {
         self.ask(view, &mut ElectionLogic::declare_standalone_victory, out);
         if !matches!(out.effects.last(), Some(ElectorEffect::Abort(_))) {
@@ -86,12 +89,12 @@ impl Owner {
         cancel_timer(&mut self.timer_armed, out);
     }
 
-    /// DISPATCH and B2: an election message that passed the monitor's gate. (`Elector::dispatch`)
+    /// DISPATCH and B2: handles an election message. (`Elector::dispatch`)
     pub fn dispatch(&mut self, view: &Surroundings<'_>, arrival: &Arrival<'_>, out: &mut Out<'_>) {
         let _aborted = self.try_dispatch(view, arrival, out);
     }
 
-    // -- the logic and its requests
+    // -- Calls into the election logic
 
     fn ask(&mut self, view: &Surroundings<'_>, ask: Ask<'_>, out: &mut Out<'_>) {
         let rules = &view.monmap.rules;
@@ -136,7 +139,7 @@ impl Owner {
                 arm_timer(&mut self.timer_armed, view.election_timeout + DEFER_PLUS, out);
             }
             Asked::MessageVictory { epoch, quorum } => {
-                // An assertion that fails is an effect already.
+                // A failed assertion has already been recorded as an effect.
                 let _aborted = self.message_victory(view, epoch, quorum, out);
             }
             Asked::Abort(branch) => out.effect(ElectorEffect::Abort(branch)),
@@ -195,7 +198,7 @@ impl Owner {
         out.effect(ElectorEffect::Send { to, election });
     }
 
-    // -- dispatch and handlers
+    // -- Message handlers
 
     fn try_dispatch(&mut self, view: &Surroundings<'_>, m: &Arrival<'_>, out: &mut Out<'_>) -> Handled {
         if !passes_gate(self.logic.participating, &mut self.timer_armed, view, m, out) {
@@ -230,7 +233,7 @@ impl Owner {
                     out.path.take2(Branch::HandleNak2, required_con, m.election.mon_features);
                 }
                 out.path.take1(Branch::HandleNak3, m.from);
-                // The timer ends with the process; nobody cancels it.
+                // Ceph exits without canceling the timer.
                 self.timer_armed = false;
                 out.effect(ElectorEffect::Exit);
                 Ok(())
@@ -258,7 +261,7 @@ impl Owner {
         if lacks(mon, view.required.mon) {
             out.path.take2(Branch::B3Mon, mon, view.required.mon);
             nak_old_peer(view, m, Some(self.scoring(oldest, None, out)), out);
-            // Ceph forgets to return here, still.
+            // As in luminous, Ceph lacks a `return` here.
         }
         let scores = scoring.and_then(|scoring| scoring.stable.as_ref());
         out.path.take1(Branch::B3Logic, scores.is_some());

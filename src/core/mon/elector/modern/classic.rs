@@ -5,6 +5,7 @@ use crate::mon::elector::Handled;
 use crate::mon::{Branch, Rank};
 
 impl ElectionLogic {
+    /// A-CLASSIC: handles a proposal. (`ElectionLogic::propose_classic_handler`)
     pub(super) fn propose_classic(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> Handled {
         if self.prefix(view, from, epoch, out)? {
             return Ok(());

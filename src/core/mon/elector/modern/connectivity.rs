@@ -1,17 +1,17 @@
-//! The connectivity strategy: who is best connected wins, by scores frozen for the round.
+//! The connectivity strategy: the best-connected monitor wins, according to scores that are frozen for each round.
 
 use super::{ElectionLogic, LogicView, Out, Scores};
 use crate::mon::elector::Handled;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{Branch, Rank};
 
-/// Does the first of two candidates win by these scores? The lower rank needs as good a score, the higher a better one.
+/// Returns whether a candidate with `score` beats its rival. The lower rank wins a tie.
 fn wins(one: Real, other: Real, one_is_lower: bool) -> bool {
     one > other || one_is_lower && one >= other
 }
 
 impl ElectionLogic {
-    /// A-SCORE: the score by which I judge `rank`: the frozen one, if there is one; -1 if it may not lead.
+    /// A-SCORE: returns the total score of `rank`, or -1 if it may not lead. Uses the frozen scores if there are any.
     pub fn score(&self, view: &LogicView, rank: Option<Rank>) -> Real {
         if rank.is_some_and(|rank| view.disallowed.contains(rank)) {
             return Real::DISALLOWED;
@@ -25,6 +25,7 @@ impl ElectionLogic {
         score
     }
 
+    /// A-CONN: handles a proposal. (`ElectionLogic::propose_connectivity_handler`)
     pub(super) fn propose_connectivity(
         &mut self,
         view: &LogicView,
@@ -55,7 +56,8 @@ impl ElectionLogic {
         self.compare_scores(view, from, scores, out)
     }
 
-    /// A-CONN-2: does a settled peon drop the proposal of a monitor outside its quorum, whatever its epoch?
+    /// A-CONN-2: returns whether a peon should ignore a proposal from outside its quorum, regardless of the epoch,
+    /// because an election would not produce a clearly better leader.
     fn not_worth_an_election(&self, view: &LogicView, from: Rank, out: &mut Out<'_>) -> bool {
         if self.epoch % 2 == 1 || self.last_election_winner == Some(view.me) || view.quorum.contains(from) {
             return false;
@@ -77,6 +79,7 @@ impl ElectionLogic {
         drop
     }
 
+    /// A-CBUMP: moves to a newer epoch, and withdraws this monitor's ack if it now outscores that candidate.
     pub(super) fn bump_in_election(&mut self, view: &LogicView, epoch: u32, out: &mut Out<'_>) -> Handled {
         out.path.take2(Branch::ACbump1, epoch, self.epoch);
         out.assert_that(epoch > self.epoch, Branch::ACbump1)?;
@@ -101,7 +104,7 @@ impl ElectionLogic {
         let lead = if acked.is_some() { self.noted_score(view, acked, out) } else { Real::DISALLOWED };
         out.path.take3(Branch::AConn5, mine, theirs, lead);
         if mine >= Real::ZERO && wins(mine, theirs, me < from) {
-            // A-CONN-6: I should win.
+            // A-CONN-6: this monitor beats the proposer.
             if acked.is_some() {
                 out.path.take3(Branch::AConn6a, acked, lead, theirs);
                 return out.assert_that(lead >= theirs, Branch::AConn6a);
@@ -128,7 +131,8 @@ impl ElectionLogic {
         }
     }
 
-    /// A-CONN-7b: I acked `leader`, but `from` is better.
+    /// A-CONN-7b: handles a proposer that beats the already acked `leader`. The vote moves only if that leader's own
+    /// scores agree. If only the live scores agree, a new round starts.
     fn consider_switching(
         &mut self,
         view: &LogicView,
@@ -137,10 +141,10 @@ impl ElectionLogic {
         scores: Scores<'_>,
         out: &mut Out<'_>,
     ) -> Handled {
-        // Raw totals: who may not lead isn't asked here.
+        // These raw totals ignore the list of disallowed leaders.
         let totals = |tracker: &ConnectionTracker| (tracker.total(Some(from)).0, tracker.total(Some(leader)).0);
         let Some((theirs, lead)) = self.leader_tracker.as_ref().map(totals) else {
-            // Whoever is acked sent scores along; without them Ceph would crash here.
+            // An acked candidate has always sent its scores. Without them, Ceph would crash here.
             return out.assert_that(false, Branch::AConn7b1);
         };
         if wins(theirs, lead, from < leader) {
@@ -157,7 +161,7 @@ impl ElectionLogic {
         Ok(())
     }
 
-    /// Defers and keeps the scores that came with the proposal. Without scores Ceph would crash at `branch`.
+    /// Acks `from` and saves the scores from its proposal. Aborts at `branch` if there are none, as Ceph would crash.
     fn follow(
         &mut self,
         view: &LogicView,

@@ -5,6 +5,7 @@ use crate::mon::elector::Handled;
 use crate::mon::{Branch, Rank};
 
 impl ElectionLogic {
+    /// A-DISALLOW: handles a proposal. (`ElectionLogic::propose_disallow_handler`)
     pub(super) fn propose_disallow(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> Handled {
         if self.prefix(view, from, epoch, out)? {
             return Ok(());
@@ -12,7 +13,7 @@ impl ElectionLogic {
         let (me, acked, disallowed) = (view.me, self.leader_acked, view.disallowed);
         let (i_may, they_may) = (!disallowed.contains(me), !disallowed.contains(from));
         let my_win = i_may && (me < from || !they_may);
-        // Ranks alone are compared with whom I acked: nobody disallowed is ever acked.
+        // A disallowed monitor is never acked, so comparing ranks with the acked candidate is enough.
         let their_win = they_may && (me > from || !i_may) && acked.is_none_or(|leader| leader >= from);
         if my_win {
             if let Some(leader) = acked {

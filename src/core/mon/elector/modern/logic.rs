@@ -1,50 +1,51 @@
-//! What every strategy has in common: epochs, rounds, acks and victories. Mirrors `src/mon/ElectionLogic.cc`.
+//! The election logic that all strategies share: epochs, acks and victories. Mirrors `src/mon/ElectionLogic.cc`.
 
 use super::{LogicEffect, LogicView, Out, Scores};
 use crate::mon::elector::Handled;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{Branch, Rank, RankSet, Strategy};
 
-/// What the store holds for the elector. A write has completed before the next step.
+/// The elector's persistent state. Writes are synchronous.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Store {
-    /// `election_epoch`; 0: absent.
+    /// The stored `election_epoch`, or 0 if there is none.
     pub epoch: u32,
-    /// `connectivity_scores`, not yet decoded; `None`: absent.
+    /// The stored `connectivity_scores`, before decoding.
     pub scores: Option<ConnectionTracker>,
 }
 
-/// The half of the elector that decides.
+/// The state machine that decides when to propose, ack and declare victory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ElectionLogic {
     pub strategy: Strategy,
-    /// `mon_elector_ignore_propose_margin`: how much better another leader must be before a monitor outside the quorum
-    /// is worth an election.
+    /// The score advantage that another leader must have before a proposal from outside the quorum starts an election.
+    /// (`mon_elector_ignore_propose_margin`)
     pub ignore_propose_margin: Real,
-    /// The election epoch; 0 until the first A-INIT. Odd: an election runs.
+    /// The election epoch, which is odd during an election, and 0 until the first A-INIT.
     pub epoch: u32,
-    /// The disk. It outlives the process.
+    /// The state that survives a restart.
     pub store: Store,
-    /// Who won the last election that I saw end.
+    /// The winner of the last election that this monitor saw finish.
     pub last_election_winner: Option<Rank>,
-    /// Whom I voted for in it; `None` also when I lost without having acked anybody.
+    /// This monitor's vote in the last finished election, or `None` if it lost without acking a candidate.
     pub last_voted_for: Option<Rank>,
     pub participating: bool,
+    /// Whether this monitor is a candidate.
     pub electing_me: bool,
     pub acked_me: RankSet,
-    /// Whom I acked. Outlives A-BUMP: a stale deferral survives.
+    /// The candidate that this monitor acked. Survives A-BUMP, so it can be stale.
     pub leader_acked: Option<Rank>,
-    /// The live scores. They belong to the owner, who reports links and merges what the others say.
+    /// The live scores, which the owner updates from pings and from peers' reports.
     pub peer_tracker: ConnectionTracker,
-    /// The scores frozen for the present round. (`stable_peer_tracker`)
+    /// The scores frozen for the current round. (`stable_peer_tracker`)
     pub stable_tracker: Option<ConnectionTracker>,
-    /// The scores that the candidate I acked sent along. (`leader_peer_tracker`)
+    /// The scores sent by the acked candidate. (`leader_peer_tracker`)
     pub leader_tracker: Option<ConnectionTracker>,
 }
 
 impl ElectionLogic {
-    /// The logic of a process that just started over this store. Its live scores are the stored ones, or `fresh`, which
-    /// also says how often they are stored.
+    /// Creates the logic for a newly started process. The live scores come from `store`, or from `default_tracker` if
+    /// none are stored. The persist interval always comes from `default_tracker`.
     pub fn new(strategy: Strategy, ignore_propose_margin: Real, store: Store, fresh: ConnectionTracker) -> Self {
         let peer_tracker = match &store.scores {
             Some(stored) => stored.restored(fresh.persist_interval),
@@ -67,15 +68,15 @@ impl ElectionLogic {
         }
     }
 
-    // -- the calls of the owner
+    // -- Entry points
 
-    /// A-START, called by the monitor's START-ELECTION. (`ElectionLogic::start`)
+    /// A-START: becomes a candidate and proposes to all peers. (`ElectionLogic::start`)
     pub fn start(&mut self, view: &LogicView, out: &mut Out<'_>) {
-        // An assertion that fails is an effect already, here and below.
+        // The entry points can ignore errors, because a failed assertion has already been recorded as an effect.
         let _aborted = self.try_start(view, out);
     }
 
-    /// A-END: the election timer fired. (`ElectionLogic::end_election_period`)
+    /// A-END: handles the election timeout. (`ElectionLogic::end_election_period`)
     pub fn end_election_period(&mut self, view: &LogicView, out: &mut Out<'_>) {
         let (voters, needed) = (self.acked_me, view.monitors / 2 + 1);
         if self.electing_me && voters.len() >= needed {
@@ -90,8 +91,7 @@ impl ElectionLogic {
         }
     }
 
-    /// A-PROP: `from` proposes itself in `epoch` and, in connectivity, sends its scores along.
-    /// (`ElectionLogic::receive_propose`)
+    /// A-PROP: handles a proposal. Only the connectivity strategy uses `scores`. (`ElectionLogic::receive_propose`)
     pub fn receive_propose(&mut self, view: &LogicView, from: Rank, epoch: u32, scores: Scores<'_>, out: &mut Out<'_>) {
         if from == view.me {
             out.path.take2(Branch::AProp0, from, view.me);
@@ -105,18 +105,18 @@ impl ElectionLogic {
         };
     }
 
-    /// A-ACK: `from` acked my proposal of `epoch`. (`ElectionLogic::receive_ack`)
+    /// A-ACK: handles an ack of this monitor's proposal. (`ElectionLogic::receive_ack`)
     pub fn receive_ack(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) {
         let _aborted = self.try_receive_ack(view, from, epoch, out);
     }
 
-    /// A-CLAIM: `from` says it won `epoch`; true: I follow it. (`ElectionLogic::receive_victory_claim`)
+    /// A-CLAIM: handles a victory message, and returns whether it is accepted. (`ElectionLogic::receive_victory_claim`)
     pub fn receive_victory_claim(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> bool {
         self.try_receive_claim(view, from, epoch, out).unwrap_or(false)
     }
 
-    /// A-STANDALONE: the only monitor of its map leads without an election. Parity is not kept.
-    /// (`ElectionLogic::declare_standalone_victory`)
+    /// A-STANDALONE: advances the epoch for the only monitor in the monmap, which leads without an election. The epoch
+    /// may end up odd. (`ElectionLogic::declare_standalone_victory`)
     pub fn declare_standalone_victory(&mut self, view: &LogicView, out: &mut Out<'_>) {
         out.path.take2(Branch::AStandalone, view.monitors, view.me);
         if out.assert_that(view.monitors == 1 && view.me == Rank(0), Branch::AStandalone).is_ok() {
@@ -125,14 +125,14 @@ impl ElectionLogic {
         }
     }
 
-    /// Stores the live scores, as the tracker asked for. (`persist_connectivity_scores`)
+    /// Writes the live scores to the store. (`persist_connectivity_scores`)
     pub fn persist_scores(&mut self) {
         self.store.scores = Some(self.peer_tracker.clone());
     }
 
-    // -- procedures
+    // -- Procedures
 
-    /// The next epoch. It wraps as Ceph's does, and A-BUMP-1 then fails.
+    /// Returns the next epoch. As in Ceph, it wraps on overflow, which fails the assertion in A-BUMP-1.
     const fn next_epoch(&self) -> u32 {
         self.epoch.wrapping_add(1)
     }
@@ -147,7 +147,7 @@ impl ElectionLogic {
         self.epoch = self.store.epoch;
         out.path.take1(Branch::AInit1, self.epoch);
         if self.epoch == 0 {
-            // Not persisted: until some bump, another start reads 0 and gives 1 again.
+            // Epoch 1 is not persisted, so every start uses it again until the first A-BUMP.
             self.epoch = 1;
             out.path.take1(Branch::AInit2, self.epoch);
         } else if self.epoch % 2 == 1 {
@@ -230,7 +230,7 @@ impl ElectionLogic {
         Ok(())
     }
 
-    /// Monitor START-ELECTION, which leads straight back to A-START.
+    /// Requests the monitor's START-ELECTION, and runs the resulting A-START inline.
     pub(super) fn trigger_new_election(&mut self, view: &LogicView, out: &mut Out<'_>) -> Handled {
         out.effect(LogicEffect::TriggerNewElection);
         self.try_start(view, out)
@@ -274,7 +274,8 @@ impl ElectionLogic {
         Ok(())
     }
 
-    /// A-PREFIX: what a proposal's epoch means to the strategies without scores; true: nothing more is to be done.
+    /// A-PREFIX: checks a proposal's epoch for the classic and disallow strategies. Returns true if the proposal is
+    /// stale and needs no further handling.
     pub(super) fn prefix(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> Handled<bool> {
         let mine = self.epoch;
         if epoch > mine {
@@ -294,7 +295,7 @@ impl ElectionLogic {
         Ok(false)
     }
 
-    // -- acks and victories
+    // -- Acks and victories
 
     fn try_receive_ack(&mut self, view: &LogicView, from: Rank, epoch: u32, out: &mut Out<'_>) -> Handled {
         out.path.take1(Branch::AAck1, epoch);
@@ -328,7 +329,7 @@ impl ElectionLogic {
         self.last_election_winner = Some(from);
         self.last_voted_for = self.leader_acked;
         out.path.take2(Branch::AClaim2, self.last_election_winner, self.last_voted_for);
-        // Done even if the claim is refused.
+        // Ceph clears this state even if it rejects the claim.
         self.clear_live_election_state(out);
         if !makes_sense {
             out.path.take3(Branch::AClaim3, from, epoch, self.epoch);

@@ -1,17 +1,14 @@
-//! The modern edition's elector, in two halves as Ceph has it: [`ElectionLogic`] decides, its owner acts.
+//! The modern elector. As in Ceph, [`ElectionLogic`] makes the decisions, and its [`Owner`] acts on them.
 //!
-//! | half | here | in Ceph |
+//! | Responsibility | Here | In Ceph |
 //! |---|---|---|
-//! | decides | [`ElectionLogic`], one file for each strategy | `src/mon/ElectionLogic.cc` |
-//! | acts: messages, timers, gate | [`Owner`] in `actions.rs` | `src/mon/Elector.cc` |
-//! | pings | [`Owner`] in `ping.rs` | the same |
+//! | voting | [`ElectionLogic`] in `logic.rs`, plus one file per strategy | `src/mon/ElectionLogic.cc` |
+//! | messages and the election timer | [`Owner`] in `actions.rs` | `src/mon/Elector.cc` |
+//! | pings | [`Owner`] in `ping.rs` | `src/mon/Elector.cc` |
 //!
-//! Between the two lies Ceph's ElectionOwner interface. Its questions are answered by a read-only [`LogicView`]. Its
-//! requests are [`LogicEffect`]s, appended in Ceph's order. They are not those of [`super::ElectorEffect`], because
-//! they lie one level deeper: the logic says "propose to the peers", and only the owner knows of the messages,
-//! features, metadata and timers that make up a proposal. Ceph's own unit test drives this interface, too, with an
-//! owner of another kind.
-//! The owner turns each of these effects into effects of [`super::ElectorEffect`].
+//! Ceph connects the two through its `ElectionOwner` interface, which its unit tests also implement. Here, that
+//! interface's getters are the fields of [`LogicView`], and its callbacks are [`LogicEffect`]s. The owner translates
+//! each one, such as "propose to the peers", into the [`super::ElectorEffect`]s that send messages and set timers.
 
 pub(crate) mod actions;
 mod classic;
@@ -33,14 +30,15 @@ use crate::mon::tracker::ConnectionTracker;
 use crate::mon::{Branch, Rank, RankSet, named};
 
 named! {
-    /// By what rule a leader is chosen. The monmap says which.
+    /// The election strategy, which is set in the monmap.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
     pub enum Strategy by name {
         /// The lowest rank wins.
         #[default]
         Classic = 1 => "classic",
+        /// The lowest rank wins, excluding disallowed leaders.
         Disallow = 2 => "disallow",
-        /// Who is best connected wins; some may not lead.
+        /// The best-connected monitor wins, excluding disallowed leaders.
         Connectivity = 3 => "connectivity",
     }
 }
@@ -48,16 +46,16 @@ named! {
 /// The scores that came with a proposal.
 type Scores<'a> = Option<&'a ConnectionTracker>;
 
-/// What the logic sees of its surroundings while it handles one call. It does not change during the call.
+/// The monitor's state as seen by the election logic, fixed for the duration of one call.
 #[derive(Clone, Copy, Debug)]
 pub struct LogicView {
     pub me: Rank,
-    /// How many monitors the monmap has. (`paxos_size`)
+    /// The number of monitors in the monmap. (`paxos_size`)
     pub monitors: usize,
-    /// The quorum my monitor is in; empty: none. (`is_current_member`)
+    /// The monitor's current quorum, or empty if it is out of quorum. (`is_current_member`)
     pub quorum: RankSet,
     pub ever_participated: bool,
-    /// Who may not lead. (`get_disallowed_leaders`)
+    /// The monitors that may not lead. (`get_disallowed_leaders`)
     pub disallowed: RankSet,
     /// The tiebreaker of a stretch cluster. (`is_tiebreaker`)
     pub tiebreaker: Option<Rank>,
@@ -65,27 +63,27 @@ pub struct LogicView {
     pub marked_down: RankSet,
 }
 
-/// What the logic asks of its owner, in the order asked: the callbacks of Ceph's ElectionOwner.
+/// An action that the election logic requests from its owner. Mirrors the callbacks of Ceph's `ElectionOwner`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LogicEffect {
-    /// Write `election_epoch`, and the live tracker as it is then; done before the next effect.
+    /// Writes `election_epoch` and the live scores synchronously.
     PersistEpoch(u32),
-    /// Write something nobody reads, to prove that the disk can be written (A-START-4b).
+    /// Writes a dummy key to check that the disk is writable (A-START-4b).
     ValidateStore,
-    /// The epoch went up: Monitor JOIN-ELECTION.
+    /// Reports a new epoch, so that the monitor runs JOIN-ELECTION.
     NotifyBumpEpoch,
-    /// Monitor START-ELECTION, without its call of A-START: that follows inline.
+    /// Runs the monitor's part of START-ELECTION. The logic runs A-START inline.
     TriggerNewElection,
-    /// Monitor BOOTSTRAP: back to probing.
+    /// BOOTSTRAP: returns to probing.
     ResetElection,
     ProposeToPeers {
         epoch: u32,
-        /// My stable scores as their receiver decodes them; connectivity only.
+        /// The scores frozen for this round, as the receiver decodes them. Only for the connectivity strategy.
         scores: Option<ConnectionTracker>,
     },
-    /// I am a candidate now: note what I support and arm the election timer. (`_start`)
+    /// Begins a candidacy: records this monitor's features and starts the election timer. (`_start`)
     Start,
-    /// Ack this candidate and arm the longer timer. (`_defer_to`)
+    /// Acks a candidate, and restarts the election timer with a longer timeout. (`_defer_to`)
     DeferTo {
         to: Rank,
         epoch: u32,
@@ -94,11 +92,11 @@ pub enum LogicEffect {
         epoch: u32,
         quorum: RankSet,
     },
-    /// An assertion of Ceph's failed: the process aborts.
+    /// Aborts the process, because a Ceph assertion failed.
     Abort(Branch),
 }
 
-/// Where a call writes: its effects and the path it took.
+/// Output buffers for the effects and branches of one call into the election logic.
 #[derive(Debug)]
 pub struct Out<'a> {
     pub effects: &'a mut Vec<LogicEffect>,

@@ -1,8 +1,8 @@
-//! Pings: how the modern elector learns who reaches whom. They change scores and never call an election. (B9)
+//! The pings with which the modern elector measures connectivity. They update scores, but never start an election.
 //!
-//! Ceph schedules one call for each peer. Here they are a list, and one timer of the monitor's runs to the first of
-//! them. The list is kept as Ceph's timers are: a peer that was alive, dead and alive again within an interval has two
-//! entries.
+//! Ceph sets a timer for each peer. Here, those timers are a list of scheduled checks, and a single monitor timer fires
+//! at the earliest one. As in Ceph, checks are never canceled, so a peer that dies and recovers within one interval has
+//! two.
 
 use super::Owner;
 use crate::mon::elector::{ElectorEffect, Out, assert_that};
@@ -11,9 +11,10 @@ use crate::mon::release::feature::PINGING;
 use crate::mon::tracker::{ConnectionTracker, Merge, Real};
 use crate::mon::{Branch, MonMap, Options, Rank, RankSet, Release, Span, Time};
 
-/// The shortest time between two looks at a peer: a tiny option would let nothing else happen.
+/// The minimum time between checks of a peer, so that extreme option values cannot stall the simulation.
 const INTERVAL_MIN: Span = Span::from_ms(10);
 
+/// The current time, monitor state and options that the ping handlers need.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Watch {
     pub now: Time,
@@ -24,7 +25,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// What can be seen at `now` of a monitor with this map and these options.
+    /// Captures the context for a call at `now`.
     pub fn new(now: Time, monmap: &MonMap, in_quorum: bool, options: &Options) -> Self {
         let timeout = options.mon_elector_ping_timeout;
         let interval = Span(timeout.0 / options.mon_elector_ping_divisor.max(1));
@@ -32,32 +33,32 @@ impl Watch {
     }
 }
 
+/// A call from the monitor that concerns pings or scores.
 #[derive(Clone, Copy, Debug)]
 pub enum PingCall<'a> {
     Begin(Rank),
     Timer,
-    /// A ping of this rank's, or the answer to one; `None`: the sender is not in the map.
+    /// A ping or a reply arrived. The rank is `None` if the sender is not in the monmap.
     Message(Option<Rank>, &'a Ping),
-    /// The monitor is in a quorum that has these monitor features in common: those that waited for that are looked
-    /// after.
+    /// The monitor joined a quorum with these common monitor features, so pending pings can start.
     InQuorum(u64),
-    /// The monitor has another rank now. (C2)
+    /// The monitor's rank changed (C2).
     RankChanged(Option<Rank>),
-    /// These ranks left the map, which gives me the rank `now`. (C3)
+    /// Ranks were removed from the monmap (C3). `now` is this monitor's new rank.
     Removed {
-        /// The ranks, as they were before.
+        /// The removed ranks, as numbered in the previous monmap.
         ranks: RankSet,
         now: Option<Rank>,
     },
-    /// The scores are worth nothing: forget them.
+    /// The scores are no longer valid and must be discarded.
     Clear,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Peer {
-    /// The stamp of the latest ping of either side that is known to have arrived. (`peer_acked_ping`)
+    /// The time up to which the link has been scored, normally that of the last answered ping. (`peer_acked_ping`)
     acked: Option<Time>,
-    /// When it was pinged last. (`peer_sent_ping`)
+    /// The time of the last ping sent to the peer. (`peer_sent_ping`)
     sent: Option<Time>,
 }
 
@@ -70,17 +71,17 @@ struct Due {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pings {
-    /// The peers that are pinged. (`live_pinging`)
+    /// The peers that are being pinged. (`live_pinging`)
     pub live: RankSet,
-    /// The peers that fell silent. (`dead_pinging`)
+    /// The peers that have stopped replying. (`dead_pinging`)
     pub dead: RankSet,
-    /// The peers to be pinged once there was a quorum. (`pending_pings`)
+    /// The peers to start pinging once this monitor joins a quorum. (`pending_pings`)
     pub pending: RankSet,
     peers: Vec<Peer>,
-    /// Ceph's timers, in the order in which they were set.
+    /// Ceph's per-peer timers, in the order in which they were set.
     due: Vec<Due>,
     armed: Option<Time>,
-    /// The monitor features of the latest quorum since the process started; none: there was no quorum, or it has none.
+    /// The monitor features of the latest quorum, or 0 if this process has not been in one.
     quorum_features: u64,
 }
 
@@ -130,7 +131,7 @@ impl Owner {
         self.arm_pings(watch, out);
     }
 
-    /// The monitor's one timer runs to the first of Ceph's.
+    /// Sets the monitor's ping timer to the earliest scheduled check.
     pub(super) fn arm_pings(&mut self, watch: &Watch, out: &mut Out<'_>) {
         let first = self.pings.due.iter().map(|due| due.at).min();
         if first == self.pings.armed {
@@ -140,7 +141,7 @@ impl Owner {
         out.effect(first.map_or(ElectorEffect::CancelPing, |at| ElectorEffect::ArmPing(at.since(watch.now))));
     }
 
-    /// A link worked, or failed, for that long. (D2)
+    /// Reports to the tracker that the link to `peer` was alive or dead for `duration`.
     fn report(&mut self, peer: Rank, units: Span, alive: bool, out: &mut Out<'_>) {
         let tracker = &mut self.logic.peer_tracker;
         let units = Real::seconds(units);
@@ -163,7 +164,7 @@ impl Owner {
         self.logic.persist_scores();
     }
 
-    /// Takes over what is newer in another monitor's scores. (D3)
+    /// D3: merges the newer reports from another monitor's scores.
     pub(super) fn merge(&mut self, scores: &ConnectionTracker, out: &mut Out<'_>) -> Merge {
         let merge = self.logic.peer_tracker.receive_peer_report(scores);
         if merge == Merge::default() {
@@ -178,7 +179,7 @@ impl Owner {
         merge
     }
 
-    /// My scores as a receiver decodes them. (D5)
+    /// Returns this monitor's scores as a receiver would decode them.
     pub(super) fn encoded(&self, out: &mut Out<'_>) -> ConnectionTracker {
         let tracker = &self.logic.peer_tracker;
         if let Some(rank) = tracker.rank
@@ -195,9 +196,9 @@ impl Owner {
             return;
         }
         let features = self.pings.quorum_features;
-        // Before 18.2.8, 19.2.4 and 20.2.0 it forgets about them: after a start of the whole cluster nobody is pinged
-        // before the next probe. Here every run begins with such a start, though it stands for a cluster that has run
-        // for long: in the recordings of 16.2.15 everybody is pinged by then.
+        // Before 18.2.8, 19.2.4 and 20.2.0, Ceph drops these pings, so after a cold start no peer is pinged until the
+        // next probe. The simulator queues them in every release, because its initial cold start stands in for a
+        // long-running cluster. In the recordings of 16.2.15, such a cluster pings all peers.
         if features == 0 && !watch.in_quorum {
             out.path.take1(Branch::B9Pending, peer);
             self.pings.pending.insert(peer);
@@ -212,8 +213,8 @@ impl Owner {
         self.report(peer, Span::ZERO, true, out);
         self.pings.live.insert(peer);
         self.pings.dead.remove(peer);
-        // Ceph reads its clock anew for the ping, which so leaves a moment after this. Were the two equal, the first
-        // look (B9-CHECK-3) would take the ping for answered.
+        // Ceph reads the clock again to send the ping, so `last_acked` is slightly earlier than `last_sent`. If they
+        // were equal, the first check (B9-CHECK-3) would treat the ping as answered.
         self.pings.peer(peer).acked = Some(Time(watch.now.0.saturating_sub(1)));
         if self.send_peer_ping(watch, peer, out) {
             self.pings.schedule(watch.now + watch.interval, peer, false);
@@ -287,7 +288,7 @@ impl Owner {
         self.pings.schedule(watch.now + watch.timeout, peer, true);
     }
 
-    /// Nothing is sent to a dead peer: it lives again when something comes from it.
+    /// Lowers a dead peer's score. The peer is not pinged again until a message arrives from it.
     fn dead_ping(&mut self, watch: &Watch, peer: Rank, out: &mut Out<'_>) {
         if !self.pings.dead.contains(peer) {
             out.path.take1(Branch::B9DeadStop, peer);
@@ -312,7 +313,7 @@ impl Owner {
         self.begin_peer_ping(watch, from, out);
         self.merge(&ping.scores, out);
         if !ping.reply {
-            // It is no acknowledgement of mine: both ends of a link go on asking.
+            // An incoming ping does not count as a reply: both ends of a link send their own pings.
             out.path.take1(Branch::B9Answer, from);
             self.say(from, true, ping.stamp, out);
             return;
@@ -337,14 +338,14 @@ impl Owner {
         }
     }
 
-    // -- ranks
+    // -- Rank changes
 
-    /// Ranks leave, the highest first. (C3)
+    /// C3: removes `ranks` from the scores and the ping state, highest first.
     fn remove_ranks(&mut self, watch: &Watch, ranks: RankSet, now: Option<Rank>, out: &mut Out<'_>) {
         let Some(now) = now else { return };
         let (asserts, before) = (self.release < Release::TENTACLE, self.logic.peer_tracker.rank);
         for gone in (0..64).rev().map(Rank).filter(|rank| ranks.contains(*rank)) {
-            // My own seat went and I have another one: the next bootstrap sees to that.
+            // This monitor's own entry was replaced. The next bootstrap handles the rank change.
             let own = if asserts { self.logic.peer_tracker.rank } else { before };
             if own == Some(gone) {
                 continue;
@@ -371,8 +372,8 @@ impl Owner {
         }
     }
 
-    /// Whoever is above a rank that left moves down by one, into the set it was in. Who finds its new rank in that set
-    /// already goes on with the pings it finds there; the ranks' times stay as they were.
+    /// Shifts the live and dead peers above `removed` down by one rank. A peer whose new rank is already in the same
+    /// set inherits that rank's scheduled checks. Timestamps are not shifted.
     fn close_up(&mut self, watch: &Watch, gone: Rank, out: &mut Out<'_>) {
         let last = watch.monitors as u8;
         for old in (gone.0 + 1..=last).map(Rank) {

@@ -1,11 +1,11 @@
-//! Assertions and corners that no sequence of calls can reach, put there by hand.
+//! Tests of assertions and edge cases that no sequence of calls can reach. Each test sets up the state directly.
 
 use super::{ElectionLogic, LogicEffect, LogicView, Out, Store};
 use crate::mon::decision::Path;
 use crate::mon::tracker::{ConnectionTracker, Real};
 use crate::mon::{Branch, Rank, RankSet, Strategy};
 
-/// mon.1 of three, settled in epoch 2 with everybody, and nobody may not lead.
+/// Returns the view of rank 1 in a full quorum of three, with no disallowed leaders.
 fn view() -> LogicView {
     LogicView {
         me: Rank(1),
@@ -28,7 +28,7 @@ fn logic(strategy: Strategy, epoch: u32) -> ElectionLogic {
     logic
 }
 
-/// The scores by which rank 2 is better than the others: both call it alive.
+/// Returns scores in which rank 2 is best, because both other monitors report it as alive.
 fn scores_for_2() -> ConnectionTracker {
     let mut all = tracker(1);
     assert!(!all.report_live(Some(Rank(2)), Real::ONE));
@@ -96,7 +96,7 @@ fn a_proposal_without_scores_in_connectivity() {
     let mut first = logic(Strategy::Connectivity, 3);
     assert_eq!(propose(&mut first, 0, None), [defers(0), LogicEffect::Abort(Branch::AConn7a)]);
 
-    // Switching to 2 takes the scores that the acked leader sent.
+    // Switching to rank 2 requires the scores that the acked candidate sent.
     let mut second = logic(Strategy::Connectivity, 3);
     second.peer_tracker = scores_for_2();
     second.leader_acked = Some(Rank(0));
