@@ -1,4 +1,4 @@
-//! The released paths of what is now in `experiment`.
+//! Released paths of the items that moved to `experiment`.
 
 use crate::experiment::{Baseline, Recovery};
 use crate::mon::Span;

@@ -1,4 +1,4 @@
-//! `frame` of release `432a30c`, now `view`.
+//! The `frame` module of release `432a30c`, which is now `view`.
 
 pub use crate::view::announcements::Aloud;
 pub use crate::view::gather;
@@ -138,7 +138,7 @@ pub mod strip {
         pub use crate::view::timeline::facts::{Fate, Flight, Landmark as Mark, MarkKind, Step};
         use crate::view::timeline::{self, Folding};
 
-        /// A wrapper, because `new` and `read` take other arguments in release `f725a9c`.
+        /// Wraps `timeline::Facts`, whose `new` and `read` have had different signatures since release `f725a9c`.
         #[derive(Clone, Debug, Default)]
         pub struct Facts(pub(super) timeline::Facts);
 
@@ -198,7 +198,7 @@ pub mod svg {
         still::words_of(verdict, f32::MAX, text).map(|words| still::room_of(&words, text)).collect()
     }
 
-    /// As released, the colours come from the page's style sheet, which defines them on the class `monscope`.
+    /// Renders SVG as that release did, with the colors that the page's style sheet defines on the class `monscope`.
     pub(super) fn render(picture: &still::Picture) -> String {
         let palette = Palette { colours: HUES.map(|hue| format!("var(--{hue})")).into(), font: "var(--font)".into() };
         svg::file(&picture.shapes, picture.size, &picture.title, &palette).replacen(

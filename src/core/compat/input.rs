@@ -1,4 +1,4 @@
-//! Released forms of what the reader returns.
+//! The reader's released result types and entry points.
 
 use super::report::timeline_findings;
 use crate::diagnosis::Report;
@@ -11,37 +11,38 @@ use crate::scenario::{DocError, Scenario};
 use crate::shell::{Install, Method};
 use crate::text::{Lang, Said};
 
-/// Everything that was read.
+/// The combined result of reading all input files.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Input {
     pub evidence: Evidence,
     /// The timeline of the logs.
     pub run: Run,
-    /// The scenario, or the cluster that the status output describes; otherwise why there is none.
+    /// The scenario or the cluster that the status output describes, or the error if there is neither.
     pub cluster: Result<Opened, DocError>,
     /// Files that were skipped or read in part, with the reason.
     pub problems: Vec<(String, DocError)>,
 }
 
 impl Input {
-    /// The cluster that status output describes, as opposed to a scenario.
+    /// Returns the cluster if it came from status output rather than from a scenario.
     pub fn status(&self) -> Option<&Opened> {
         self.cluster.as_ref().ok().filter(|opened| !opened.found.is_empty())
     }
 
-    /// What was assumed about the times in the logs, and which period was kept.
+    /// Returns notes on how the logs' timestamps were interpreted, and which period was kept.
     pub fn assumptions(&self) -> impl Iterator<Item = &Said> {
         self.run.assumptions()
     }
 }
 
+/// A parsed scenario, or a cluster imported from status output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Opened {
     pub scenario: Scenario,
-    /// One entry for each monitor that described itself, in the order of the text.
+    /// The status that each monitor reported, in input order.
     pub views: Vec<View>,
-    /// The commands whose output was found, in the order of the text, each once. Empty: it was a scenario.
+    /// The distinct commands whose output was found, in input order. Empty if the input was a scenario.
     pub found: Vec<String>,
     pub installed: Installed,
 }
@@ -70,13 +71,13 @@ impl Opened {
         Self { scenario, views: outputs.views(), found: outputs.commands(), installed: install.method.into() }
     }
 
-    /// All evidence in the file that this was opened from.
+    /// Returns all evidence in the original file, given its name and contents.
     pub fn evidence(&self, name: &str, bytes: &[u8]) -> Evidence {
         if self.found.is_empty() { Evidence::of_scenario(&self.scenario) } else { read_evidence(name, bytes) }
     }
 }
 
-/// Reads a file: its cluster, and whatever else it says about the monitors.
+/// Decodes a file, and parses it as a scenario or as status output.
 pub fn open(bytes: &[u8]) -> Result<Opened, DocError> {
     open_text(&decode_text(bytes)?)
 }

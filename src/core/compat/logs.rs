@@ -7,7 +7,7 @@ pub use crate::input::logs::{
 };
 use crate::{diagnosis, input};
 
-/// A run as JSON lines.
+/// Serializes a run as JSON lines.
 pub mod json_lines {
     use super::Run;
     pub use crate::diagnosis::render::json_lines::{finding, with_findings};
@@ -22,7 +22,7 @@ pub mod json_lines {
         to: String,
     }
 
-    /// Elections, outages and findings, then the summary. Each ends with a line break.
+    /// Returns newline-terminated lines for the elections, outages and findings, then the summary.
     pub fn lines(run: &Run, lang: Lang) -> impl Iterator<Item = String> {
         let lines = run.findings.iter().map(move |found| Line {
             kind: found.kind.name(),

@@ -1,4 +1,4 @@
-//! `order` of release `432a30c`: stable sorts.
+//! The stable sort helpers of release `432a30c`.
 
 pub fn by_key<T>(items: &mut [T], key: impl Fn(&T) -> u64) {
     items.sort_by_cached_key(key);

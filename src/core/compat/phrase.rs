@@ -1,4 +1,4 @@
-//! `phrase` of release `432a30c`, now `text`.
+//! The `phrase` module of release `432a30c`, which is now `text`.
 
 pub use crate::text::{Arg, Lang, Phrase, Said, decimal, push_decimal};
 

@@ -1,4 +1,4 @@
-//! `play` of release `432a30c`, now `player`.
+//! The `play` module of release `432a30c`, which is now `player`.
 
 pub use crate::player::breakpoints::Breakpoint as Stop;
 pub use crate::player::clock::Clock;

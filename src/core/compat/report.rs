@@ -1,4 +1,4 @@
-//! Released forms of the report, in which the timeline has findings of its own.
+//! Adapters for the released report API, in which the log timeline has its own findings.
 
 use crate::diagnosis::events::{describe, first_step};
 use crate::diagnosis::render::json_lines;
@@ -12,7 +12,7 @@ pub(super) fn timeline_findings(run: &Run) -> Vec<Finding> {
 }
 
 impl Run {
-    /// One of [`Run::incidents`] in words, by its index.
+    /// Returns the entry of [`Run::incidents`] at `index` as a finding with a description.
     pub fn incident(&self, place: usize) -> Option<Finding> {
         self.episode(place).map(|episode| finding(self, episode))
     }
@@ -26,7 +26,7 @@ fn finding(run: &Run, episode: Episode) -> Finding {
 }
 
 impl Report {
-    /// The summary of the elections, then the causes, then the incidents.
+    /// Returns the election summary, followed by the causes and then the incidents.
     pub fn log_findings(&self, run: &Run, options: &Options) -> Vec<LogFinding> {
         let mut report = self.clone();
         report.add_events(run, options.lang);

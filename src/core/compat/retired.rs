@@ -1,4 +1,4 @@
-//! Released phrases that the diagnosis no longer uses. Each stands for its closest successor.
+//! Released phrases that the diagnosis no longer uses. Each is an alias of its closest successor.
 
 use crate::text::Phrase;
 

@@ -85,9 +85,9 @@ pub enum Val<'a> {
     Tenths(u64),
     /// Microseconds, printed as seconds with two decimals, rounded.
     Hundredths(u64),
-    /// Microseconds, printed as seconds with three decimals, cut off.
+    /// Microseconds, printed as seconds with three decimals, truncated.
     Millis(u64),
-    /// The colour of `{=tone}`; prints nothing.
+    /// The color of `{=tone}`. Prints nothing.
     Hue(Tone),
 }
 

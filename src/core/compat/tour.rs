@@ -1,4 +1,4 @@
-//! The stops of the former tour. The page now explains itself in the first story.
+//! The released API of the guided tour, which the first story has replaced.
 
 use crate::mon::{MonId, Time};
 use crate::player::Player;
@@ -21,7 +21,7 @@ pub enum Part {
 pub enum Pace {
     Loops,
     Once,
-    /// It stands, until the reader has killed the leader; then it goes once to the end.
+    /// Pauses until the user kills the leader, then plays once to the end.
     Waits,
     Free,
 }
@@ -32,9 +32,9 @@ pub struct TourStep {
     pub part: Part,
     pub pace: Pace,
     pub section: (Time, Time),
-    /// A moment of it that shows the most, for who prefers less motion.
+    /// The instant to show as a static image if the user prefers reduced motion.
     pub still: Time,
-    /// The speed, in thousandths of real time. (Messages of an election slow it down.)
+    /// The playback speed, in thousandths of real time. Election messages slow playback further.
     pub speed_milli: u32,
 }
 
@@ -53,7 +53,7 @@ const DEATH: Time = Time::from_ms(12_000);
 
 pub const LEADER: MonId = MonId(0);
 
-/// The stops, in order. Their moments are milliseconds of the run.
+/// The tour's stops, in order. Times are in simulated milliseconds.
 pub const STOPS: [TourStep; 9] = [
     stop(Phrase::TourMonitors, Part::Stage, Pace::Loops, (1_000, 2_000, 5_900), 1_000),
     stop(Phrase::TourQuorum, Part::Verdict, Pace::Loops, (5_990, 6_020, 6_180), 2_000),
@@ -66,8 +66,7 @@ pub const STOPS: [TourStep; 9] = [
     stop(Phrase::TourYou, Part::Stage, Pace::Free, (26_000, 26_000, 26_000), 1_000),
 ];
 
-/// The run of the tour: that of the first scenario of the gallery, left alone but for one change of the map. It is the
-/// reader who kills the leader.
+/// Returns the first gallery scenario with only its first action and one commit, so that the user can kill the leader.
 fn scenario() -> Scenario {
     let first = gallery::first();
     let commit = Scripted { at: Time::from_ms(6_000), action: Action::Commit { count: 1, mon: None }, by: By::Author };
@@ -75,13 +74,14 @@ fn scenario() -> Scenario {
     Scenario { script: script.collect(), notes: Vec::new(), expects: Vec::new(), ..first }
 }
 
-/// The run at the beginning of a stop; what happens there is known already. After the last stop there is none.
+/// Returns a player at the start of the stop at `index`, with that stop's events already simulated. Returns `None`
+/// after the last stop.
 pub fn player(place: usize) -> Option<Player> {
     let stop = STOPS.get(place)?;
     let mut player = Player::new(scenario());
     if STOPS[..place].iter().any(|stop| stop.pace == Pace::Waits) {
         player.advance_to(DEATH);
-        // A monitor that is there can be killed.
+        // Cannot fail, because the leader exists in this scenario.
         player.apply(Action::Kill(vec![LEADER])).ok()?;
     }
     let known = if stop.pace == Pace::Waits { DEATH } else { stop.section.1 };
@@ -90,7 +90,7 @@ pub fn player(place: usize) -> Option<Player> {
     Some(player)
 }
 
-/// The event that is explained: a monitor has most votes, and wins.
+/// Returns the event that caused the latest victory, which the tour explains in the Why panel.
 pub fn decision(player: &Player) -> Option<EventId> {
     player.events().iter().rev().find(|event| event.kind == EventKind::Victory)?.cause
 }

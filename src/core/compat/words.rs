@@ -1,4 +1,4 @@
-//! `words` of release `432a30c`, now `view::wording`.
+//! The `words` module of release `432a30c`, which is now `view::wording`.
 
 pub use crate::text::{Lang, Phrase, Said};
 pub use crate::view::wording::template::{Line, Role, Run, Tone, Val};

@@ -10,18 +10,19 @@ use crate::text::{Lang, Phrase};
 use crate::view::diagnosis::Diagnosis;
 use crate::view::diagnosis::line::diagnosis_line;
 
-/// Diagnoses what a scenario records of the output that it was imported from. `None` if it was not imported.
+/// Diagnoses the Ceph status recorded in an imported scenario. Returns `None` if the scenario was not imported.
 pub fn diagnose(scenario: &Scenario, lang: Lang) -> Option<Diagnosis> {
     diagnose_input(scenario, &Evidence::of_scenario(scenario), lang)
 }
 
-/// The same, with all the evidence in the original input.
+/// Like [`diagnose`], but uses all the evidence in the original input.
 pub fn diagnose_input(scenario: &Scenario, evidence: &Evidence, lang: Lang) -> Option<Diagnosis> {
     let methods = [evidence.install.method, Method::Packages, Method::Cephadm, Method::Rook];
     let [report, per_method @ ..] = diagnose_for(evidence, &Options::new(evidence, lang), methods);
     diagnosis_line(scenario, &report, per_method.each_ref(), lang)
 }
 
+/// The translated labels of the diagnosis panel.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Words {
     show: &'static str,

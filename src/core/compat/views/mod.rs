@@ -1,4 +1,4 @@
-//! Released forms of the views.
+//! Adapters for the released view APIs.
 
 pub mod diagnosis;
 pub mod recorded;

@@ -5,7 +5,7 @@ use crate::text::Phrase;
 use crate::view::case::Symptom;
 
 impl Symptom {
-    /// Where to run [`Self::commands`].
+    /// Returns the instruction that says where to run [`Self::commands`].
     pub const fn instruction(self) -> Phrase {
         match self {
             Self::StatusHangs => Phrase::SymptomHangsHow,

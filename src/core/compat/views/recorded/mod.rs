@@ -1,4 +1,4 @@
-//! Analysed logs, with the released API for drawing them. The page plays them as a [`Recording`].
+//! The released API for drawing analyzed logs. The page uses a [`Recording`] instead.
 
 mod overview;
 mod scene;
@@ -16,17 +16,17 @@ use crate::text::Lang;
 use crate::view::{Direction, Recording};
 
 impl Recording {
-    /// What the logs show, with the events worded in `lang`.
+    /// Creates a recording from analyzed logs, with event descriptions in `lang`.
     pub fn of_logs(recorded: &Recorded, lang: Lang) -> Self {
         Self::of_run(&recorded.run, lang)
     }
 }
 
-/// Time starts at the first line of the logs.
+/// A run reconstructed from logs. Time zero is the first log line.
 #[derive(Debug)]
 pub struct Recorded {
     run: Run,
-    /// Without events, which need a language.
+    /// The monitors' states over time. Events are omitted, because their text depends on the language.
     states: Recording,
     evidence: Evidence,
 }
@@ -65,7 +65,7 @@ impl Recorded {
         Recording::of_logs(self, lang).log_rows(now, mon, most)
     }
 
-    /// The time of the next or previous event.
+    /// Returns the time of the next event, or of the previous one if `forward` is false.
     pub fn beside(&self, now: Time, is_later: bool) -> Option<Time> {
         let direction = if is_later { Direction::Forward } else { Direction::Back };
         Recording::of_logs(self, Lang::En).event_beside(now, direction, false)

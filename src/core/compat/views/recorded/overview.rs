@@ -1,4 +1,4 @@
-//! What the logs say in all: findings first.
+//! The summary and findings of analyzed logs.
 
 use serde::Serialize;
 
@@ -11,18 +11,18 @@ use crate::view::draw::text_width::{SAMPLE, text_width};
 use crate::view::recording::events::proof;
 use crate::view::wording::{Line, Role};
 
-/// So many findings are told: what matters most comes first.
+/// The maximum number of findings shown. The most important ones come first.
 const FINDINGS_MAX: usize = 60;
-/// So many lines prove each.
+/// The maximum number of log lines quoted per finding.
 const LINES_MAX: usize = 20;
 
 #[derive(Clone, Debug, Serialize)]
 pub struct Overview {
-    /// Which files, from when to when.
+    /// A sentence that names the files read and the period that they cover.
     pub read: String,
-    /// What was assumed, and what couldn't be read.
+    /// Notes on assumptions and unreadable input.
     pub remarks: Vec<String>,
-    /// How many elections, and whether that is normal.
+    /// A summary of the number of elections, and whether that is normal.
     pub head: String,
     /// The part of `head` that is shown as a heading.
     pub headline: String,
@@ -31,24 +31,25 @@ pub struct Overview {
     pub findings: Vec<Found>,
     pub end_ms: u64,
     pub words: Words,
-    /// A text, and how wide it is taken to be at 12 px: the page compares its font with that.
+    /// A sample text and its estimated width at 12 px, with which the page calibrates its font.
     pub sample: (&'static str, f32),
 }
 
+/// A finding, formatted for display.
 #[derive(Clone, Debug, Serialize)]
 pub struct Found {
     pub known: Known,
     pub text: String,
-    /// What to check next.
+    /// The suggested next check.
     pub next: Option<String>,
     /// The shell command in `next`, for copying.
     pub command: Option<String>,
-    /// From when to when it must have happened.
+    /// The earliest and latest time at which the event can have occurred.
     pub at_ms: [u64; 2],
     pub lines: Vec<Proof>,
 }
 
-/// What stands around a recorded run.
+/// The translated labels of the log viewer.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Words {
     title: &'static str,
@@ -109,7 +110,7 @@ impl Words {
 }
 
 impl Recorded {
-    /// `is_cut`: somebody stopped the reading.
+    /// Builds the overview. `was_canceled` adds a note that reading was stopped early.
     pub fn overview(&self, is_cut: bool, lang: Lang) -> Overview {
         let run = &self.run;
         let files: Vec<&str> =
@@ -129,7 +130,7 @@ impl Recorded {
         let cut = is_cut.then(|| lang.say(Phrase::RecordedStopped).to_owned());
         let (head, findings) = incidents.split_first().unzip();
         let head = head.map(|head| head.text.line(lang)).unwrap_or_default();
-        // A summary without a strong part is all heading.
+        // If the summary has no bold part, all of it is the heading.
         let (headline, detail): (Vec<_>, Vec<_>) =
             head.0.iter().cloned().partition(|run| run.role == Role::Strong || head.0.len() == 1);
         Overview {

@@ -1,4 +1,4 @@
-//! The stage of analysed logs as SVG.
+//! Renders the cluster view of analyzed logs as SVG.
 
 use serde::Serialize;
 
@@ -8,13 +8,13 @@ use crate::text::Lang;
 use crate::view::draw::{Point, Shape, svg};
 use crate::view::{Layout, Room, Scene, StagePicture};
 
-/// A monitor's disc and label, as SVG for a page whose style sheet defines the colours.
+/// A monitor's circle and label, as SVG for a page whose style sheet defines the colors.
 #[derive(Clone, Debug, Serialize)]
 pub struct DrawnMon {
     pub id: u8,
-    /// Its centre.
+    /// The center of the circle.
     pub at: Point,
-    /// Its accessible name.
+    /// The monitor's accessible name.
     pub name: String,
     pub disc: String,
     pub words: String,
@@ -25,7 +25,7 @@ pub struct DrawnStage {
     pub headline: String,
     pub line: String,
     pub clock: String,
-    /// The links, behind all discs.
+    /// The SVG of the links, which are drawn behind the monitors.
     pub back: String,
     pub mons: Vec<DrawnMon>,
 }
@@ -35,7 +35,8 @@ impl Recorded {
         self.states.scene(now)
     }
 
-    /// The stage at an instant, at a size in pixels. `text` is the font's width relative to the built-in table.
+    /// Renders the cluster at `now`, at a size in pixels. `text_scale` is the font's width relative to the built-in
+    /// metrics.
     pub fn stage(&self, now: Time, (width, height): (f32, f32), text: f32, lang: Lang) -> DrawnStage {
         let scene = self.scene(now);
         let layout = Layout::new(&Room { width, height, text, clear: Vec::new() }, &scene, lang);

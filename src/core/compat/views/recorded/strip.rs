@@ -1,4 +1,4 @@
-//! The timeline of analysed logs as SVG.
+//! Renders the timeline of analyzed logs as SVG.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,31 +13,31 @@ use crate::view::timeline::{Landmark, Notes, Room, Scale, Strip};
 /// The distance between the entries of [`RecordedStrip::clock`], in pixels.
 const CLOCK_STEP: f32 = 2.0;
 
-/// Which part of the strip is wanted, and how.
+/// The size, zoom and scroll position of the timeline's viewport.
 #[derive(Clone, Copy, Debug, Deserialize)]
 pub struct Window {
-    /// In pixels, the names included.
+    /// The width in pixels, including the monitor names.
     pub width: f32,
     pub height: f32,
-    /// How wide the font is against that of the table.
+    /// The font's width relative to the built-in metrics.
     pub text: f32,
-    /// How close one looks, in millionths; `None`: all of it is in sight.
+    /// The zoom factor in millionths. `None` fits the whole run.
     pub zoom: Option<u64>,
-    /// An instant in milliseconds, and where it is to stand.
+    /// A time in milliseconds, and the x coordinate at which to show it.
     pub pinned: (u64, f32),
-    /// Are quiet times shortened?
+    /// Whether idle periods are compressed.
     pub squeezed: bool,
 }
 
 #[derive(Clone, Debug, Serialize)]
 pub struct RecordedStrip {
     pub svg: String,
-    /// Places and their milliseconds, in order.
+    /// Pairs of an x coordinate and its time in milliseconds, from left to right.
     pub clock: Vec<(f32, u64)>,
     pub zoom: u64,
 }
 
-/// What marks stand for is said elsewhere.
+/// This timeline draws its landmarks without notes.
 impl Notes for Recorded {
     fn note(&self, _: &Landmark, _: Lang) -> String {
         String::new()
@@ -45,7 +45,7 @@ impl Notes for Recorded {
 }
 
 impl Recorded {
-    /// A part of the timeline, as SVG for a page whose style sheet defines the colours.
+    /// Renders part of the timeline, as SVG for a page whose style sheet defines the colors.
     pub fn strip(&self, window: &Window, lang: Lang) -> RecordedStrip {
         let (facts, end) = (self.states.facts(), self.end());
         let width = (window.width - GUTTER).max(60.0);
