@@ -5,7 +5,7 @@
 
 use super::{Command, Install, Method, Target};
 
-/// RocksDB alone logs several hundred lines at each start.
+/// The number of log lines to collect. RocksDB alone logs several hundred at each start.
 const LOG_LINES: u32 = 1_000;
 const TIME_LIMIT: &str = "timeout -s KILL 45";
 /// Masks cephx keys, malformed keys that an error quotes, and logged commands, whose arguments can be passwords or
@@ -14,7 +14,7 @@ const MASK_SECRETS: &str = r#"sed -E -e 's,A[Qg][A-D][A-Za-z0-9+/\\]{13}[A-Za-z0
     -e 's/(type=key val=|decode key |--key[= ]).*/\1KEY_REDACTED/' \
     -e '/"prefix": ?"(mon |quorum)/!s/[{].*"prefix".*/REDACTED/'"#;
 
-/// A read-only POSIX script that writes `monscope-HOST.txt` in the current directory.
+/// Returns a read-only POSIX script that writes `monscope-HOST.txt` in the current directory.
 ///
 /// It is a here-document, so that it neither depends on nor changes the shell into which it is pasted. It must be shown
 /// without indentation.
@@ -53,7 +53,8 @@ EOF"#
     )
 }
 
-/// Sets `monitors`. Units are preferred to data directories, which may be missing or may be backups.
+/// Returns shell code that sets `$monitors`. Prefers systemd units to data directories, which may be missing or may be
+/// backups.
 fn find_monitors(target: &Target<'_>) -> String {
     let units = |pattern: &str, prefix: &str| {
         let list = format!("$limit systemctl list-units --all --plain '{pattern}'");
@@ -74,7 +75,7 @@ fn find_monitors(target: &Target<'_>) -> String {
     }
 }
 
-/// The log comes last, so that it covers the time of the status.
+/// Returns the commands that query one monitor. The log is read last, so that it covers the time of the status.
 fn query_monitor(target: &Target<'_>) -> Vec<String> {
     let unit = if target.method == Method::MicroCeph { "snap.microceph.mon".into() } else { target.unit() };
     let daemon = |query: &str| match target.method {

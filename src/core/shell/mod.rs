@@ -33,7 +33,7 @@ impl Method {
     pub const ALL: [Self; 5] = [Self::Packages, Self::Cephadm, Self::Rook, Self::MicroCeph, Self::Proxmox];
 }
 
-/// What the suggested commands must fit.
+/// The details of a Ceph installation that determine the form of the suggested commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Install {
@@ -48,7 +48,7 @@ pub(crate) enum Command {
     ServiceStatus,
     ProcessState,
     ReadLog,
-    /// What the daemon printed before it opened its log.
+    /// Shows the daemon's output from before it opened its log.
     Journal,
     KernelLog,
     Operations,
@@ -120,7 +120,7 @@ impl<'a> Target<'a> {
         self.address.map_or_else(|| "ADDRESS".to_owned(), |address| address.ip().to_string())
     }
 
-    /// The readers keep only the v1 address of a pair, but monitors prefer v2.
+    /// Returns the ports to test. The parsers keep only the v1 address of a pair, but monitors prefer v2.
     fn ports(&self) -> Vec<u16> {
         match self.address.map(|address| address.port()) {
             None | Some(MSGR1_PORT) => vec![MSGR2_PORT, MSGR1_PORT],
@@ -157,7 +157,7 @@ impl<'a> Target<'a> {
         self.kubectl(&format!("scale {} --replicas=0", self.deployment()))
     }
 
-    /// A command on the admin socket. It needs no quorum, but hangs if the monitor does.
+    /// Builds an admin socket command, which needs no quorum but hangs if the monitor does.
     fn daemon(&self, command: &str) -> String {
         let command = format!("ceph daemon mon.{} {command}", self.name);
         match self.method {
@@ -168,7 +168,7 @@ impl<'a> Target<'a> {
         }
     }
 
-    /// A query to the cluster. Without a quorum it would wait for five minutes.
+    /// Builds a cluster query with a timeout, because without a quorum it would wait for five minutes.
     fn ceph(&self, command: &str) -> String {
         self.client("timeout 20 ", command)
     }
@@ -190,7 +190,7 @@ impl Command {
             || matches!(self, RestoreKey | RestoreOwner | Rebuild | JoinWithLocation)
     }
 
-    /// Whether it connects to the cluster as `client.admin`, rather than only to a host or to Kubernetes.
+    /// Whether the command connects to the cluster as `client.admin`, rather than only to a host or to Kubernetes.
     pub(crate) const fn needs_admin_key(self, method: Method) -> bool {
         use Command::*;
         match self {
@@ -210,7 +210,7 @@ impl Command {
         )
     }
 
-    /// The lines to run, in order. There are none if the installation has no equivalent.
+    /// Returns the lines to run, in order, or none if the installation has no equivalent command.
     pub(crate) fn lines(self, target: &Target<'_>) -> Vec<String> {
         use Method::*;
         let Target { method, name, .. } = *target;
@@ -274,7 +274,7 @@ impl Command {
             (Self::MonDump, _) => target.ceph("mon dump"),
             (Self::Versions, _) => target.ceph("versions"),
             (Self::TimeSyncStatus, _) => target.ceph("time-sync-status"),
-            // It succeeds for any unknown name, including `mon.a`.
+            // This command succeeds for any unknown name, including `mon.a`.
             (Self::OkToStop, _) => target.ceph(&format!("mon ok-to-stop {name}")),
             (Self::Scrub, _) => target.ceph("mon scrub"),
             (Self::ClusterErrors, _) => target.ceph("log last 100 error"),
@@ -324,7 +324,7 @@ impl Command {
     }
 }
 
-/// Replaces a monitor's store with an empty one, which it then fills from the quorum.
+/// Returns the commands that replace a monitor's store with an empty one, which then syncs from the quorum.
 fn rebuild(target: &Target<'_>) -> Vec<String> {
     let (name, store) = (target.name, target.store(target.name));
     let back_up = format!(r#"[ ! -e {store} ] || mv {store} "$(mktemp -d /var/lib/ceph/backup.XXXXXX)""#);
@@ -349,7 +349,7 @@ fn rebuild(target: &Target<'_>) -> Vec<String> {
             ];
             [Command::Stop.lines(target), steps.into()].concat()
         }
-        // cephadm redeploys it according to the placement.
+        // cephadm redeploys the monitor according to its placement.
         Method::Cephadm => vec![target.client("", &format!("orch daemon rm mon.{name} --force"))],
         // The operator replaces a monitor that has been out of quorum for ten minutes.
         Method::Rook => vec![target.scale_to_zero()],
@@ -357,7 +357,7 @@ fn rebuild(target: &Target<'_>) -> Vec<String> {
     }
 }
 
-/// Stricter than a scenario's rule for names: a leading `-` would be read as an option.
+/// Returns whether `name` is safe in a command. Unlike in a scenario, it may not start with `-`, as options do.
 fn is_name(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphanumeric())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.+".contains(c))
