@@ -1,4 +1,4 @@
-//! What is known about each line of a text. Lines are identified by their index, from 0.
+//! Line-by-line analysis of a draft. Lines are identified by their zero-based index.
 
 use std::collections::BTreeSet;
 
@@ -19,11 +19,11 @@ pub struct Analysis {
     /// Remarks on a scenario that is valid, but may not do what its author intends.
     pub warnings: Vec<Said>,
     pub skipped: BTreeSet<usize>,
-    /// Whether the text contains a key, or was imported from a real cluster.
+    /// Whether the text contains a secret key, or was imported from a real cluster.
     pub is_sensitive: bool,
     /// The line of each of the scenario's expectations.
     pub(super) expectations: Vec<usize>,
-    /// When each action, note and question takes effect, in order of time.
+    /// The time and line of each action, note and question, sorted by time.
     effects: Vec<(Time, usize)>,
 }
 
@@ -46,7 +46,7 @@ impl Analysis {
         analysis
     }
 
-    /// The line that took effect last.
+    /// Returns the line that took effect most recently.
     pub fn current_line(&self, player: &Player) -> Option<usize> {
         let pending = player.script().get(player.actions_done()).map(|entry| entry.at);
         let count = self.effects.partition_point(|(at, _)| *at <= player.now() && Some(*at) != pending);
@@ -54,7 +54,7 @@ impl Analysis {
     }
 }
 
-/// Of an action and a note at the same time, the action comes last.
+/// Returns the time and line of each action, note and question. At equal times, actions sort after notes.
 fn effects(scenario: &Scenario, tree: &Value) -> Vec<(Time, usize)> {
     let mut effects = ["notes", "ask", "script"].map(|list| timed(tree, list)).concat();
     for (every, item) in scenario.every.iter().zip(items(tree, "every")) {

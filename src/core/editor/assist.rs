@@ -1,4 +1,4 @@
-//! Help with typing: highlighting, completion, and the edits that they lead to.
+//! Syntax highlighting, completion and text edits.
 
 use std::ops::Range;
 
@@ -10,7 +10,7 @@ use crate::scenario::format::text::outline::{TokenRole, next_words, tokens};
 /// Longer lines get no highlighting or completion.
 const MAX_LINE_BYTES: usize = 8_000;
 
-/// Replaces a range of bytes.
+/// An edit that replaces a byte range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextEdit {
     pub range: Range<usize>,
@@ -20,7 +20,7 @@ pub struct TextEdit {
 }
 
 impl TextEdit {
-    /// Leaves the caret after the new text.
+    /// Creates an edit that leaves the caret after the new text.
     pub fn new(range: Range<usize>, text: String) -> Self {
         let end = range.start + text.len();
         Self { range, text, selection: end..end }
@@ -39,7 +39,7 @@ impl TextEdit {
     }
 }
 
-/// Divides a whole line into ranges of bytes. The spaces between words are plain values.
+/// Splits a whole line into byte ranges with their roles. Whitespace gets the role `Value`.
 pub fn highlight(line: &str) -> Vec<(Range<usize>, TokenRole)> {
     let (mut parts, mut end) = (Vec::new(), 0);
     for (range, role) in if line.len() > MAX_LINE_BYTES { Vec::new() } else { tokens(line) } {
@@ -56,13 +56,13 @@ pub fn highlight(line: &str) -> Vec<(Range<usize>, TokenRole)> {
 pub struct Completion {
     /// The index of the line.
     pub line: usize,
-    /// The bytes of the text that were typed so far.
+    /// The byte range of the partly typed word.
     pub range: Range<usize>,
     pub words: Vec<String>,
 }
 
 impl Completion {
-    /// `None` if there is nothing to offer, or if the word is already complete.
+    /// Returns the completions at `caret`, or `None` if there are none or the word is already complete.
     pub fn at(text: &str, caret: usize, scenario: &Scenario) -> Option<Self> {
         let (before, after) = text.split_at_checked(caret)?;
         let line = before.rsplit('\n').next().filter(|line| line.len() <= MAX_LINE_BYTES)?;
@@ -70,7 +70,7 @@ impl Completion {
         let (start, typed) = line.split_at(line.trim_end_matches(is_in_word).len());
         let mut words = next_words(start, scenario);
         let is_complete = after.starts_with(is_in_word) || words.iter().any(|word| word == typed);
-        // `lease` finds `mon_lease`.
+        // Also match after an underscore, so that `lease` finds `mon_lease`.
         let part = format!("_{typed}");
         words.retain(|word| word.starts_with(typed) || typed.len() > 1 && word.contains(&part));
         words.sort_by_cached_key(|word| u64::from(!word.starts_with(typed)));

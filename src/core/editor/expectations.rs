@@ -7,7 +7,7 @@ use crate::player::{Met, Player};
 /// The check gives up after this many steps of the simulation.
 const MAX_STEPS: usize = 2_000_000;
 
-/// Runs in slices, so that a long scenario does not block the caller.
+/// An incremental check of a draft's expectations, so that a long scenario does not block the caller.
 pub struct ExpectationCheck {
     player: Player,
     end: Time,

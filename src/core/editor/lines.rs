@@ -37,7 +37,7 @@ pub(super) fn code_range(line: &str) -> Range<usize> {
     code.len() - code.trim_start().len()..code.len()
 }
 
-/// Inserts a line after all lines up to its time, so that it also runs after them.
+/// Returns an edit that inserts `new_line` after all lines timed at or before `at`, so that it also runs after them.
 pub(super) fn insert(text: &str, at: Time, new: &str) -> TextEdit {
     let statements: Vec<_> = with_offsets(text).filter(|(_, line)| keyword(line).is_some()).collect();
     let earlier = statements.iter().rposition(|(_, line)| time_of(line).is_some_and(|time| time <= at));
@@ -85,7 +85,7 @@ pub(super) fn with_settings(text: &str, old: &Scenario, new: &Scenario) -> Strin
     lines.join("\n")
 }
 
-/// The printed lines of each setting.
+/// Returns the scenario's formatted setting lines, by setting name.
 fn settings(scenario: &Scenario) -> BTreeMap<String, Vec<String>> {
     let mut settings = BTreeMap::<_, Vec<_>>::new();
     for line in scenario.to_named_text().lines() {

@@ -1,5 +1,5 @@
-//! The model of the scenario editor. The text is the only source of the run: an action becomes a line, and the run is
-//! then made from the text again.
+//! The model of the scenario editor. The text is the single source of truth: each action is inserted as a line, and the
+//! run is then rebuilt from the text.
 
 pub(crate) mod analysis;
 pub(crate) mod assist;
@@ -22,7 +22,7 @@ use assist::TextEdit;
 pub struct Draft {
     text: String,
     analysis: Analysis,
-    /// What is played. If the text cannot run at all, this is from the last text that could.
+    /// The scenario being played. If the text cannot run at all, this comes from the last text that could.
     run: Scenario,
     /// The actions that were written into the text, oldest first.
     insertions: Vec<Insertion>,
@@ -30,12 +30,12 @@ pub struct Draft {
 
 struct Insertion {
     action: Scripted,
-    /// Each line, and how often the text contained it afterward. With fewer copies, the author has removed it.
+    /// Each inserted line, and its number of occurrences right after insertion. Fewer means that the author removed it.
     lines: Vec<(String, usize)>,
 }
 
 impl Draft {
-    /// `fallback` is played until the text can run.
+    /// Creates a draft. `fallback` is played until the text can run.
     pub fn new(text: &str, fallback: &Scenario) -> Self {
         let mut draft = Self {
             text: String::new(),
@@ -47,7 +47,7 @@ impl Draft {
         draft
     }
 
-    /// Opens a run. If `source` is the text that it was loaded from, its comments and layout are kept.
+    /// Creates a draft from a run. If `source` is the text that the run came from, its comments and layout are kept.
     pub fn of_run(player: &Player, source: Option<&str>) -> Self {
         let scenario = player.begun_anew(false);
         let Scenario { seed, overlays, .. } = scenario;
@@ -84,7 +84,7 @@ impl Draft {
         }
     }
 
-    /// The text without the skipped lines and without keys, for links, embeds and exports.
+    /// Returns the text without skipped lines or secret keys, for links, embeds and exports.
     pub fn valid_text(&self) -> String {
         if self.analysis.scenario.is_none() {
             return self.run.to_named_text();
@@ -151,15 +151,15 @@ impl Draft {
     }
 }
 
-/// The scenario as the editor plays it. A question would hide the rest of the run, so the correct answers' actions
-/// take the place of the questions.
+/// Returns the scenario as the editor plays it. A question would hide the rest of the run, so each is replaced by the
+/// actions of its correct answer.
 pub fn playable(scenario: &Scenario) -> Scenario {
     let mut run = Scenario { script: scenario.plain().script, asks: Vec::new(), ..scenario.clone() };
     run.lesson.questions.clear();
     run
 }
 
-/// The time for a new line: the present, rounded up as far as is possible without passing an event.
+/// Returns the time for a new line: the current time, rounded up as coarsely as possible without reaching an event.
 pub fn rounded_now(player: &Player) -> Time {
     let candidates = [100_000, 10_000, 1_000].map(|micros| Time(player.now().0.next_multiple_of(micros)));
     candidates.into_iter().find(|at| player.next_at().is_none_or(|next| *at < next)).unwrap_or(player.now())

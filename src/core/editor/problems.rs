@@ -20,7 +20,8 @@ pub struct EditorProblem {
     pub fix: Option<TextEdit>,
 }
 
-/// `masked` is the text without its keys, if it contains any. Messages must not quote a key.
+/// Converts parse errors to problems. `masked` is the text with its secret keys removed, if it has any, and is used to
+/// keep keys out of the messages.
 pub(super) fn list(text: &str, recovered: &Recovered, masked: Option<&str>) -> Vec<EditorProblem> {
     if let Some(scenario) = recovered.scenario.as_ref().filter(|_| recovered.tree.is_none()) {
         return vec![general(Strings::EditorJson.into(), Some(TextEdit::new(0..text.len(), scenario.to_named_text())))];
@@ -67,7 +68,7 @@ fn word_at(line: &str, column: u32) -> Range<usize> {
     word.map_or(0..line.len(), |(range, _)| range)
 }
 
-/// The parser's suggestion, or else a common correction that makes the line parse.
+/// Returns the parser's suggested replacement, or else a common correction that makes the line parse.
 fn replacement(message: &Said, line: &str, word: Range<usize>) -> Option<(Range<usize>, String)> {
     let value = |name| if let Arg::Text(text) = message.value(name)? { Some(text.clone()) } else { None };
     let code = code_range(line);

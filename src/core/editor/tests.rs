@@ -1,3 +1,5 @@
+//! Unit and property tests for the editor model.
+
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;
