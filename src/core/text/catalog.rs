@@ -19,7 +19,7 @@ pub fn parse_catalog(source: &str) -> impl Iterator<Item = Result<(&str, &str), 
     })
 }
 
-/// Skips malformed and empty entries, so that they fall back to English. The tests report them.
+/// Builds a catalog. Malformed and empty entries, which the tests report, are skipped and fall back to English.
 pub(super) fn load(sources: &[&'static str]) -> Catalog {
     sources.iter().flat_map(|source| parse_catalog(source)).flatten().filter(|(_, text)| !text.is_empty()).collect()
 }

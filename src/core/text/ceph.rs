@@ -25,7 +25,7 @@ phrases! {
     PrintedNotClassic = "this output does not show the election strategy. The strategy is unlikely to be `classic`, \
         because a monitor is disallowed as leader or the leader is not the lowest-ranked quorum member; {instead}",
 
-    // What was ignored or assumed, and settings that Ceph would reject. These are complete sentences.
+    // Notes on ignored input, assumptions, and settings that Ceph would reject. These are complete sentences.
     PrintedUnread = "`{name}` has an unknown format and was ignored.",
     PrintedNoSite = "The `crush_location` of mon.{name} has an unknown format and was ignored.",
     PrintedStranger = "`{name}` is not in the monmap, so all references to it were ignored.",

@@ -1,4 +1,4 @@
-//! Messages of the command line.
+//! Command-line messages.
 
 use super::Phrase;
 

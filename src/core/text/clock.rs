@@ -1,4 +1,4 @@
-//! Clock skew: the action, leases by a monitor's own clock, and the leader's time checks.
+//! Text about clock skew: the clock action, lease expiry and the leader's time checks.
 
 use super::Phrase;
 

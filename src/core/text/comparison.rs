@@ -1,4 +1,4 @@
-//! Two runs side by side.
+//! Text for comparing two runs side by side.
 
 use super::Phrase;
 

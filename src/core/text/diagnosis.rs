@@ -72,7 +72,7 @@ phrases! {
     StatusRunning = "running, state unknown",
     StatusUnknown = "unknown (not queried)",
 
-    // What was assumed, or could not be read.
+    // Notes on assumptions and unreadable input.
     NoteLeaderAssumed = "The input does not name the leader. With the default election strategy (`classic`), the \
         leader would be {mon}.",
     NoteLogsEnd = "The findings describe the cluster at the end of the logs ({time}).",

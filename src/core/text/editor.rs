@@ -1,4 +1,4 @@
-//! The scenario editor.
+//! Text for the scenario editor.
 
 use super::Phrase;
 

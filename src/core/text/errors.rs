@@ -1,4 +1,4 @@
-//! Findings that state the values in an error or a health check.
+//! Text for findings that quote details from an error message or a health check.
 
 use super::Phrase;
 

@@ -1,4 +1,4 @@
-//! The controls and the error messages of `<mon-figure>`, and the places that lead to figures.
+//! Text for `<mon-figure>`: its controls, its error messages, and the parts of the page that offer figures.
 
 use super::Phrase;
 

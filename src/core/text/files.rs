@@ -3,7 +3,7 @@
 use super::Phrase;
 
 phrases! {
-    // Picking, pasting.
+    // Choosing or pasting a scenario.
     PickGallery = "Gallery",
     GalleryFirstSteps = "First steps",
     GalleryFailures = "Failures",

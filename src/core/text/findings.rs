@@ -1,4 +1,4 @@
-//! The title and likely cause of each finding. A title is one line, names the monitors, and has no full stop.
+//! The title and likely cause of each finding. A title is one line, names the monitors, and has no final period.
 
 use super::Phrase;
 
@@ -70,7 +70,7 @@ phrases! {
     TooOld = "{mons} is running a release that is too old for the cluster",
     TooOldLikely = "The monitor was skipped during an upgrade, or was installed from an older repository. Upgrade it.",
 
-    // The process.
+    // Process failures.
     OutOfMemory = "{mons} was killed because it ran out of memory",
     CrashLoop = "{mons} is in a crash loop: it keeps failing after it starts",
     CrashLoopPlural = "{mons} are in a crash loop: they keep failing after they start",
@@ -106,7 +106,7 @@ phrases! {
     ClientDenied = "the monitors rejected a client's key (for example, the key used by the `ceph` command)",
     ClientDeniedLikely = "The client's keyring is wrong. This does not indicate a problem with the monitors.",
 
-    // Monitors that are not accepted.
+    // Monitors that their peers reject.
     WrongFsid = "{mons} has a different fsid from the monitors that it is contacting",
     WrongFsidSuspected = "{mons} is out of quorum, and may have a different fsid",
     WrongFsidLikely = "A monitor store was created for another cluster, or with the wrong `ceph.conf`. Restarting the \
@@ -171,7 +171,7 @@ phrases! {
     RepeatedElections = "the monitors are holding repeated elections: {count} in a row",
     RepeatedElectionsLikely = "A link is broken, the network is dropping large packets (MTU), or a monitor is slow.",
 
-    // Delays, and faults that are over.
+    // Delays and past faults.
     Slow = "{mons} has slow operations",
     SlowPlural = "{mons} have slow operations",
     Stalled = "{mons} stalled for {span}",

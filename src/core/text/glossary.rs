@@ -7,14 +7,15 @@ use super::Lang;
 pub struct Term {
     id: &'static str,
     pub name: &'static str,
-    /// Its spellings and inflections, in lower case.
+    /// The term's spellings and inflections, in lowercase.
     forms: &'static [&'static str],
     pub meaning: &'static str,
-    /// The gallery scenario that shows it.
+    /// The gallery scenario that illustrates the term.
     pub scenario: &'static str,
 }
 
 impl Term {
+    /// Returns the term's definition in `lang`.
     #[must_use]
     pub fn means(&self, lang: Lang) -> &'static str {
         lang.translate(&self.meaning_id(), self.meaning)

@@ -22,7 +22,7 @@ macro_rules! catalogs {
 static EN: LazyLock<Catalog> = LazyLock::new(|| catalog::load(catalogs!("en": branches)));
 static ZH: OnceLock<Catalog> = OnceLock::new();
 
-/// With the feature `fetch-catalogs`, only a binary that calls this contains the translations.
+/// Loads the built-in translations. With the `fetch-catalogs` feature, only binaries that call this contain them.
 pub fn install_embedded_catalogs() {
     ZH.get_or_init(|| catalog::load(catalogs!("zh")));
 }
@@ -64,7 +64,7 @@ impl Lang {
         self.say(Phrase::PageLanguage)
     }
 
-    /// Unlike the tag, this is known before the catalog has been fetched.
+    /// Returns the language code. Unlike `tag`, this works before the catalog has been fetched.
     const fn code(self) -> &'static str {
         match self {
             Self::En => "en",

@@ -1,4 +1,4 @@
-//! Stories, lessons and the course.
+//! Text for stories, lessons and the course.
 
 use super::Phrase;
 

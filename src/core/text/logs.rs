@@ -31,14 +31,14 @@ phrases! {
     LogsTo = "{from} to {to}",
     LogsAnd = "{names} and {last}",
 
-    // When.
+    // Times and time ranges.
     LogsAt = "at {at}",
     LogsBetween = "between {from} and {to}",
     LogsRepeated = "{latest} This has happened {count} times since {first}; only the latest occurrence is shown.",
     LogsRepeatedEvery = "{latest} This has happened {count} times since {first}, about once every {period}; only the \
         latest occurrence is shown.",
 
-    // What happened.
+    // Incidents.
     LogsNoMajority = "{mons} called an election {when}, but the logs show no winner after {count} rounds: too few \
         monitors responded.",
     LogsQuorumLost = "{mons} dropped out of quorum {when}, and could not reach a majority of the monitors after that.",
@@ -90,7 +90,7 @@ phrases! {
     DecodeTruncated = "this compressed file or archive is truncated",
     DecodeDamaged = "this compressed file or archive is corrupt",
 
-    // What was assumed, or could not be read.
+    // Notes on assumptions and unreadable input.
     LogsNoLog = "{file} is not a log: none of its lines starts with a recognized timestamp. Export the journal with \
         `journalctl -o short-iso-precise`, or export the cluster log as plain text with `ceph log last`.",
     LogsEmpty = "{file} is empty.",

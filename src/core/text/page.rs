@@ -4,11 +4,11 @@ use super::Phrase;
 
 phrases! {
     DiagnosisTitle = "Diagnosis",
-    // The page.
+    // General page text.
     PageName = "monscope",
-    // The tag of this language, as HTML has it; then that of another one, and how its readers call it.
+    // This language's tag, for the HTML `lang` attribute.
     PageLanguage = "en",
-    // The language that the switch in the bar leads to.
+    // The language that the top bar's language switch selects.
     PageSwitchTag = "zh",
     PageSwitchName = "中文",
     PageYourCluster = "Your cluster",
@@ -39,7 +39,7 @@ phrases! {
     PageNone = "–",
     PageNoDocument = "the element is not attached to a document",
 
-    // The notes of a scenario as steps.
+    // Navigation and story steps.
     NavLabel = "Modes",
     NavLearn = "Learn",
     NavSandbox = "Sandbox",
@@ -189,7 +189,7 @@ phrases! {
     RangeSeconds = "{from}–{to} s",
     Percent = "{n} %",
 
-    // Time.
+    // Playback controls.
     TimeLabel = "Time",
     TimeLoopBegins = "Start the loop here",
     TimeLoopEnds = "End the loop here",
@@ -249,7 +249,7 @@ phrases! {
     LogYou = "{=fault}you: {what}{/}",
     LogScript = "{=fault}script: {what}{/}",
 
-    // Why.
+    // The Why panel.
     WhyDisallowed = "disallowed",
 
     // Sharing.
@@ -373,7 +373,7 @@ phrases! {
     SetLeftTiebreaker = "Without a tiebreaker, this is no longer a stretch cluster.",
     SetLeftStory = "The story's notes are hidden because they describe the original run.",
 
-    // A long run.
+    // Notices for long runs.
     LogEarlier = "To see earlier events, move back on the timeline",
 
     @internal

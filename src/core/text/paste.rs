@@ -44,7 +44,7 @@ phrases! {
     GivenLog = "this log is from a single monitor, so it does not identify all the monitors in the cluster",
     GivenNothing = "the input is neither a scenario nor Ceph output that describes monitors",
 
-    // What was assumed or ignored. These are complete sentences.
+    // Notes on assumptions and ignored input. These are complete sentences.
     GivenFrom = "Imported from the output of {command}.",
     GivenLed = "In your cluster, {led} won the election because of the connection scores, which are not included in \
         the input. In the simulation, the leader is {leads}.",

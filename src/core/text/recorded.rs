@@ -47,7 +47,7 @@ phrases! {
     RecordedControls = "Time controls",
     RecordedOwnLog = "its own log",
 
-    // What happened, in the order of time.
+    // Event descriptions.
     RecordedNobody = "no other monitor",
     RecordedCalled = "{mons} called an election: {reason}.",
     RecordedWon = "{mons} won the election and formed a quorum with {quorum}.",

@@ -4,7 +4,7 @@
 use super::Phrase;
 
 phrases! {
-    // The kinds of message, the states, the timers.
+    // Names of message kinds, states and timers.
     KindProbeReply = "probe reply",
     KindSync = "sync",
     KindLeaseAck = "lease ack",
@@ -186,11 +186,11 @@ phrases! {
     WhoYou = "you",
     WhoScript = "the scenario",
 
-    // What can't be expected of a run, or stop it.
+    // Errors in expectations and breakpoints.
     ExpectNever = "to expect that `{name}` is never true, use `never` instead of `false`",
     StopLonger = "`{name}` is a duration, so the stop condition needs a threshold; for example, write `{name} >= 10s`",
 
-    // What became of a message, in the log.
+    // Message outcomes in the log.
     LostPeerDown = "receiver down",
     LostEndDied = "sender or receiver died",
     LostSession = "session closed",
@@ -220,7 +220,7 @@ phrases! {
     LogDropped = "{message} to {peer} lost",
     LogAborted = "{=fault}assertion {branch} failed{/}: the process aborts",
 
-    // Who leads and why, in a sentence.
+    // One-sentence explanations of which monitor leads and why.
     AnswerOnly = "{mon} is the leader because it is the only monitor.",
     AnswerLowest = "{mon} is the leader because it has the lowest rank.",
     AnswerAlive = "{mon} is the leader because it has the lowest rank among the running monitors.",
@@ -272,7 +272,7 @@ phrases! {
     AheadSame = "Nothing changes for now: {next} remains the leader.",
     AheadNone = "For now, map updates are blocked because {why}.",
 
-    // Why.
+    // The Why panel.
     WhyTitle = "Why",
     WhyGot = "{mon} received {message} from {peer}",
     WhyLost = "{message} from {mon} to {peer} was lost",
@@ -408,7 +408,7 @@ phrases! {
     FieldUntil = "until {at} s",
     LogViolation = "{=fault}{what} is violated{/}: {why}",
 
-    // What is wrong when a property is broken.
+    // Invariant violations.
     BrokenEpochMonotone = "its epoch decreased",
     BrokenParity = "its epoch is odd when it should be even, or vice versa",
     BrokenMajority = "its quorum differs from the set of monitors that acked it, or is not a majority",

@@ -7,7 +7,7 @@ phrases! {
     SetMillis = "ms",
     SetSeconds = "s",
 
-    // Settings that belong together.
+    // Group headings.
     SetGroupCluster = "Cluster",
     SetGroupNetwork = "Network",
     SetGroupElections = "Elections and leases",
@@ -17,7 +17,7 @@ phrases! {
     SetGroupSites = "Stretch mode",
     SetGroupIdle = "Not simulated",
 
-    // What settings are called.
+    // Setting names.
     SetNameMonitors = "Monitors",
     SetNameNames = "Names",
     SetNameEdition = "Edition",
@@ -29,7 +29,7 @@ phrases! {
     SetNameLoss = "Loss",
     SetNameDuplicate = "Duplicates",
 
-    // What each does.
+    // Setting descriptions.
     SetDoesMonitors = "From 1 to 31 monitors. A quorum needs a majority.",
     SetDoesNames = "Listed in rank order. Edit a name to rename a monitor.",
     SetDoesEdition = "luminous is Ceph v12; modern adds election strategies.",
@@ -41,7 +41,7 @@ phrases! {
     SetDoesLoss = "Percentage of packets or messages lost in transit.",
     SetDoesDuplicate = "Percentage of messages duplicated (lossy session).",
 
-    // What each of Ceph's options does.
+    // Descriptions of Ceph's options.
     SetDoesMonElectionTimeout = "How long a candidate waits for votes.",
     SetDoesMonLease = "Lease duration (the base for the factors below).",
     SetDoesMonLeaseRenewIntervalFactor = "Renewal interval divided by the lease duration.",

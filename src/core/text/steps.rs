@@ -1,9 +1,9 @@
-//! The next steps of findings. Commands follow each sentence.
+//! The next steps that findings suggest. In a report, each sentence is followed by its commands.
 
 use super::Phrase;
 
 phrases! {
-    // Read-only.
+    // Read-only checks.
     StepService = "On {host}, check the service and read the end of the log:",
     StepReadLog = "On {host}, read the monitor's own log:",
     StepAsk = "On {host}, query the monitor's state:",
@@ -61,7 +61,7 @@ phrases! {
         output of the following command to the input and rerun the diagnosis. The report will then explain how to \
         recreate the monitor. To check for a quorum, run:",
 
-    // These change the cluster.
+    // Steps that change the cluster.
     StepStart = "After fixing the cause, start the `ceph-mon` daemon on {host}:",
     StepStartIfDown = "Confirm that the monitor is down, then start it on its host:",
     StepRestartHung = "If the monitor is still hung, restart it on {host} (the hung process can take 90 s to stop):",
@@ -80,7 +80,7 @@ phrases! {
         monitors form a majority, can all reach each other, and include one that is allowed to lead:",
     StepCompact = "When all placement groups are clean, compact one store at a time:",
 
-    // These precede a step whose commands need an explanation.
+    // Notes that precede a step whose commands need an explanation.
     StepThenCephadm = "cephadm needs an active manager, and redeploys the monitor only if the placement specification \
         includes the monitor's host.",
     StepThenRook = "Rook's operator replaces a monitor that has been out of quorum for 10 minutes, and deletes its \

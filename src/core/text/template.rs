@@ -2,7 +2,7 @@
 
 use super::{Lang, Phrase};
 
-/// A phrase with its values. It has no language until it is rendered, so errors and findings can store it.
+/// A message: a phrase with its arguments. Errors and findings can store one, as it has no language until rendered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Said {
     phrase: Phrase,
@@ -11,7 +11,7 @@ pub struct Said {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arg {
-    /// What is the same in every language: a number, a name, a word of a format.
+    /// Text that is the same in every language, such as a number, a name or a keyword.
     Text(String),
     Said(Said),
 }

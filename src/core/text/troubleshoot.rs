@@ -1,4 +1,4 @@
-//! The Troubleshoot page.
+//! Text for the Troubleshoot page.
 
 use super::Phrase;
 
@@ -22,7 +22,7 @@ phrases! {
     CasePrivacy = "Log files can be plain text, .gz or .tar.gz. No data leaves your browser.",
     CaseMethod = "Commands for",
 
-    // Reading.
+    // Reading the input.
     CasePasted = "paste {number}",
     CaseDocument = "imported cluster",
     CaseReading = "Reading…",
