@@ -1,4 +1,4 @@
-//! Tells the packages that use this one where its files are.
+//! Exports this package's root directory to the build scripts of its dependents.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

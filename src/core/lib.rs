@@ -59,7 +59,7 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-// Dependencies point one way: mon <- sim <- scenario <- player <- experiment <- view. See docs/architecture.md.
+// Dependencies between these modules point one way. See docs/architecture.md for their order.
 mod compat;
 #[doc(hidden)]
 pub mod diagnosis;
