@@ -26,7 +26,7 @@ help: ## list the targets
 
 run: ## install missing tools, build the page and open it in the browser
 	@.ci/setup run
-	$(env) cargo run --locked
+	$(env) cargo run --locked --package monscope --profile quick --features quick-page
 
 serve: ## install missing tools, then serve the page with live reload at http://127.0.0.1:8080/
 	@.ci/setup serve
@@ -126,7 +126,7 @@ test-ceph: ## test the lab, diagnosis and guides on real monitors (SUITE=forky: 
 	$(env) cargo build --locked -p monscope --no-default-features
 	$(if $(SUITE),ceph=$$(tests/ceph/fetch "$(SUITE)") && LAB_CEPH="$$ceph" tests/ceph/run test_lab.py,tests/ceph/run)
 
-branches: ## list each branch of the specification and the tests that cover it
+branches: ## list each branch id and the tests that cover it
 	$(env) cargo run --locked --quiet --example branches
 
 bench: setup ## benchmark the core, natively and in headless Chromium

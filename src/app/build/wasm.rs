@@ -24,8 +24,10 @@ pub const INPUTS: [&str; 9] = [
     "src/page",
 ];
 
-/// Optimized for size; defined in the page's manifest.
-const PROFILE: &str = "wasm-release";
+const IS_QUICK: bool = cfg!(feature = "quick-page");
+
+/// Both profiles are defined in the page's manifest.
+const PROFILE: &str = if IS_QUICK { "wasm-quick" } else { "wasm-release" };
 
 const BINARIES: [&str; 3] = ["monscope-page", "monscope-figure-app", "monscope-files"];
 
@@ -61,17 +63,17 @@ pub fn build(sources: &Sources, site: &Path, out: &Path) -> Result<()> {
         .context("cannot run cargo")?;
     ensure!(status.success(), "cannot compile the page");
     let help = Command::new("wasm-opt").arg("--help").output();
-    let can_sort = help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS));
+    let should_sort = !IS_QUICK && help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains(SORT_FUNCTIONS));
     for name in BINARIES {
         Bindgen::new()
             .input_path(target_dir.join(TARGET).join(PROFILE).join(name).with_extension("wasm"))
             .web(true)?
             .typescript(false)
             .omit_default_module_path(false)
-            .remove_name_section(!can_sort)
+            .remove_name_section(!should_sort)
             .remove_producers_section(true)
             .generate(site)?;
-        if can_sort {
+        if should_sort {
             let wasm = site.join(format!("{name}_bg.wasm"));
             let status = Command::new("wasm-opt").arg(&wasm).args([SORT_FUNCTIONS, "-o"]).arg(&wasm).status()?;
             if !status.success() {
